@@ -140,6 +140,10 @@ test("a service notices that its devnet was reverted before the chain grows agai
   vi.spyOn(client, "checkKeyImages").mockResolvedValue(reply);
   vi.spyOn(client, "blocks").mockResolvedValue([]);
   await expect.poll(() => engine.syncStatus.state, PATIENTLY).toBe("ledgerMismatch");
+  const [account] = engine.accounts;
+  assert(account !== undefined);
+  for (const discard of [() => account.resync(), () => engine.removeAccount(account.id)])
+    await expect(discard()).rejects.toThrow("the devnet was reverted");
 });
 
 test("a view-only Fog account hands out only its main address", async () => {

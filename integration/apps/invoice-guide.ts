@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
-import { expect } from "vitest";
 import { z } from "zod";
 import { mobilecoin, startMobilecoin, startShell } from "../mobilecoin.ts";
 
@@ -40,8 +39,6 @@ export async function startShop(dataDir: string, name: string) {
   env.ACCOUNT_ID = newAccount.parse(JSON.parse(await run(createAccount))).result.account.id;
   const { invoice } = newInvoice.parse(JSON.parse(await run(createInvoice)));
   env.INVOICE_ID = invoice.id;
-  // The page has no code until the service has searched the invoice's subaddress.
-  await expect.poll(async () => (await fetch(`${checkoutUrl}/${invoice.id}/revision`)).text()).toBe("open 0");
   const running = parts.move();
   return { invoice, checkoutUrl, remaining, run, [Symbol.asyncDispose]: () => running.disposeAsync() };
 }

@@ -16,11 +16,13 @@ afterAll(() => apps?.[Symbol.asyncDispose]());
 
 test("the commands of the invoice guide work", async () => {
   await using shop = await startShop(apps.dataDir, "guide");
+  const [loadPage = "", ...others] = shop.remaining;
+  // The page has no code until the service has searched the invoice's subaddress.
+  await expect.poll(() => shop.run(loadPage)).toContain(`href="${shop.invoice.link}"`);
   const outputs = [];
   // The invoice is never paid, so the webhook is never called.
-  for (const command of shop.remaining) outputs.push(await shop.run(command));
+  for (const command of others) outputs.push(await shop.run(command));
   expect(outputs).toEqual([
-    expect.stringContaining(`href="${shop.invoice.link}"`),
     expect.stringContaining('"state":"open"'),
     expect.stringContaining('"invoice_events":[]'),
     expect.stringMatching(/^whsec_/),
@@ -37,11 +39,18 @@ test.skipIf(chromiumPath === undefined)(
     await checkout.goto(`${shop.checkoutUrl}/${shop.invoice.id}`);
     await checkout.getByRole("heading", { name: "Waiting for payment" }).waitFor();
     const open = checkout.getByRole("link", { name: "Open in wallet" });
+    const link = (await open.getAttribute("href")) ?? "";
+
+    await checkout.context().setOffline(true);
+    await checkout.getByText("do not pay again").waitFor();
+    expect(await open.isVisible()).toBe(false);
+    await checkout.context().setOffline(false);
+    await open.waitFor();
 
     const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
     await wallet.create();
     await wallet.getTestFunds();
-    await wallet.reviewRequest((await open.getAttribute("href")) ?? "");
+    await wallet.reviewRequest(link);
     await page.getByRole("button", { name: "Hold to send 2.5 MOB" }).waitFor();
     await wallet.confirm();
     await wallet.waitForStatus("confirmed");

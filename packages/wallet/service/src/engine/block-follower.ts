@@ -131,12 +131,19 @@ export class BlockFollower {
 
   updateStatus(): Omit<SyncStatus, "unservedAccountIds"> {
     const active = [...this.#active.values()];
-    const hasBacklog = this.#options.feed.hasBacklog(active) || active.some(({ opened }) => opened.needsSync);
+    const hasUnlistedOutputs = this.#options.feed.hasBacklog(active);
+    const hasBacklog = hasUnlistedOutputs || active.some(({ opened }) => opened.needsSync);
     const problem = this.chainProblem;
     const storeProblem = this.#storeProblem;
     const isStalled = problem !== undefined || storeProblem !== undefined || this.#options.isStalled();
     const accounts = this.#progress;
-    const status = this.#monitor.update({ heights: this.heights, accounts, hasBacklog, isStalled });
+    const status = this.#monitor.update({
+      heights: this.heights,
+      accounts,
+      hasBacklog,
+      hasUnlistedOutputs,
+      isStalled,
+    });
     if (problem?.code === "LedgerMismatch")
       return { ...status, state: "ledgerMismatch", mismatch: problem.message };
     return storeProblem === undefined ? status : { ...status, state: "storeUnavailable", storeProblem };

@@ -174,6 +174,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       tables,
       findAccount: (id) => this.account(id),
       accounts,
+      readNetworkHeight: () => (this.syncStatus.state === "starting" ? undefined : this.heights.network),
       hasBacklog: (account) => feed.hasBacklog([account]),
       findChainProblem: () => this.#follower.chainProblem,
     });
@@ -307,6 +308,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   removeAccount(id: string): Promise<void> {
     return this.#changes.run(async () => {
       const account = this.account(id);
+      account.opened.requireNotReverted();
       this.#accounts.delete(id);
       this.#admitted.remove(account);
       this.#follower.activate(id);

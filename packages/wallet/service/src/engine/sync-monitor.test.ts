@@ -33,6 +33,19 @@ test("stays ready while it keeps up with a busy network, but not once it stalls"
   expect(at(60, [28n, 28n, 28n], false)).toMatchObject({ state: "unreachable", isReady: false });
 });
 
+test("the age of the deposits grows while the network is silent or a block is unscanned", () => {
+  const at = monitored();
+  const ages = [
+    at(1, [9n, 9n, 9n]),
+    at(11, [9n, 9n, 9n], false),
+    at(12, [10n, 10n, 9n]),
+    at(14, [11n, 11n, 10n]),
+  ];
+  expect(ages).toMatchObject(
+    [0, 10_000, 11_000, 2_000].map((depositAgeMs) => ({ isReady: true, depositAgeMs })),
+  );
+});
+
 test("a lagging node does not hide a block, and an overstated height expires", () => {
   const at = monitored();
   at(0, [9n, 9n, 9n]);

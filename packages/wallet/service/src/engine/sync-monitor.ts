@@ -23,6 +23,8 @@ export interface SyncProgress {
   readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
   /** Whether some outputs have not yet been processed for the deposit feed. */
   readonly hasBacklog: boolean;
+  /** Whether part of that backlog has been received, and may be deposits that the feed lacks. */
+  readonly hasUnlistedOutputs?: boolean;
   /** Whether the ledger sync reports that it cannot follow the network. */
   readonly isStalled: boolean;
 }
@@ -38,7 +40,9 @@ export class SyncMonitor {
   #reports: readonly { readonly blockCount: bigint; readonly at: number }[] = [];
   #hasCaughtUp = false;
   /** The network height that the service is working towards, and when that height was first seen. */
-  #target: { readonly blockCount: bigint; readonly since: number } | undefined;
+  #target: { readonly blockCount: bigint; readonly since: number; readonly reportedAt: number } | undefined;
+  /** The time of the latest response whose blocks are all in the deposit feed. */
+  #completeAt = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -61,18 +65,24 @@ export class SyncMonitor {
   }
 
   /** Records the current progress and returns the status. Call it regularly, because lag is measured between calls. */
-  update({ heights, accounts, hasBacklog, isStalled }: SyncProgress): Omit<SyncStatus, "unservedAccountIds"> {
+  update(progress: SyncProgress): Omit<SyncStatus, "unservedAccountIds"> {
+    const { heights, accounts, hasBacklog, hasUnlistedOutputs = false, isStalled } = progress;
     const now = this.#clock.now();
     let synced = heights.local;
     for (const { scannedBlockCount } of accounts) if (scannedBlockCount < synced) synced = scannedBlockCount;
     const blocksBehind = heights.network - synced;
     const hasReachedTarget = this.#target !== undefined && synced >= this.#target.blockCount;
+    const hasResponse = this.#reports.length > 0;
+    if (hasResponse && !hasUnlistedOutputs) {
+      if (blocksBehind === 0n) this.#completeAt = this.#respondedAt;
+      else if (hasReachedTarget) this.#completeAt = this.#target?.reportedAt ?? this.#completeAt;
+    }
     if (hasReachedTarget || blocksBehind === 0n) this.#target = undefined;
-    if (blocksBehind > 0n) this.#target ??= { blockCount: heights.network, since: now };
+    if (blocksBehind > 0n)
+      this.#target ??= { blockCount: heights.network, since: now, reportedAt: this.#respondedAt };
     const lagMs = now - (this.#target?.since ?? now);
     const isRescanning = accounts.some(({ isInStep }) => !isInStep);
 
-    const hasResponse = this.#reports.length > 0;
     let state: SyncState = "synced";
     if (now - this.#respondedAt > MAX_SILENCE_MS) state = "unreachable";
     else if (!hasResponse) state = "starting";
@@ -92,6 +102,7 @@ export class SyncMonitor {
       syncedBlockCount: synced,
       blocksBehind,
       lagSeconds: Math.floor(lagMs / 1000),
+      depositAgeMs: now - this.#completeAt,
     };
   }
 }

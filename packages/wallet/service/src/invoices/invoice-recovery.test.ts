@@ -86,6 +86,29 @@ test("an invoice is unknown if its account is imported again after the blocks th
   expect((await shop.get(invoice.id)).state).toBe("unknown");
 });
 
+test("an invoice does not expire by the clock while the network is silent", async () => {
+  await using shop = await TestShop.open();
+  const { id } = await shop.create("a");
+  await synced(shop.engine, shop.ledger);
+  const silent = { ...shop.engine.syncStatus, depositAgeMs: 10_000 };
+  vi.spyOn(shop.engine, "syncStatus", "get").mockReturnValue(silent);
+  shop.now = EXPIRY + 9;
+  expect((await shop.get(id)).state).toBe("unknown");
+  shop.now = EXPIRY + 10;
+  expect((await shop.get(id)).state).toBe("expired");
+});
+
+test("an account that starts at a future block cannot create invoices", async () => {
+  await using shop = await TestShop.open();
+  const { id } = await shop.engine.importAccount(
+    { accountKey: AccountKey.random() },
+    { firstBlockIndex: 99n },
+  );
+  await synced(shop.engine, shop.ledger);
+  const { body } = await shop.call("/invoices", { ...shop.terms("a"), account_id: id });
+  expect(body.error.message).toContain("starts at block 99, but the network has 1 blocks");
+});
+
 test("a view-only account counts several payments without memos", async () => {
   await using shop = await TestShop.open();
   await shop.engine.removeAccount(shop.accountId);

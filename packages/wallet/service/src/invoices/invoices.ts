@@ -25,10 +25,13 @@ export class Invoices {
    * by the latter, so that a service that is behind does not report a paid invoice as expired. Call it before reading an invoice.
    */
   readTimes(): Times {
-    const { isReady, lagSeconds } = this.engine.syncStatus;
+    const { isReady, depositAgeMs = Number.POSITIVE_INFINITY } = this.engine.syncStatus;
     const { now } = this;
     // A new block's lag must not reopen an expired invoice, but a corrected clock does.
-    this.#syncedAt = Math.min(now, Math.max(this.#syncedAt, isReady ? now - Math.ceil(lagSeconds) : 0));
+    this.#syncedAt = Math.min(
+      now,
+      Math.max(this.#syncedAt, isReady ? Math.floor((this.clock.now() - depositAgeMs) / 1000) : 0),
+    );
     return { now, syncedAt: this.#syncedAt };
   }
 

@@ -5,7 +5,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { wallClock } from "@mobilecoin-ts/runtime";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { backUpWalletService, restoreWalletService } from "../backup/maintenance.ts";
-import type { WalletEngine } from "../engine/engine.ts";
+import type { SyncStatus, WalletEngine } from "../engine/engine.ts";
 import { invoiceJson } from "../invoices/invoice-json.ts";
 import { openDirectory } from "../run/open-directory.ts";
 import { type ServedEngine, serveEngine } from "../run/serve-engine.ts";
@@ -98,6 +98,13 @@ export class TestShop implements AsyncDisposable {
     this.#parts = new AsyncDisposableStack();
     const options = { passphrase: "correct horse", network: this.ledger, pollInterval: 5, scryptCostLog2: 4 };
     this.engine = await openDirectory(join(this.#directory.path, name), options, this.#parts);
+    // The test clock stands still, so the wait for the network's next response must take no time.
+    const { engine } = this;
+    const syncStatus = () => {
+      const status: SyncStatus = Reflect.get(Object.getPrototypeOf(engine), "syncStatus", engine);
+      return status.isSynced ? { ...status, depositAgeMs: 0 } : status;
+    };
+    Object.defineProperty(engine, "syncStatus", { get: syncStatus, configurable: true });
     const clock = {
       now: () => this.now * 1000,
       sleep: (ms: number, signal?: AbortSignal) => wallClock.sleep(Math.min(ms, 20), signal),

@@ -1,12 +1,13 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
-import type {
-  LedgerHeights,
-  OpenWallet,
-  OpenWalletOptions,
-  ScannedBlock,
-  Subaddresses,
+import {
+  type LedgerHeights,
+  type OpenWallet,
+  type OpenWalletOptions,
+  type ScannedBlock,
+  SdkError,
+  type Subaddresses,
 } from "@mobilecoin-ts/sdk";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { txoSyncResponseFile } from "@mobilecoin-ts/transaction/offline";
@@ -17,6 +18,7 @@ import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import { AccountDeposits } from "../deposits/account-deposits.ts";
 import type { EngineHeights, RecoveryProgress } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
+import { otherStore } from "../ledger/chain-guard.ts";
 import type { FailureFinality } from "../payments/failure-finality.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { Totals } from "../store/tables.ts";
@@ -107,6 +109,7 @@ export class AccountWallet {
   /** The number of `lookAt` calls so far, by which a sync detects calls that were made while it was running. */
   #lookups = 0;
   #finishedLookups: number | undefined;
+  #isReverted = false;
   /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
   readonly #unverified = new Set<string>();
 
@@ -259,7 +262,13 @@ export class AccountWallet {
     return this.#syncs.run(async () => {
       if (this.isClosed) return;
       const lookups = this.#lookups;
-      const blockCount = await this.wallet.catchUp({ signal: this.#closing.signal });
+      const blockCount = await this.wallet
+        .catchUp({ signal: this.#closing.signal })
+        .catch((error: unknown) => {
+          this.#isReverted ||=
+            error instanceof SdkError && error.is("StoredState") && error.data.reason === "reverted";
+          throw error;
+        });
       await this.#applyMigratedKeyImages();
       await this.payments.retryAll(this.#context.onFailure);
       await this.#flush();
@@ -277,6 +286,17 @@ export class AccountWallet {
       this.#finishedLookups = lookups;
       this.#needsSync = this.#lookups !== lookups;
     });
+  }
+
+  /**
+   * Checks that the wallet's state may be discarded. After a devnet revert, that state is the only evidence that the
+   * deposit feed is wrong.
+   *
+   * @throws SdkError `LedgerMismatch`
+   */
+  requireNotReverted(): void {
+    if (this.#isReverted)
+      throw otherStore("the devnet was reverted, and the deposit feed may list discarded payments");
   }
 
   /** The position of the recovery scan, once it has read a block in this process. */

@@ -363,6 +363,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   async #rescan(changes: Partial<AccountRecord>): Promise<void> {
+    this.#opened.requireNotReverted();
     await this.#opened.close();
     // A rescan discards the outputs that a recovery scan found, so the recovery scan must run again.
     const isRecovering = this.#record.isRecovering || this.coverage.kind === "recovered";

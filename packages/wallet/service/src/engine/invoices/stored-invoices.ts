@@ -25,6 +25,8 @@ interface InvoiceContext {
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
   /** Returns whether any of an account's outputs may be waiting to be appended to the deposit feed. */
   readonly hasBacklog: (account: ManagedAccount) => boolean;
+  /** Returns the network's block count, or undefined if the network has not responded yet. */
+  readonly readNetworkHeight: () => bigint | undefined;
   /** Returns the reason why the store may belong to another chain. The deposit feed then lists nothing. */
   readonly findChainProblem: () => ChainProblem | undefined;
 }
@@ -65,6 +67,13 @@ export class StoredInvoices implements InvoiceBook {
       if (existing !== undefined) requireSameTerms(existing, terms);
       if (existing !== undefined && existing.coverage !== "untracked") return existing;
       let { firstBlockIndex } = account;
+      const height = this.#context.readNetworkHeight();
+      if (existing === undefined && height !== undefined && firstBlockIndex > height) {
+        throw new WalletServiceError(
+          "InvalidArgument",
+          `the account starts at block ${firstBlockIndex}, but the network has ${height} blocks, so it would miss the invoice's payments: import it from an earlier block`,
+        );
+      }
       if (account.nextBlockIndex > firstBlockIndex) firstBlockIndex = account.nextBlockIndex;
       const value = existing ?? {
         ...terms,

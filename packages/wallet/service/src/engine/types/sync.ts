@@ -42,6 +42,8 @@ export interface SyncStatus {
   readonly blocksBehind: bigint;
   /** How long the service has been trying to catch up to a block that the network reported, in seconds. */
   readonly lagSeconds: number;
+  /** @internal The deposit feed has every block that the network had this many milliseconds ago. */
+  readonly depositAgeMs?: number;
   /**
    * The ids of the stored accounts whose payments may not be detected: those without Fog if the service has no ledger,
    * and those with more subaddresses than the service can search.

@@ -10,12 +10,13 @@ body { background: var(--ground); color: var(--ink); font: 450 15px/1.5 Inter, s
 main { max-width: 400px; margin: 0 auto; padding: 24px 16px 48px; overflow-wrap: anywhere; }
 main, #details, .request { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
 h1 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 8px; font-size: 40px; font-weight: 600; line-height: 1.15; margin: 4px 0; }
-h1.long { font-size: 24px; }
+h1.long { font-size: min(24px, 5.5vw); }
 h1 small { font-size: 18px; font-weight: 450; }
 header p, dt, summary, .note, #status p { color: var(--second); }
 header .network, #offline, .warning { color: var(--amber); }
 #status { border-top: 1px solid var(--line); padding-top: 16px; }
 h2 { font-size: 18px; font-weight: 600; }
+.stale #status, .stale .request { display: none; }
 .success { color: var(--green); }
 .qr { background: #fff; border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .qr svg { display: block; width: 100%; shape-rendering: crispEdges; }
@@ -40,27 +41,37 @@ function localize() {
     time.textContent = new Date(time.dateTime).toLocaleString([], { dateStyle: "medium", timeStyle: "short" });
 }
 async function load(path) {
-  const response = await fetch(location.pathname + path, { signal: AbortSignal.timeout(10000) });
+  const response = await fetch(location.pathname + path, { signal: AbortSignal.timeout(5000) });
   if (!response.ok) throw new Error(response.statusText);
   return response.text();
 }
+function setStale(isStale) {
+  document.body.classList.toggle("stale", isStale);
+  if (find("offline")) find("offline").hidden = !isStale;
+}
 async function refresh() {
   try {
-    if ((await load("/revision")) !== document.body.dataset.revision) {
+    const revision = await load("/revision");
+    if (revision !== document.body.dataset.revision) {
+      // A notice has a revision of one word, and a different layout.
+      if (!find("status") || !revision.includes(" ")) return location.reload();
       const page = new DOMParser().parseFromString(await load(""), "text/html");
       for (const id of ["status", "details"]) find(id).replaceChildren(...page.getElementById(id).childNodes);
       document.body.dataset.revision = page.body.dataset.revision;
       localize();
     }
-    find("offline").hidden = true;
+    setStale(false);
   } catch {
-    find("offline").hidden = false;
-    // The invoice may be paid by now, so hide its code until the page is loaded again.
-    document.querySelector(".request")?.remove();
-    document.body.dataset.revision = "";
+    setStale(true);
   }
-  setTimeout(refresh, 2000);
 }
 localize();
-if (find("status")) refresh();
+// A payer who returns from the wallet app must not see the code that they have just paid.
+document.addEventListener("visibilitychange", () => document.hidden || refresh());
+(async () => {
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, 2000));
+    await refresh();
+  }
+})();
 `;

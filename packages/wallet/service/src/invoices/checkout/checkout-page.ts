@@ -35,6 +35,13 @@ const MESSAGES: Record<
   paid_late: ["warning", "Paid late", "Your payment arrived after the invoice expired. Contact the seller."],
 };
 
+const NOTICES = {
+  missing: ["Invoice not found", "Check the link, or contact the seller."],
+  unavailable: ["Invoice unavailable", "This page will update when the seller can check for payments again."],
+} as const;
+
+export type Notice = keyof typeof NOTICES;
+
 /** The number of characters above which an amount is set in smaller type, so that it fits on a phone. */
 const LONG_AMOUNT = 12;
 
@@ -60,7 +67,7 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, cha
       <bdi>${reference}</bdi>
     </header>
     <div id="status" role="status"><h2 class="${tone}">${title}</h2><p>${detail}</p></div>
-    <p id="offline" role="alert" hidden>This status may be out of date. Check your connection. The page will keep retrying.</p>
+    <p id="offline" role="alert" hidden>The payment status cannot be loaded. If you have already paid, do not pay again. The page will keep retrying.</p>
     <div id="details">
       ${
         deposits.some((deposit) => deposit.amount.tokenId !== amount.tokenId) &&
@@ -79,9 +86,11 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, cha
   return renderDocument(`Invoice for ${format(amount.value)}`, describeRevision(invoice, state), content);
 }
 
-export function renderNotFound(): Html {
-  const content = html`<h2>Invoice not found</h2><p class="note">Check the link, or ask the seller for a new one.</p>`;
-  return renderDocument("Invoice not found", "", content);
+/** Returns the page that replaces an invoice. Its revision is the name of the notice. */
+export function renderNotice(notice: Notice): Html {
+  const [title, detail] = NOTICES[notice];
+  const content = html`<h2>${title}</h2><p class="note">${detail} If you have already paid, do not pay again.</p>`;
+  return renderDocument(title, notice, content);
 }
 
 function renderRequest(code: string): Html {

@@ -28,17 +28,18 @@ test("the page shows one invoice as text, and requests the remaining amount unti
 });
 
 test.for([
-  ["unreachable", "syncing 0"],
-  ["scanning", "open 0"],
-] as const)("if the service is not ready but %s, the page is %s", async ([state, revision]) => {
+  [{ state: "unreachable", isReady: false }, "syncing 0"],
+  [{ state: "synced", isReady: true, depositAgeMs: 10_000 }, "syncing 0"],
+  [{ state: "scanning", isReady: false }, "open 0"],
+] as const)("if the service's status is %j, the page is %s", async ([status, revision]) => {
   await using shop = await TestShop.open();
   const { id } = await shop.create("a");
   await synced(shop.engine, shop.ledger);
   const { syncStatus } = shop.engine;
-  vi.spyOn(shop.engine, "syncStatus", "get").mockReturnValue({ ...syncStatus, state, isReady: false });
+  vi.spyOn(shop.engine, "syncStatus", "get").mockReturnValue({ ...syncStatus, ...status });
   const page = await (await fetch(`${shop.served.checkoutUrl}/${id}`)).text();
   expect(page).toContain(`data-revision="${revision}"`);
-  expect(page.includes("mob://")).toBe(state === "scanning");
+  expect(page.includes("mob://")).toBe(revision === "open 0");
 });
 
 test("the checkout port serves no API, and no invoice of a removed account", async () => {
@@ -50,5 +51,5 @@ test("the checkout port serves no API, and no invoice of a removed account", asy
   for (const path of ["", "0".repeat(32), `invoices?id=${id}`, "deposits", "wallet/v2", "metrics"])
     expect([await status(path), await status(path, "POST")]).toEqual([404, 404]);
   await shop.engine.removeAccount(shop.accountId);
-  expect(await status(id)).toBe(404);
+  expect(await status(id)).toBe(503);
 });

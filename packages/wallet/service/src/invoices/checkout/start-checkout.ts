@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import {
   type HttpContext,
@@ -8,11 +9,16 @@ import {
   sendText,
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
-import { WalletServiceError } from "../../engine/error.ts";
 import type { InvoiceStatus } from "../invoice-state.ts";
 import type { Invoices } from "../invoices.ts";
 import { SCRIPT, STYLE } from "./checkout-assets.ts";
-import { type CheckoutState, describeRevision, renderCheckout, renderNotFound } from "./checkout-page.ts";
+import {
+  type CheckoutState,
+  describeRevision,
+  type Notice,
+  renderCheckout,
+  renderNotice,
+} from "./checkout-page.ts";
 
 export interface CheckoutAddress {
   /** The address to listen on. Defaults to `127.0.0.1`. */
@@ -29,6 +35,9 @@ interface CheckoutOptions extends CheckoutAddress {
 /** The waits in milliseconds before a page is served without its code. A new invoice is usually searched by then. */
 const SYNC_DELAYS_MS = [50, 100, 200, 400, 800];
 
+/** The age of the deposits above which a page hides its code. A healthy service queries the network every 2 seconds. */
+const MAX_DEPOSIT_AGE_MS = 7_000;
+
 const allow = (source: string) => `'sha256-${createHash("sha256").update(source).digest("base64")}'`;
 
 /**
@@ -39,43 +48,50 @@ const allow = (source: string) => `'sha256-${createHash("sha256").update(source)
 export function startCheckout(invoices: Invoices, options: CheckoutOptions): Promise<HttpServer> {
   const { host = "127.0.0.1", port, chainId, logger } = options;
   const policy = `default-src 'none'; style-src ${allow(STYLE)}; script-src ${allow(SCRIPT)}; connect-src 'self'; base-uri 'none'; frame-ancestors 'none'`;
-  const sendPage = async (c: HttpContext, status: number, page: ReturnType<typeof renderNotFound>) => {
+  const sendPage = async (c: HttpContext, status: number, page: ReturnType<typeof renderNotice>) => {
     c.env.outgoing.setHeader("content-security-policy", policy);
     // The URL is the only secret that protects the invoice.
     c.env.outgoing.setHeader("referrer-policy", "no-referrer");
     return send(c, status, "text/html; charset=utf-8", String(await page));
   };
   const app = httpApp();
+  const sendNotice = (c: HttpContext, notice: Notice) =>
+    sendPage(c, notice === "missing" ? 404 : 503, renderNotice(notice));
   app.get("/:id{[0-9a-f]{32}}/revision", async (c) => {
     const found = await findCheckout(invoices, c.req.param("id"));
-    return found ? sendText(c, 200, describeRevision(found.invoice, found.state)) : sendText(c, 404, "");
+    return sendText(c, 200, typeof found === "string" ? found : describeRevision(found.invoice, found.state));
   });
   app.get("/:id{[0-9a-f]{32}}", async (c) => {
     let found = await findCheckout(invoices, c.req.param("id"));
     for (const delay of SYNC_DELAYS_MS) {
-      if (found?.state !== "syncing") break;
+      if (typeof found === "string" || found.state !== "syncing") break;
       await invoices.clock.sleep(delay);
       found = await findCheckout(invoices, found.invoice.id);
     }
-    if (found === undefined) return sendPage(c, 404, renderNotFound());
+    if (typeof found === "string") return sendNotice(c, found);
     return sendPage(c, 200, renderCheckout(found.invoice, found.state, chainId));
   });
-  app.get("*", (c) => sendPage(c, 404, renderNotFound()));
+  app.get("*", (c) => sendNotice(c, "missing"));
   return startHttpServer({ host, port, app, logger, acceptsAnyHost: () => true });
 }
 
-async function findCheckout(invoices: Invoices, id: string) {
+async function findCheckout(
+  invoices: Invoices,
+  id: string,
+): Promise<{ readonly invoice: InvoiceStatus; readonly state: CheckoutState } | Notice> {
   try {
     const invoice = await invoices.get(id);
     const state = findState(invoices, invoice);
-    return state && { invoice, state };
+    return state === undefined ? "unavailable" : { invoice, state };
   } catch (error) {
-    if (error instanceof WalletServiceError && error.code === "InvoiceNotFound") return undefined;
+    const code = error instanceof CodedError ? error.code : undefined;
+    if (code === "InvoiceNotFound") return "missing";
+    if (code === "LedgerMismatch" || code === "NotSynced") return "unavailable";
     throw error;
   }
 }
 
-/** Returns the state of an invoice's page, if it has one. The page requests a payment only if none may have been missed. */
+/** Returns the state of an invoice's page, if it is tracked. The page requests a payment only if none may have been missed. */
 function findState({ engine }: Invoices, invoice: InvoiceStatus): CheckoutState | undefined {
   const { state, coverage } = invoice;
   if (state === "unknown") return coverage === "untracked" ? undefined : "checking";
@@ -83,8 +99,9 @@ function findState({ engine }: Invoices, invoice: InvoiceStatus): CheckoutState 
   const { syncStatus, heights, accounts } = engine;
   // Importing or rescanning another account does not delay this account's deposits.
   const isCurrent =
-    syncStatus.isReady ||
-    (syncStatus.state === "scanning" &&
+    (syncStatus.isReady && (syncStatus.depositAgeMs ?? 0) <= MAX_DEPOSIT_AGE_MS) ||
+    (!syncStatus.isReady &&
+      syncStatus.state === "scanning" &&
       accounts.some(
         ({ id, nextBlockIndex }) => id === invoice.accountId && nextBlockIndex >= heights.network,
       ));
