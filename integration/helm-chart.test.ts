@@ -130,6 +130,8 @@ test.each([
   [{ fog: { shards: ["0-10", "11-20"] } }, "starts at 10, got 11-20"],
   [{ fog: { view: { capacity: 50_000_000 } } }, "raise fog.view.partitions"],
   [{ enclaves: "sgx", fog: { view: { capacity: 30_000_000 } } }, "sign a larger enclave"],
+  [{ fog: { ingest: { userCapacity: 67_108_864 } } }, "the maximum is 45 million"],
+  [{ enclaves: "sgx", resources: { "fog-view-store": { memory: "2Gi" } } }, "below the 16 GiB"],
   [{ fog: { overseer: { cluster: "fog-ingest-b" } } }, "must name one of fog.ingest.clusters"],
   [{ gateway: { host: "explorer.example.com" } }, "explorer.example.com is used twice"],
   [{ chainId: "main" }, "rejects simulated enclaves"],

@@ -105,6 +105,12 @@ function* upgradeAndUninstall(site: Installation): Checks {
       const pinned = { image: NEXT_IMAGE, fog: { ingest: { clusters: [{ name: "fog-ingest", image }] } } };
       const upgradeWith = (values: object) => site.helm("upgrade", { ...pinned, ...values });
       await rejects(upgradeWith({ consensus: { disk: "1Ti" } }), /has size 512Gi/);
+      await rejects(upgradeWith({ postgres: { backupDisk: "1Gi" } }), /the volume backups/);
+      const { ingest } = pinned.fog;
+      await rejects(
+        upgradeWith({ fog: { ingest: { ...ingest, userCapacity: 1000 } } }),
+        /cluster's userCapacity/,
+      );
       await rejects(upgradeWith({ storageClass: "other" }), /restore the values/);
       await rejects(upgradeWith({ enclaves }), /list a new cluster instead/);
       notEqual(await site.get("deployment/gateway", IMAGE), NEXT_IMAGE);

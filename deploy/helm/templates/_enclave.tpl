@@ -16,6 +16,10 @@ enclave's tables, and `hostGiB`, the memory that the host process needs next to 
   {{- if gt $tableGiB $size -}}
     {{- fail (printf "%s needs at least %d GiB, but sgx.enclaveGiB.%s is %d: sign a larger enclave or lower the capacity" .name $tableGiB .pod.enclave $size) -}}
   {{- end -}}
+  {{- $limit := dig .name "memory" "" $values.resources | toString | include "mobilecoin.mebibytes" -}}
+  {{- if and (regexMatch "^[0-9]{1,9}$" $limit) (lt (atoi $limit) (mul $size 1024 | int)) -}}
+    {{- fail (printf "resources.%s.memory is below the %d GiB that its enclave commits at startup: raise or remove it" .name $size) -}}
+  {{- end -}}
   {{- $gib = add $size (.hostGiB | default 1) -}}
   {{- $mount = "{ name: aesmd-socket, mountPath: /var/run/aesmd }" -}}
 {{- end -}}

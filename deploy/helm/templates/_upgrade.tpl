@@ -6,13 +6,17 @@ must be rejected while the chart is rendered. `helm template` has no cluster to 
 {{/* Fails if a StatefulSet's volume claims would change, which Kubernetes forbids. Takes a pod description with `disks`. */}}
 {{- define "mobilecoin.requireSameDisks" -}}
 {{- range lookup "apps/v1" "StatefulSet" .root.Release.Namespace .name | dig "spec" "volumeClaimTemplates" list }}
-  {{- $class := $.root.Values.storageClass }}
-  {{- $size := get $.disks .metadata.name }}
-  {{- $oldClass := .spec.storageClassName | default "" }}
-  {{- $oldSize := .spec.resources.requests.storage }}
-  {{- if or (ne $class $oldClass) (ne (include "mobilecoin.mebibytes" $size) (include "mobilecoin.mebibytes" $oldSize)) }}
-    {{- fail (printf "the volume %s of %s has size %s and storage class %q, but the values specify %s and %q: restore the values, or resize the disk as docs/operators/kubernetes-upgrades.md describes" .metadata.name $.name $oldSize $oldClass $size $class) }}
-  {{- end }}
+  {{- include "mobilecoin.requireSameClaim" (dict "root" $.root "owner" $.name "claim" . "size" (get $.disks .metadata.name)) }}
+{{- end }}
+{{- end }}
+
+{{/* Fails if an installed claim or claim template differs from the values. Takes `root`, `owner`, `claim` and `size`. */}}
+{{- define "mobilecoin.requireSameClaim" -}}
+{{- $class := .root.Values.storageClass }}
+{{- $oldClass := .claim.spec.storageClassName | default "" }}
+{{- $oldSize := .claim.spec.resources.requests.storage }}
+{{- if or (ne $class $oldClass) (ne (include "mobilecoin.mebibytes" .size) (include "mobilecoin.mebibytes" $oldSize)) }}
+  {{- fail (printf "the volume %s of %s has size %s and storage class %q, but the values specify %s and %q: restore the values, or resize the disk as docs/operators/kubernetes-upgrades.md describes" .claim.metadata.name .owner $oldSize $oldClass .size $class) }}
 {{- end }}
 {{- end }}
 
@@ -34,6 +38,10 @@ must be rejected while the chart is rendered. `helm template` has no cluster to 
     {{- end }}
     {{- if and (not $.image) (ne .image $values.image) }}
       {{- fail (printf "%s runs %s, and would lose its ingress key if %s has a different enclave: set the cluster's image in fog.ingest.clusters, as docs/operators/kubernetes-upgrades.md describes" $.name .image $values.image) }}
+    {{- end }}
+    {{- $capacity := dict "name" "MC_USER_CAPACITY" "value" (int64 $values.fog.ingest.userCapacity | toString) }}
+    {{- if and $.image (ne $.image $values.image) (not $.userCapacity) (not (has $capacity .env)) }}
+      {{- fail (printf "%s is pinned to an enclave that may be too small for the new fog.ingest.userCapacity: set the cluster's userCapacity in fog.ingest.clusters" $.name) }}
     {{- end }}
   {{- end }}
 {{- end }}

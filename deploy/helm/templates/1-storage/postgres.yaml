@@ -25,6 +25,9 @@
         - { name: run, emptyDir: {} }
 ---
 {{ include "mobilecoin.service" (dict "root" $ "name" $pod.name "ports" (dict "postgres" 5432)) }}
+{{- with lookup "v1" "PersistentVolumeClaim" $.Release.Namespace "backups" }}
+  {{- include "mobilecoin.requireSameClaim" (dict "root" $ "owner" "recovery-database-backup" "claim" . "size" $.Values.postgres.backupDisk) }}
+{{- end }}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim

@@ -7,11 +7,12 @@ Helm cannot tell whether a key is still in service, so no upgrade, rollback or u
 {{- $ingest := .Values.fog.ingest }}
 {{- range $cluster := $ingest.clusters }}
 {{- $labels := dict "app" "fog-ingest" "instance" .name }}
-{{- $pod := dict "root" $ "app" "fog-ingest" "name" .name "image" .image "metricsPort" 8000 "spreadBy" $labels
+{{- $pod := dict "root" $ "app" "fog-ingest" "name" .name "image" .image "userCapacity" .userCapacity "metricsPort" 8000 "spreadBy" $labels
   "replicas" (.replicas | default $ingest.replicas | int) "strategy" "OnDelete" "keep" true
   "enclave" "fog-ingest" "sealFolder" "/state" "disks" (dict "blocks" $.Values.ledger.disk "state" "1Gi") }}
 {{- include "mobilecoin.requireSameEnclave" $pod }}
 {{- $capacity := .userCapacity | default $ingest.userCapacity | int64 }}
+{{- if gt $capacity 45000000 }}{{ fail (printf "the user capacity of %s is %d, but the maximum is 45 million" .name $capacity) }}{{ end }}
 {{- $domain := printf "%s.%s.svc" .name $.Release.Namespace }}
 {{- $peers := list }}
 {{- range until $pod.replicas }}{{ $peers = append $peers (printf "insecure-igp://%s-%d.%s:8090/" $cluster.name . $domain) }}{{ end }}

@@ -35,9 +35,10 @@ export function parseReportSigner(chain: string, key: string, now: Date): Report
     ({ leafPublicKey } = verifyReportChain(certificates, now));
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
+    const detail = cause.cause instanceof Error ? `: ${cause.cause.message}` : "";
     throw new SigningFilesError(
       "Chain",
-      `senders would reject the certificate chain: ${cause.message}`,
+      `senders would reject the certificate chain at ${now.toISOString()}: ${cause.message}${detail}`,
       cause,
     );
   }

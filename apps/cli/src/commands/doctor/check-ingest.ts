@@ -84,10 +84,15 @@ export function compareIngestServers(
       "pass the active server's URI too; if there is none, read the servers' logs, then run: mobilecoin fog-ingest-client activate",
     );
   }
-  for (const published of new Set(servers.flatMap(({ publishedKeys }) => publishedKeys))) {
+  // Metrics show only whether a key has a holder, because a server's admin and client ports cannot be matched.
+  const reported = results.flatMap(({ state }) => [...(state.heldKeys ?? [])]);
+  const held = new Set(reported.filter(([, isHeld]) => isHeld).map(([key]) => key));
+  const unheld = reported.map(([key]) => key).filter((key) => !held.has(key));
+  for (const published of new Set([...servers.flatMap(({ publishedKeys }) => publishedKeys), ...unheld])) {
     const about = `ingress key ${published}`;
     const holders = servers.filter(({ key }) => key === published);
     if (holders.length === 0) {
+      if (held.has(published)) continue;
       findings.problem(
         about,
         "none of the given ingest servers holds this published key, and Fog view waits for its blocks",

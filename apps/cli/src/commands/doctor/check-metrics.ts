@@ -1,5 +1,5 @@
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
-import { checkDiskSpace } from "./check-files.ts";
+import { checkDiskSpace, checkExpiry } from "./check-files.ts";
 import { reportMissingKey } from "./check-ingest.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
@@ -54,12 +54,15 @@ export function checkMetrics(check: ServerCheck, text: string, stallReason?: str
   checkQuorum(check, metrics);
   checkLedgerSync(check, metrics, stallReason);
   checkFog(check, metrics);
+  checkCertificates(check, metrics);
+  const held = metrics.by("fog_ingest_key_held", "ingress_key");
+  const heldKeys = new Map(held.map(([key, value]) => [key, value === 1]));
   const blocks =
     metrics.value("wallet_service_local_blocks") ?? metrics.value("ledger_db_gauge", "num_blocks") ?? 0;
-  if (!Number.isSafeInteger(blocks) || blocks === 0) return {};
+  if (!Number.isSafeInteger(blocks) || blocks === 0) return { heldKeys };
   const advice =
     "if the server has just started, wait for it to catch up; otherwise check its peers and archives, or the process that writes its ledger";
-  return { height: { subject: "the server", blockCount: BigInt(blocks), advice } };
+  return { heldKeys, height: { subject: "the server", blockCount: BigInt(blocks), advice } };
 }
 
 function checkResources({ findings, about }: ServerCheck, metrics: Metrics): void {
@@ -77,6 +80,18 @@ function checkResources({ findings, about }: ServerCheck, metrics: Metrics): voi
   const sizes = new Map(metrics.by("disk_size_bytes", "path"));
   for (const [path, free] of metrics.by("disk_available_bytes", "path")) {
     if (free < MIN_FREE_DISK_SHARE * (sizes.get(path) ?? 0)) checkDiskSpace(findings, about, path, free);
+  }
+}
+
+function checkCertificates({ findings, about }: ServerCheck, metrics: Metrics): void {
+  const name = "certificate_expiry_timestamp_seconds";
+  const kinds = metrics.by(name, "kind");
+  for (const [i, [subject, seconds]] of metrics.by(name, "source").entries()) {
+    const date = new Date(seconds * 1000);
+    // Attestation collateral is always short-lived, and the server renews it.
+    if (kinds[i]?.[0] === "attestation_collateral" || Number.isNaN(date.getTime())) continue;
+    const advice = "renew it as described in Certificate expiry in docs/operators/monitoring.md";
+    checkExpiry(findings, about, { subject, validTo: date.toISOString() }, advice);
   }
 }
 

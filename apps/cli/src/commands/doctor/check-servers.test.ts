@@ -243,7 +243,6 @@ test.each<[string[], RegExp]>([
   [["fog_recovery_db_replication_unsafe 1"], /^warning: .* replication is unsafe/],
   [["fog_recovery_db_replication_wait_seconds 30"], /^problem: .* standby for 30 s/],
   [["fog_recovery_db_connections_lost 2"], /^warning: 2 connections to the recovery database/],
-  [['fog_ingest_key_held{ingress_key="01"} 0'], /^problem: the server does not hold a published/],
   [['fog_ingest{op="blocks_lost_count"} 3'], /^warning: the recovery database lost 3 blocks/],
   [['fog_view_gauge{op="loading_has_stopped"} 1'], /^problem: the store has stopped loading/],
   [["process_open_fds 230", "process_max_fds 256"], /^problem: .* file descriptors: 230 .* 256$/],
@@ -285,6 +284,30 @@ test.each<[string[], RegExp]>([
   ],
 ])("diagnoses the metrics %j", async (lines, finding) => {
   expect(await doctor(await serveMetrics(...lines))).toEqual([expect.stringMatching(finding)]);
+});
+
+test("finds a published key that no server holds from their metrics", async () => {
+  const serveHolder = (first: number, second: number) =>
+    serveMetrics(
+      `fog_ingest_key_held{ingress_key="01"} ${first}`,
+      `fog_ingest_key_held{ingress_key="02"} ${second}`,
+    );
+  const [old, current] = [await serveHolder(1, 0), await serveHolder(0, 1)];
+  expect(await doctor(old, current)).toEqual([]);
+  expect(await doctor(old, current, await serveHolder(0, 0))).toEqual([
+    expect.stringMatching(/^problem: the server does not hold a published/),
+  ]);
+  expect(await doctor(current)).toEqual([
+    expect.stringMatching(/^problem: none of the given ingest servers holds/),
+  ]);
+});
+
+test("reports an expired certificate from a server's metrics", async () => {
+  const expiry = (kind: string) =>
+    `certificate_expiry_timestamp_seconds{kind="${kind}",source="chain.pem"} 1`;
+  expect(await doctor(await serveMetrics(expiry("attestation_collateral"), expiry("report_chain")))).toEqual([
+    expect.stringMatching(/^problem: the certificate of chain.pem expired on 1970/),
+  ]);
 });
 
 test("reports an unreachable database without its password", async () => {

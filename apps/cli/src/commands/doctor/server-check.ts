@@ -29,6 +29,8 @@ export interface ServerState {
   /** The settings that all consensus nodes in a network must share, as comparable strings. */
   readonly rules?: Readonly<Record<string, string>>;
   readonly ingest?: IngestState;
+  /** Whether an ingest server holds each published key, by key in hex, according to its metrics. */
+  readonly heldKeys?: ReadonlyMap<string, boolean>;
   /** Whether a wallet service holds its store or is waiting for it. */
   readonly walletRole?: "active" | "standby";
   /** Whether the server reported that it is not ready, which a healthy server may do briefly. */

@@ -64,6 +64,14 @@ test("obtains evidence at startup and renews it after 18 hours", async () => {
   expect(state.quotes).toBe(2);
 });
 
+test("renews evidence once after a clock that was ahead is corrected", async () => {
+  const { state, options } = parts();
+  await using _ = await ReportCache.start(options);
+  vi.setSystemTime(Date.now() - 3 * HOUR);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(state.kept).toHaveLength(2);
+});
+
 test("renews evidence on request and restarts the renewal interval", async () => {
   const { state, options } = parts();
   await using cache = await ReportCache.start(options);

@@ -9,6 +9,9 @@ const RENEW_AFTER_MS = 18 * 3_600_000;
 
 /** Collateral that expires within the margin is requested again at the shorter interval, until a newer one arrives. */
 const EXPIRY_MARGIN_MS = 24 * 3_600_000;
+
+/** The backward clock step, in milliseconds, above which the evidence is renewed. */
+const MAX_CLOCK_STEP_MS = 600_000;
 const RENEW_EXPIRING_AFTER_MS = 10 * 60_000;
 
 /** The interval between checks for whether the evidence is due for renewal. */
@@ -60,6 +63,8 @@ export class ReportCache implements AsyncDisposable {
   readonly #tracking = trackExpiry("attestation_collateral", () => this.#expiry);
   #expiry: CollateralExpiry;
   #renewedAt: number;
+  /** The date of the last renewal, in milliseconds since the Unix epoch. */
+  #renewedOn = Date.now();
   #failures = 0;
   /** The earliest time at which a failed renewal may be retried. */
   #retryAt = 0;
@@ -108,7 +113,9 @@ export class ReportCache implements AsyncDisposable {
     const now = this.#now;
     const isExpiring = Math.min(...Object.values(this.#expiry)) < Date.now() + EXPIRY_MARGIN_MS;
     const maxAgeMs = isExpiring ? RENEW_EXPIRING_AFTER_MS : RENEW_AFTER_MS;
-    const isDue = now - this.#renewedAt > maxAgeMs && now >= this.#retryAt;
+    // Simulated evidence is dated by this clock, so it is not yet valid after a clock that was ahead is corrected.
+    const isPostdated = this.#renewedOn > Date.now() + MAX_CLOCK_STEP_MS;
+    const isDue = (isPostdated || now - this.#renewedAt > maxAgeMs) && now >= this.#retryAt;
     if (this.#renewing !== undefined || !isDue) return;
     this.#renewing = renew(this.#options, this.#closing.signal)
       .then(
@@ -151,6 +158,7 @@ export class ReportCache implements AsyncDisposable {
     this.#expiry = expiry;
     this.#failures = 0;
     this.#renewedAt = this.#now;
+    this.#renewedOn = Date.now();
   }
 
   async close(): Promise<void> {
