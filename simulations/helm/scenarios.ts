@@ -12,6 +12,7 @@ export const OLD_RELEASE = "8f8a040";
 const OLD_FILES = ["0-namespace", "1-storage", "2-consensus", "2-migrations", "3-fog"];
 const NEXT_IMAGE = "registry.example.com/mobilecoin-ts:next";
 const IMAGE = ".spec.template.spec.containers[0].image";
+const USER_CAPACITY = '.spec.template.spec.containers[0].env[?(@.name=="MC_USER_CAPACITY")].value';
 const DURABLE = "persistentvolumeclaims,statefulsets,deployments,services,ingresses";
 const INGEST_KINDS = "statefulset,service,pdb,networkpolicy";
 const INGEST_PODS = "pods --selector instance=fog-ingest";
@@ -84,6 +85,11 @@ async function applyOldRelease(site: Installation): Promise<void> {
 
 function* upgradeAndUninstall(site: Installation): Checks {
   const next = { name: "fog-ingest-b" };
+  const pinCluster = async () => ({
+    name: "fog-ingest",
+    image: await site.get("statefulset/fog-ingest", IMAGE),
+    userCapacity: Number(await site.get("statefulset/fog-ingest", USER_CAPACITY)),
+  });
   const upgrade = (clusters: readonly object[]) =>
     site.helm("upgrade", {
       image: NEXT_IMAGE,
@@ -101,14 +107,14 @@ function* upgradeAndUninstall(site: Installation): Checks {
     "helm upgrade rejects other disks and another kind of enclave before it changes anything",
     async () => {
       const enclaves = site.example === "sgx" ? "simulated" : "sgx";
-      const image = await site.get("statefulset/fog-ingest", IMAGE);
-      const pinned = { image: NEXT_IMAGE, fog: { ingest: { clusters: [{ name: "fog-ingest", image }] } } };
+      const old = await pinCluster();
+      const pinned = { image: NEXT_IMAGE, fog: { ingest: { clusters: [old] } } };
       const upgradeWith = (values: object) => site.helm("upgrade", { ...pinned, ...values });
       await rejects(upgradeWith({ consensus: { disk: "1Ti" } }), /has size 512Gi/);
       await rejects(upgradeWith({ postgres: { backupDisk: "1Gi" } }), /the volume backups/);
-      const { ingest } = pinned.fog;
+      const ingest = { clusters: [{ name: old.name, image: old.image }] };
       await rejects(
-        upgradeWith({ fog: { ingest: { ...ingest, userCapacity: 1000 } } }),
+        upgradeWith({ fog: { ingest: { ...ingest, userCapacity: 2048 } } }),
         /cluster's userCapacity/,
       );
       await rejects(upgradeWith({ storageClass: "other" }), /restore the values/);
@@ -119,7 +125,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
   yield [
     "helm upgrade changes the image and a host, and adds an ingest cluster next to the old one",
     async () => {
-      const old = { name: "fog-ingest", image: await site.get("statefulset/fog-ingest", IMAGE) };
+      const old = await pinCluster();
       await site.preserving(DURABLE, () => upgrade([old, next]));
       await site.waitForPods();
       for (const object of [
