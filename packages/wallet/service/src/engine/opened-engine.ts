@@ -174,7 +174,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       tables,
       findAccount: (id) => this.account(id),
       accounts,
-      readNetworkHeight: () => (this.syncStatus.state === "starting" ? undefined : this.heights.network),
+      readNetworkHeight: () =>
+        ["starting", "unreachable"].includes(this.syncStatus.state) ? undefined : this.heights.network,
       hasBacklog: (account) => feed.hasBacklog([account]),
       findChainProblem: () => this.#follower.chainProblem,
     });

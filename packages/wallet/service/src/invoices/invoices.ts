@@ -27,11 +27,9 @@ export class Invoices {
   readTimes(): Times {
     const { isReady, depositAgeMs = Number.POSITIVE_INFINITY } = this.engine.syncStatus;
     const { now } = this;
+    const completeAt = isReady ? Math.floor((this.clock.now() - depositAgeMs) / 1000) : 0;
     // A new block's lag must not reopen an expired invoice, but a corrected clock does.
-    this.#syncedAt = Math.min(
-      now,
-      Math.max(this.#syncedAt, isReady ? Math.floor((this.clock.now() - depositAgeMs) / 1000) : 0),
-    );
+    this.#syncedAt = Math.min(now, Math.max(this.#syncedAt, completeAt));
     return { now, syncedAt: this.#syncedAt };
   }
 

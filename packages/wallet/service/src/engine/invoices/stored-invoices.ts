@@ -25,7 +25,7 @@ interface InvoiceContext {
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
   /** Returns whether any of an account's outputs may be waiting to be appended to the deposit feed. */
   readonly hasBacklog: (account: ManagedAccount) => boolean;
-  /** Returns the network's block count, or undefined if the network has not responded yet. */
+  /** Returns the network's block count, or undefined if the network is not responding. */
   readonly readNetworkHeight: () => bigint | undefined;
   /** Returns the reason why the store may belong to another chain. The deposit feed then lists nothing. */
   readonly findChainProblem: () => ChainProblem | undefined;
