@@ -127,6 +127,12 @@ describe("combineValues", () => {
     expect(combineValues(mints(many), lookups([], ownConfig))).toEqual(mints(many.toReversed().slice(0, 10)));
   });
 
+  it("skips a mint that would exceed its token's total limit together with earlier ones", () => {
+    const txs = [mintTx(1, 70), mintTx(2, 80), mintTx(3, 80), mintTx(4, 80, 2)];
+    const limited = { ...lookups([], ownConfig), remainingMintLimit: () => 150n };
+    expect(combineValues(mints(txs), limited)).toEqual(mints(txs.toSpliced(2, 1)));
+  });
+
   it("skips mints that have no configuration, without consuming their nonce", () => {
     const [orphan, twin] = [mintTx(1, 1), mintTx(1, 2)];
     const found = combineValues(

@@ -26,6 +26,8 @@ export interface CombineLookups {
   txOf(hash: Uint8Array): CombinableTx | undefined;
   /** Returns the active mint configuration that a mint transaction counts against, or undefined if there is none. */
   mintConfigOf(tx: MintTx): MintConfig | undefined;
+  /** Returns the amount that a token's total mint limit still allows. Without this lookup, that limit is not applied. */
+  readonly remainingMintLimit?: (tokenId: bigint) => bigint;
 }
 
 /**
@@ -108,9 +110,14 @@ function combineMintConfigTxs(txs: readonly MintConfigTx[]): MintConfigTx[] {
 
 /**
  * Selects the mints for a block. Mint limits are checked against the ledger, so each configuration can be used only
- * once per block.
+ * once per block. Unlike in the reference, mints that together exceed a token's total limit are not combined, because
+ * every node would stop at that block.
  */
-function combineMintTxs(txs: readonly MintTx[], { mintConfigOf }: CombineLookups): MintTx[] {
+function combineMintTxs(
+  txs: readonly MintTx[],
+  { mintConfigOf, remainingMintLimit }: CombineLookups,
+): MintTx[] {
+  const minted = new Map<bigint, bigint>();
   const nonces = new Set<string>();
   const configs = new Set<string>();
   const retained: MintTx[] = [];
@@ -121,6 +128,10 @@ function combineMintTxs(txs: readonly MintTx[], { mintConfigOf }: CombineLookups
     if (config === undefined) continue;
     const configKey = bytesToHex(mintConfigCodec.encode(config));
     if (configs.has(configKey)) continue;
+    const { tokenId, amount } = tx.prefix;
+    const total = (minted.get(tokenId) ?? 0n) + amount;
+    if (total > (remainingMintLimit?.(tokenId) ?? total)) continue;
+    minted.set(tokenId, total);
     nonces.add(nonceKey(tx));
     configs.add(configKey);
     retained.push(tx);

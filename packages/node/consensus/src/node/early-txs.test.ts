@@ -30,3 +30,16 @@ test("stores at most 1000 transactions", () => {
   for (let i = 0; i < 1_001; i++) early.keep(txContext(i), undefined);
   expect(early.take()).toHaveLength(1_000);
 });
+
+test("stores at most 64 MiB, and does not extend a transaction's wait when it is stored again", () => {
+  const clock = new TestClock();
+  const early = new EarlyTxs<undefined>(clock);
+  const locallyEncryptedTx = new Uint8Array(2 ** 25);
+  const contexts = [1, 2, 3].map((number) => ({ ...txContext(number), locallyEncryptedTx }));
+  const counts = [20_000, 20_000].map((ms) => {
+    for (const context of contexts) early.keep(context, undefined);
+    clock.advance(ms);
+    return early.take().length;
+  });
+  expect(counts).toEqual([2, 0]);
+});

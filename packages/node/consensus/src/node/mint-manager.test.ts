@@ -70,6 +70,7 @@ describe("a mint", () => {
 
     appendMints(ledger.store, { mintTxs: [manager.configured(mintTx(1))!] });
     expect(manager.refusalOfMintTx(mintTx(1))).toEqual({ code: "NonceAlreadyUsed" });
+    expect(manager.remainingLimit(config.prefix.tokenId)).toBe(990n);
     expect(manager.refusalOfMintTx(mintTx(2, { amount: 91n }))).toEqual({ code: "AmountExceedsMintLimit" });
     expect(manager.refusalOfMintTx(mintTx(2, { amount: 90n }))).toBeUndefined();
   });

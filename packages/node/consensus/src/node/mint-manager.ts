@@ -82,6 +82,16 @@ export class MintManager {
     }
   }
 
+  /** Returns the amount that a token's total mint limit still allows. */
+  remainingLimit(tokenId: bigint): bigint {
+    const active = this.#store.activeMintConfigs(tokenId);
+    if (active === undefined) return 0n;
+    return active.configs.reduce(
+      (left, { totalMinted }) => left - totalMinted,
+      active.mintConfigTx.prefix.totalMintLimit,
+    );
+  }
+
   #context() {
     return { blockVersion: this.#blockVersion, blockIndex: this.#store.blockCount() };
   }

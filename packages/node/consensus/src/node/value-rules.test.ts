@@ -20,25 +20,31 @@ const config = mintConfigTx(1);
 const configured = { mintConfigTx: config, mintConfig: config.prefix.configs[0]! };
 
 const tx = ({ txHash: hash }: typeof cheap): ConsensusValue => ({ kind: "txHash", hash });
-const mint: ConsensusValue = { kind: "mintTx", tx: mintTx(1) };
+const mint = { kind: "mintTx", tx: mintTx(1) } as const;
+const NO_MINTS = { configured: () => undefined, remainingLimit: () => 0n };
+const allowing = (amount: bigint) => ({
+  configured: (mintTx: typeof mint.tx) => ({ ...configured, mintTx }),
+  remainingLimit: () => amount,
+});
 
 test("orders transactions by fee and omits double spends", () => {
-  const mintManager = { configured: () => undefined };
+  const mintManager = NO_MINTS;
   expect(combineNodeValues([cheap, doubleSpend, expensive].map(tx), txManager, mintManager)).toEqual(
     [expensive, cheap].map(tx),
   );
 });
 
 test("returns no ballot values while a transaction is missing", () => {
-  const mintManager = { configured: () => undefined };
+  const mintManager = NO_MINTS;
   expect(combineNodeValues([tx(cheap), tx(wellFormedContext(4))], txManager, mintManager)).toBeUndefined();
 });
 
-test("omits a mint that has no configuration", () => {
+test("omits a mint that has no configuration or exceeds the total limit", () => {
   const combined = (mintManager: Parameters<typeof combineNodeValues>[2]) =>
     combineNodeValues([mint, tx(cheap)], txManager, mintManager);
-  expect(combined({ configured: (mintTx) => ({ ...configured, mintTx }) })).toEqual([tx(cheap), mint]);
-  expect(combined({ configured: () => undefined })).toEqual([tx(cheap)]);
+  expect(combined(allowing(mint.tx.prefix.amount))).toEqual([tx(cheap), mint]);
+  expect(combined(allowing(mint.tx.prefix.amount - 1n))).toEqual([tx(cheap)]);
+  expect(combined(NO_MINTS)).toEqual([tx(cheap)]);
 });
 
 test("limits the union of many proposals to a block that the enclave accepts", async () => {
@@ -61,7 +67,7 @@ test("limits the union of many proposals to a block that the enclave accepts", a
   const nominated = [configValue, ...hashes.map((hash): ConsensusValue => ({ kind: "txHash", hash }))];
 
   const mintManager = {
-    configured: () => undefined,
+    ...NO_MINTS,
     refusalOfMintConfigTx: () => undefined,
     refusalOfMintTx: () => undefined,
   };

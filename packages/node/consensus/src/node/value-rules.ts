@@ -10,7 +10,10 @@ const MAX_BLOCK_TX_BYTES = consensusEnclave.calls.formBlock.maxInput - 16 * 1024
 /** Returns the SCP value rules for a node, based on its ledger and cached transactions (04 section 2.6). */
 export function nodeValueRules(
   txManager: TxManager,
-  mintManager: Pick<MintManager, "configured" | "refusalOfMintConfigTx" | "refusalOfMintTx">,
+  mintManager: Pick<
+    MintManager,
+    "configured" | "remainingLimit" | "refusalOfMintConfigTx" | "refusalOfMintTx"
+  >,
 ): ValueRules<ConsensusValue> {
   return {
     compare: compareConsensusValues,
@@ -49,10 +52,11 @@ function limitToBlock(values: readonly ConsensusValue[], txManager: TxManager): 
 export function combineNodeValues(
   values: readonly ConsensusValue[],
   txManager: Pick<TxManager, "knownContext">,
-  mintManager: Pick<MintManager, "configured">,
+  mintManager: Pick<MintManager, "configured" | "remainingLimit">,
 ): readonly ConsensusValue[] | undefined {
   return combineValues(values, {
     txOf: (hash) => txManager.knownContext(hash),
     mintConfigOf: (tx) => mintManager.configured(tx)?.mintConfig,
+    remainingMintLimit: (tokenId) => mintManager.remainingLimit(tokenId),
   });
 }

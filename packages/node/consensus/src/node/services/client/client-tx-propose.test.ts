@@ -2,7 +2,8 @@ import { Code } from "@connectrpc/connect";
 import { EnclaveError } from "@mobilecoin-ts/enclave";
 import { requestChecks } from "@mobilecoin-ts/service";
 import { ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import type { TxContext } from "../../../enclave-api/index.ts";
 import { NodeError } from "../../error.ts";
 import { refused, STANDING, testClientService } from "../../testing/test-client-service.ts";
 import { txContext } from "../../testing/tx-context.ts";
@@ -15,6 +16,20 @@ describe("a proposed transaction", () => {
     const { client, submit } = testClientService();
     expect(await client.clientTxPropose(message)).toMatchObject({ ...STANDING, result: ProposeTxResult.Ok });
     expect(submit.mock.calls).toEqual([[{ kind: "txHash", hash: txContext(1).txHash }]]);
+  });
+
+  test("is rejected while 64 MiB of requests wait for the enclave", async () => {
+    const intake = Promise.withResolvers<TxContext>();
+    const { client, enclave } = testClientService();
+    const clientTxPropose = enclave.clientTxPropose.mockReturnValue(intake.promise);
+    const large = { ...message, data: new Uint8Array(2 ** 20) };
+    const waiting = Array.from({ length: 63 }, () => client.clientTxPropose(large));
+    await vi.waitUntil(() => clientTxPropose.mock.calls.length === 63, { timeout: 60_000 });
+    const rejected = client.clientTxPropose(large);
+    await expect(rejected).rejects.toMatchObject({ code: Code.Unavailable });
+    intake.resolve(txContext(1));
+    await Promise.all(waiting);
+    expect(await client.clientTxPropose(large)).toMatchObject({ result: ProposeTxResult.Ok });
   });
 
   test.each<[string, Partial<ClientServiceOptions["txManager"]>, ProposeTxResult]>([
