@@ -11,6 +11,9 @@ import type { TransactionStatus } from "../engine/engine.ts";
 import type { GuardEntry } from "./guard-entry.ts";
 import { type Payout, valuesOf } from "./payout.ts";
 
+/** The number of latest days whose usage is retained. */
+const KEPT_DAYS = 5;
+
 export const DAY_MS = 86_400_000;
 
 /** The author of the audit log entries for spending that cannot be attributed to an API key. */
@@ -107,8 +110,9 @@ export class LimitUsage {
   #getDay(at: number): DayUsage {
     const day = dayOf(at);
     const usage = this.#days.get(day) ?? { keys: new Map(), outflows: new Map() };
-    // Earlier days are kept for a while, because the clock may be set back.
-    for (const known of this.#days.keys()) if (known < day - 2) this.#days.delete(known);
+    // Earlier days are kept by number and not by age, because a clock that is far ahead may be set back.
+    for (const known of [...this.#days.keys()].sort((a, b) => b - a).slice(KEPT_DAYS))
+      this.#days.delete(known);
     this.#days.set(day, usage);
     return usage;
   }
