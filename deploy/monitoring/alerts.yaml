@@ -152,7 +152,7 @@ groups:
           summary: "{{ $value }} ingest servers are active at the same time"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#twoingestserversareactive"
       - alert: IngressKeyIsMissing
-        expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, instance) (fog_ingest_key_held or fog_recovery_db_reachable == 0))) == 0
+        expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, instance) fog_ingest_key_held)) == 0
         for: 1m
         labels:
           severity: critical
@@ -160,7 +160,7 @@ groups:
           summary: No ingest server holds the published ingress key {{ $labels.ingress_key }}
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingresskeyismissing"
       - alert: NoIngestBackup
-        expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, instance) (fog_ingest_key_held or fog_recovery_db_reachable == 0))) == 1 or on (network) sum by (network) (fog_ingest_gauge{op="mode_is_idle"}) == 0
+        expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, instance) fog_ingest_key_held)) == 1 or on (network) sum by (network) (fog_ingest_gauge{op="mode_is_idle"}) == 0
         for: 10m
         labels:
           severity: warning

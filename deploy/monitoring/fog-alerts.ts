@@ -13,10 +13,9 @@ const ledger = (labels: string) => `ledger_db_gauge{op="num_blocks",${labels}}`;
 
 /**
  * A query for the number of servers that hold each published ingress key. Servers of release 0.3 and of the reference
- * do not report their key, so the result is empty while one of them is running. A server that has never reached its
- * database reports no key either, but is not one of them.
+ * do not report their key, so the result is empty while one of them is running.
  */
-const KEY_HOLDERS = `(sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (${ingest("mode")} unless on (network, instance) (fog_ingest_key_held or fog_recovery_db_reachable == 0)))`;
+const KEY_HOLDERS = `(sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (${ingest("mode")} unless on (network, instance) fog_ingest_key_held))`;
 
 export const fogAlerts: AlertGroup = {
   name: "fog",
@@ -53,8 +52,6 @@ export const fogAlerts: AlertGroup = {
       example: {
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "0x30",
         'fog_ingest_key_held{instance="a",ingress_key="02"}': "1x30",
-        [ingest("mode", ',instance="b"')]: "0x30",
-        'fog_recovery_db_reachable{instance="b"}': "0x30",
       },
     },
     {

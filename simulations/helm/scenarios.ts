@@ -114,7 +114,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
       await rejects(upgradeWith({ postgres: { backupDisk: "1Gi" } }), /the volume backups/);
       const ingest = { clusters: [{ name: old.name, image: old.image }] };
       await rejects(
-        upgradeWith({ fog: { ingest: { ...ingest, userCapacity: 2048 } } }),
+        upgradeWith({ fog: { ingest: { ...ingest, userCapacity: 2 ** 25 } } }),
         /cluster's userCapacity/,
       );
       await rejects(upgradeWith({ storageClass: "other" }), /restore the values/);

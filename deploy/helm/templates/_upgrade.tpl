@@ -39,8 +39,9 @@ must be rejected while the chart is rendered. `helm template` has no cluster to 
     {{- if and (not $.image) (ne .image $values.image) }}
       {{- fail (printf "%s runs %s, and would lose its ingress key if %s has a different enclave: set the cluster's image in fog.ingest.clusters, as docs/operators/kubernetes-upgrades.md describes" $.name .image $values.image) }}
     {{- end }}
-    {{- $capacity := dict "name" "MC_USER_CAPACITY" "value" (int64 $values.fog.ingest.userCapacity | toString) }}
-    {{- if and $.image (ne $.image $values.image) (not $.userCapacity) (not (has $capacity .env)) }}
+    {{- $capacity := 0 }}
+    {{- range .env }}{{ if eq .name "MC_USER_CAPACITY" }}{{ $capacity = .value }}{{ end }}{{ end }}
+    {{- if and $.image (ne $.image $values.image) (not $.userCapacity) (gt (int64 $values.fog.ingest.userCapacity) (int64 $capacity)) }}
       {{- fail (printf "%s is pinned to an enclave that may be too small for the new fog.ingest.userCapacity: set the cluster's userCapacity in fog.ingest.clusters" $.name) }}
     {{- end }}
   {{- end }}

@@ -39,7 +39,15 @@ import {
 } from "./invocations.ts";
 import { migrate } from "./migrations.ts";
 import { type PostgresOptions, postgres } from "./postgres.ts";
-import { allReports, type NewReport, publishReport, removeReport, type StoredReport } from "./reports.ts";
+import {
+  allReports,
+  type NewReport,
+  publishReport,
+  type ReportEvidence,
+  removeReport,
+  renewReport,
+  type StoredReport,
+} from "./reports.ts";
 import { checkScanPosition, type ScanPosition } from "./scan-position.ts";
 import type { Sql } from "./sql.ts";
 import { type UserEvents, userEvents } from "./user-events.ts";
@@ -240,6 +248,11 @@ export class RecoveryDatabase implements AsyncDisposable {
    */
   publishReport(report: NewReport): Promise<IngressKeyStatus> {
     return publishReport(this.#sql, report);
+  }
+
+  /** Replaces the evidence of a published report, unless another key's report has replaced it. */
+  renewReport(report: ReportEvidence): Promise<void> {
+    return renewReport(this.#sql, report);
   }
 
   /** Returns the latest reports that a failover cannot lose, in the order in which their ids were first published. */

@@ -56,6 +56,18 @@ export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeySt
   });
 }
 
+/** Replaces the evidence of a report if it is still for this key. Its expiry stays the same. */
+export async function renewReport(sql: Sql, report: ReportEvidence): Promise<void> {
+  await sql.query(
+    "UPDATE reports SET report = $3 WHERE fog_report_id = $1 AND ingress_public_key = $2",
+    report.fogReportId,
+    report.ingressPublicKey,
+    report.evidence,
+  );
+}
+
+export type ReportEvidence = Pick<NewReport, "fogReportId" | "ingressPublicKey" | "evidence">;
+
 /** Returns all reports, in the order in which their ids were first published. */
 export async function allReports(sql: Queries): Promise<readonly StoredReport[]> {
   const rows = await sql.query(

@@ -38,7 +38,7 @@ export function parseReportSigner(chain: string, key: string, now: Date): Report
     const detail = cause.cause instanceof Error ? `: ${cause.cause.message}` : "";
     throw new SigningFilesError(
       "Chain",
-      `senders would reject the certificate chain at ${now.toISOString()}: ${cause.message}${detail}`,
+      `senders would reject the certificate chain: ${cause.message}${detail}`,
       cause,
     );
   }

@@ -129,11 +129,12 @@ export class BlockScanner {
     };
   }
 
-  /** Checks the position periodically, so that lost blocks are restored without waiting for a new block. */
+  /** Checks the position periodically, so that lost blocks are restored without a new block. Also keeps the report current. */
   async #checkDatabase(): Promise<void> {
     if (this.#emptyPolls++ % POLLS_PER_CHECK !== 0) return;
     try {
       await this.#options.database.checkScanPosition(this.#position);
+      await this.#options.publisher.renew();
     } catch (error) {
       // An outage is harmless until there is a block to store, and is logged then.
       if (!(error instanceof RecoveryError && error.retryable)) throw error;

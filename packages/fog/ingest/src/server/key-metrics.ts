@@ -12,8 +12,8 @@ import type { ServerState } from "./server-state.ts";
 export function exportKeyMetrics(
   registry: MetricsRegistry,
   server: string,
-  state: ServerState,
-  enclave: TrustedHalf,
+  state: Pick<ServerState, "outstandingKeys">,
+  enclave: { readonly keys: Pick<TrustedHalf["keys"], "ingressPublicKey"> },
 ): Disposable {
   let exported: readonly string[] = [];
   let isClosed = false;
@@ -23,8 +23,9 @@ export function exportKeyMetrics(
     labels: ["ingress_key", "server"],
     collect(gauge) {
       for (const key of exported) gauge.remove({ ingress_key: key, server });
-      exported = isClosed ? [] : [...(state.outstandingKeys ?? [])];
       const held = bytesToHex(enclave.keys.ingressPublicKey);
+      // Until the database has responded, the server's own key may be a published one.
+      exported = isClosed ? [] : [...(state.outstandingKeys ?? [held])];
       for (const key of exported) gauge.set({ ingress_key: key, server }, key === held ? 1 : 0);
     },
   });

@@ -62,6 +62,22 @@ test("a server is ready only with the published key, recovers it from a peer, an
   expect(two.server.ingressPublicKey).not.toEqual(key);
 });
 
+test("the published report gets new evidence without a new block", async () => {
+  const first = await cluster.start("idle network");
+  await first.client.activate();
+  const key = first.server.ingressPublicKey;
+  const [before] = await cluster.database.reports();
+  await first[Symbol.asyncDispose]();
+  await using _ = await cluster.start("idle network");
+  await expect
+    .poll(async () => (await cluster.database.reports())[0]?.evidence)
+    .not.toEqual(before?.evidence);
+  expect(await cluster.database.reports()).toMatchObject([
+    { ingressPublicKey: key, publicKeyExpiry: before?.publicKeyExpiry },
+  ]);
+  await cluster.database.reportLostIngressKey(key);
+});
+
 test("a single server keeps a state file that it cannot unseal until the key is no longer needed", async () => {
   const single = await cluster.start("single");
   await single.client.activate();

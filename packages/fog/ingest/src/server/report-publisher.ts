@@ -15,6 +15,8 @@ export interface ReportPublisherOptions {
 /** Publishes the key to which senders encrypt hints, and the block at which it expires (06 section 2.8.2). */
 export class ReportPublisher {
   readonly #options: ReportPublisherOptions;
+  /** The evidence that this server last wrote to the report. */
+  #evidence: Uint8Array | undefined;
 
   constructor(options: ReportPublisherOptions) {
     this.#options = options;
@@ -30,16 +32,31 @@ export class ReportPublisher {
     const { enclave, state, database, fogReportId, metrics } = this.#options;
     const { ingressPublicKey } = enclave.keys;
     const publicKeyExpiry = blockIndex + state.expiryWindow;
+    const evidence = await enclave.evidence();
     const status = await database.publishReport({
       fogReportId,
       ingressPublicKey,
-      evidence: await enclave.evidence(),
+      evidence,
       publicKeyExpiry,
       ...(state.invocation === undefined ? {} : { invocation: state.invocation }),
     });
     if (!status.retired && !status.lost) {
       metrics.gauge("last_published_pubkey_expiry", Number(publicKeyExpiry));
+      this.#evidence = evidence;
     }
     return status;
+  }
+
+  /**
+   * Updates the report if the enclave has newer evidence. Without new blocks, the published evidence would otherwise
+   * expire, and no sender could then create the block that renews it. Throws the same errors as `publish`.
+   */
+  async renew(): Promise<void> {
+    const { enclave, database, fogReportId } = this.#options;
+    const { ingressPublicKey } = enclave.keys;
+    const evidence = await enclave.evidence();
+    if (evidence === this.#evidence) return;
+    await database.renewReport({ fogReportId, ingressPublicKey, evidence });
+    this.#evidence = evidence;
   }
 }

@@ -37,10 +37,19 @@ function readTlsFiles(files: TlsFiles): TlsMaterial {
   }
 }
 
-function isLeafCurrent({ cert }: TlsMaterial): boolean {
-  const { validFromDate, validToDate } = new X509Certificate(cert);
+/** Returns the reason that clients would reject a chain, if the file shows one. */
+function findChainFault({ cert }: TlsMaterial): string | undefined {
+  if (/-----END [^-]+-----\s*-(?![\s\S]*-----END [^-]+-----)/.test(cert)) return "is truncated";
   const now = new Date();
-  return validFromDate <= now && now <= validToDate;
+  const isCurrent = ({ validFromDate, validToDate }: X509Certificate) =>
+    validFromDate <= now && now <= validToDate;
+  const leaf = new X509Certificate(cert);
+  if (!isCurrent(leaf)) return "is expired or not yet valid; check its dates and the clock";
+  const blocks = cert.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  const chain = blocks.map((pem) => new X509Certificate(pem));
+  // Clients ignore extra certificates, and may already have the issuer of a single one.
+  const hasIssuer = chain.some((issuer) => isCurrent(issuer) && leaf.verify(issuer.publicKey));
+  return chain.length <= 1 || hasIssuer ? undefined : "is not signed by a valid certificate in that file";
 }
 
 /** Loads a listener's certificate and key, reloads them when they are renewed, and reports their expiry. */
@@ -55,11 +64,10 @@ export class TlsFileWatcher {
       paths: [files.chainFile, files.keyFile],
       load(current) {
         const material = readTlsFiles(files);
-        if (current === undefined || isLeafCurrent(material) || !isLeafCurrent(current)) return material;
-        throw new ServiceError(
-          "TlsFiles",
-          `the certificate in ${files.chainFile} is expired or not yet valid; check its dates and the clock`,
-        );
+        const fault = current && findChainFault(material);
+        if (current === undefined || fault === undefined || findChainFault(current) !== undefined)
+          return material;
+        throw new ServiceError("TlsFiles", `the certificate in ${files.chainFile} ${fault}`);
       },
       onChange,
       logger,

@@ -107,6 +107,18 @@ describe("TLS", () => {
     expect(await serialOf(server)).toBe("01");
   });
 
+  test("keeps the old certificate if the renewed chain ends within a certificate's first line", async () => {
+    const { write, ...tls } = files("node.example");
+    const lines: string[] = [];
+    const logger = createLogger({ name: "test", destination: { write: (line) => void lines.push(line) } });
+    const server = await serve({ listen: { host: "127.0.0.1", port: 0, tls }, logger });
+    const { key, cert } = selfSigned("node.example", 2);
+    writeFileSync(tls.chainFile, `${cert}-----BEGIN CERT`);
+    writeFileSync(tls.keyFile, key);
+    await expect.poll(() => lines.join(), { timeout: 60_000 }).toMatch(/is truncated|reloaded/);
+    expect(await serialOf(server)).toBe("01");
+  });
+
   // As in Kubernetes, each file is a symlink through a directory symlink, and only the directory symlink is switched.
   test.each(["mounted", "mounted/..data", "links"])("detects a switched symlink, from %s", async (path) => {
     const directories = [1, 2].map((serial) => {
