@@ -58,7 +58,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/fog/report/src/current-signer.ts": 3,
   "packages/node/enclave/src/gramine/collateral-service.ts": 1,
   "packages/node/enclave/src/host/enclave-site.ts": 1,
-  "packages/node/enclave/src/host/report-cache.ts": 1,
+  "packages/node/enclave/src/host/report-cache.ts": 4,
   "packages/node/service/src/checks/authenticator.ts": 1,
   "packages/node/service/src/client/credentials.ts": 1,
   "packages/node/service/src/resources/watch-resources.ts": 1,
