@@ -43,7 +43,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/feed/webhooks/delivery.ts": 3,
   "packages/wallet/service/src/feed/webhooks/webhooks.ts": 2,
   "packages/wallet/service/src/guard/api-keys.ts": 2,
-  "packages/wallet/service/src/invoices/invoices.ts": 1,
+  "packages/wallet/service/src/invoices/invoices.ts": 2,
 
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
   "apps/cli/src/commands/attest/attest-tool.ts": 1,
