@@ -1,5 +1,5 @@
 import { statSync } from "node:fs";
-import { join } from "node:path";
+import { resolve } from "node:path";
 import { bytesToHex, compareBytes, readU64le, u64le, utf8 } from "@mobilecoin-ts/crypto";
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import {
@@ -91,6 +91,8 @@ function storeError(
 export class LedgerStore {
   /** The directory, exactly as passed to `open`. */
   readonly folder: string;
+  /** The data file's absolute path, which stays valid if the working directory changes. */
+  readonly #dataFile: string;
   readonly #inode: bigint | undefined;
   readonly #tables: LedgerTables;
   readonly #txOuts: TxOutStore;
@@ -108,6 +110,7 @@ export class LedgerStore {
     this.#readOnly = readOnly;
     const tables = new LedgerTables(directory, readOnly, options);
     this.#tables = tables;
+    this.#dataFile = resolve(directory, DATA_FILE);
     this.#inode = this.#readInode();
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
@@ -402,7 +405,7 @@ export class LedgerStore {
 
   /** Returns the size of the ledger's data file, in bytes. */
   fileSize(): number {
-    return statSync(join(this.folder, DATA_FILE)).size;
+    return statSync(this.#dataFile).size;
   }
 
   /** @internal Returns whether the data file was deleted or replaced. The store then never sees another block. */
@@ -411,7 +414,7 @@ export class LedgerStore {
   }
 
   #readInode(): bigint | undefined {
-    return statSync(join(this.folder, DATA_FILE), { bigint: true, throwIfNoEntry: false })?.ino;
+    return statSync(this.#dataFile, { bigint: true, throwIfNoEntry: false })?.ino;
   }
 
   #requireAppendable({ block, contents, metadata }: BlockData): void {

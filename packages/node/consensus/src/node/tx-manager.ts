@@ -53,7 +53,7 @@ const PROOF_REFERENCE_BYTES = 4;
  */
 const MAX_PROOFS = MAX_INPUTS * RING_SIZE;
 
-/** The rejections that no later block can lift. */
+/** The rejections that remain valid after any later block. */
 const FINAL_REJECTIONS: ReadonlySet<ProposeTxResult | undefined> = new Set([
   "ContainsSpentKeyImage",
   "ContainsExistingOutputPublicKey",
@@ -296,7 +296,7 @@ export class TxManager {
     return txHashes.filter((txHash) => !this.has(txHash));
   }
 
-  /** Returns the hashes whose transactions consensus still needs. It needs no bytes of one that is settled. */
+  /** Returns the hashes whose transactions are neither cached nor remembered as settled. */
   listUnknown(txHashes: readonly Uint8Array[]): Uint8Array[] {
     return txHashes.filter((txHash) => this.knownContext(txHash) === undefined);
   }

@@ -64,9 +64,10 @@ export class TlsFileWatcher {
       paths: [files.chainFile, files.keyFile],
       load(current) {
         const material = readTlsFiles(files);
-        const fault = current && findChainFault(material);
-        if (current === undefined || fault === undefined || findChainFault(current) !== undefined)
-          return material;
+        // Only a working chain is protected from being replaced.
+        if (current === undefined || findChainFault(current) !== undefined) return material;
+        const fault = findChainFault(material);
+        if (fault === undefined) return material;
         throw new ServiceError("TlsFiles", `the certificate in ${files.chainFile} ${fault}`);
       },
       onChange,

@@ -137,7 +137,7 @@ export class FogAccount {
   /** The size of the subaddress table when outputs were last claimed. */
   #claimedTableSize: number;
   /** Whether outputs may have been added to the blocks that the snapshot covers. */
-  #isWidened = false;
+  #isIncomplete = false;
   #knownBlockCount = 0n;
   #ledgerBlockCount = 0n;
   #snapshot: FogSnapshot = {
@@ -211,7 +211,7 @@ export class FogAccount {
       this.#recognise(index);
     }
     this.#claim();
-    this.#widen();
+    this.#markIncomplete();
     for (const record of records) this.#add(record);
     this.#recoveredBlockCount = blockCount;
   }
@@ -243,12 +243,12 @@ export class FogAccount {
   #claim(): void {
     if (this.#subaddresses.size === this.#claimedTableSize) return;
     this.#claimedTableSize = this.#subaddresses.size;
-    this.#widen();
+    this.#markIncomplete();
     this.#txOuts.claim();
   }
 
-  #widen(): void {
-    this.#isWidened = true;
+  #markIncomplete(): void {
+    this.#isIncomplete = true;
     this.#keyImages.invalidateFrom(0n);
   }
 
@@ -291,7 +291,7 @@ export class FogAccount {
 
   async #fetchRecords(options: CallOptions): Promise<void> {
     this.#claim();
-    if (this.#search.blockCount < this.#snapshot.blockCount) this.#widen();
+    if (this.#search.blockCount < this.#snapshot.blockCount) this.#markIncomplete();
     for await (const records of this.#search.poll(options)) {
       // This always causes a key image query, because a new output can also reveal the subaddress of an older one.
       this.#keyImages.invalidateFrom(this.#search.blockCount);
@@ -310,7 +310,7 @@ export class FogAccount {
       paid: [...this.#listPaid()],
       recoveredBlockCount: this.#recoveredBlockCount,
       sizeClass: this.#keyImages.sizeClass,
-      blockCount: this.#isWidened ? 0n : this.#snapshot.blockCount,
+      blockCount: this.#isIncomplete ? 0n : this.#snapshot.blockCount,
     };
     return encodeStoredAccount(this.#options.account, stored);
   }
@@ -370,12 +370,12 @@ export class FogAccount {
     // A stored output may never have been checked, if its subaddress was unknown.
     const hasUncheckedOutput = (this.#txOuts.completeBlockCount ?? blockCount) < blockCount;
     const isCurrent = !hasUncheckedOutput && blockCount >= this.#snapshot.blockCount;
-    if (isCurrent) this.#isWidened = false;
+    if (isCurrent) this.#isIncomplete = false;
     const ledgerState = {
       recordGaps: this.#search.recordGaps.list,
       knownBlockCount: greater(this.#knownBlockCount, this.#search.knownBlockCount),
       heights: { view, ledger: this.#ledgerBlockCount },
-      isIncomplete: this.#isWidened,
+      isIncomplete: this.#isIncomplete,
     };
     this.#snapshot = isCurrent
       ? {

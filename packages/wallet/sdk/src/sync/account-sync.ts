@@ -116,9 +116,10 @@ export class AccountSync {
           await source.sync({ ...options, onProgress, throttle }, ledgerCheck);
         };
         await (binding?.guard(fetch, options.signal) ?? fetch());
-        // New outputs cause a query for their key images, so new blocks must cause one even if they have none.
-        const isCovered = source.outputs.blockCount === blockCount || source.outputs.unverified.length > 0;
-        if (signer?.keyImages !== undefined && !isCovered) await source.verify?.([], options.signal);
+        // The key images of new outputs are queried. If new blocks have none, a padding query hides that fact.
+        const needsPadding =
+          source.outputs.blockCount !== blockCount && source.outputs.unverified.length === 0;
+        if (needsPadding && signer?.keyImages !== undefined) await source.verify?.([], options.signal);
         await this.#fetchKeyImages(options.signal);
       } finally {
         // An interrupted sync keeps the blocks that it has already read.

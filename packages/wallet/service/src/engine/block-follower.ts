@@ -227,7 +227,7 @@ export class BlockFollower {
     }
   }
 
-  /** Returns whether a devnet reports fewer blocks than were scanned. Only a sync can tell a revert from a lag. */
+  /** Returns whether a devnet reports fewer blocks than were scanned. The next sync determines whether it was reverted. */
   #mayBeReverted(scanned: bigint): boolean {
     return scanned > this.#local && this.#options.network.revertibleBlockCount !== undefined;
   }

@@ -110,7 +110,7 @@ export class LimitUsage {
   #getDay(at: number): DayUsage {
     const day = dayOf(at);
     const usage = this.#days.get(day) ?? { keys: new Map(), outflows: new Map() };
-    // Earlier days are kept by number and not by age, because a clock that is far ahead may be set back.
+    // A fixed number of days is retained regardless of their age, because a clock that is far ahead may be set back.
     for (const known of [...this.#days.keys()].sort((a, b) => b - a).slice(KEPT_DAYS))
       this.#days.delete(known);
     this.#days.set(day, usage);

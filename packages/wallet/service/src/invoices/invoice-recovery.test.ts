@@ -119,7 +119,7 @@ test("a view-only account counts several payments without memos", async () => {
   expect((await shop.get(invoice.id)).state).toBe("paid");
 });
 
-test("an invoice expires while the account is still searching for newer ones", async () => {
+test("an invoice's search stays complete while the account searches for newer ones", async () => {
   await using shop = await TestShop.open();
   const invoice = await shop.create("old");
   await synced(shop.engine, shop.ledger);

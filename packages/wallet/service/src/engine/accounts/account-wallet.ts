@@ -344,7 +344,7 @@ export class AccountWallet {
     await this.payments.flush();
   }
 
-  /** Stores the wallet's changes. Only then may deposits be classified by what a recovery scan has ruled out. */
+  /** Stores the wallet's changes, and then reports the recovery scan's coverage to the deposit classifier. */
   async #flush(): Promise<void> {
     const { coverage } = this.wallet;
     await this.#context.writer.flush();

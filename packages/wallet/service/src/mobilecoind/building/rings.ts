@@ -40,12 +40,9 @@ export async function ringsOf(
   const offered = taken.length === 0 ? [] : await ledger.proofs(taken);
   const excluded = [...real, ...offered.map(({ index }) => index)];
   const count = inputs.length * (RING_SIZE - 1);
-  let minBlockCount = 0n;
-  for (const { nextBlockIndex } of engine.accounts)
-    if (nextBlockIndex > minBlockCount) minBlockCount = nextBlockIndex;
   const { txOutCount } = await network.networkState({
     minTxOutCount: outputsNeeded(count, excluded),
-    minBlockCount,
+    minBlockCount: engine.heights.local,
   });
   const mixins = chooseOutputs(count, txOutCount, excluded);
   const rings = real.map((index, i) => [
