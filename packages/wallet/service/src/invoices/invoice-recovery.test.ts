@@ -173,6 +173,9 @@ test("a cursor survives the restore of a backup from before a clock step", async
   await shop.create("lost");
   shop.now = EXPIRY;
   await expect.poll(readExpiries).toContain("first");
+  // This expiry moves the cursor a day ahead of the positions in the backup.
+  shop.now = EXPIRY + 1;
+  await expect.poll(readExpiries).toContain("lost");
   await shop.restore(backup);
   shop.now = start + 2 * DAY;
   await expect.poll(readExpiries).toContain("second");
