@@ -7,6 +7,7 @@ import { SpendReview } from "../pay/spend/spend-review.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { samplePayment } from "../session/testing/sample-session.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
+import type { VaultData } from "../session/vault-record.ts";
 import { VaultError } from "../vault/error.ts";
 import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
 import { isJournaled, SpendIntents } from "./spend-intents.ts";
@@ -126,6 +127,22 @@ test("lists a claim until the journal has that claim, not another one of the sam
   await first.send(MOB);
   await other.intents.refresh();
   expect(other.intents.all.value).toEqual([]);
+});
+
+test("shows a spend's details only once they would survive a closed tab", async () => {
+  const { tab } = await openTabs();
+  const shownBeforeWrite: unknown[] = [];
+  const update: VaultData["update"] = (kind, change) => {
+    shownBeforeWrite.push(intents.all.value);
+    return tab.vault.update(kind, change);
+  };
+  const intents = new SpendIntents({ read: (kind) => tab.vault.read(kind), update }, tab, "slow");
+  const send = async () => {
+    expect([shownBeforeWrite, intents.all.value]).toMatchObject([[[]], [{ purpose: "claimGift" }]]);
+    return "claim";
+  };
+  await intents.run({ id: async () => "claim", purpose: "claimGift", tokenId: 0n }, send, () => true);
+  await intents.refresh();
 });
 
 test("does not mistake an earlier failure for its retry", () => {

@@ -100,9 +100,9 @@ export class SpendIntents {
       try {
         const paymentId = typeof terms.id === "string" ? terms.id : await terms.id();
         const details = { id, paymentId, purpose, tokenId, amount, to, createdAt: new Date() };
-        await this.#update((record) => {
+        await this.#update(async (record) => {
+          await record.change((all) => [...omit(all, id), details]);
           this.#all.value = [...omit(this.#all.value, id), { ...details, isRunning: true }];
-          return record.change((all) => [...omit(all, id), details]);
         });
         const sentId = await send();
         // A stopped payment or new gift gets another id when the user enters it again, so the journal cannot replace it.
