@@ -29,6 +29,11 @@ export const invoiceRequest = z.strictObject({
     .refine((time) => time <= MAX_EXPIRY, "must be a time in Unix seconds, not milliseconds")
     .describe("The time from which a payment is late, in Unix seconds."),
   reference: text(200).default("").describe("The text that the payer sees."),
+  first_block_index: u64String
+    .optional()
+    .describe(
+      "The first block that can contain a payment to this invoice. Required if the account was imported with a first block above 0.",
+    ),
 });
 
 const digits = z.string().regex(/^[0-9]+$/);

@@ -86,6 +86,43 @@ test("an invoice is unknown if its account is imported again after the blocks th
   expect((await shop.get(invoice.id)).state).toBe("unknown");
 });
 
+test.for([{}, { first_block_index: "0" }, { first_block_index: "1" }])(
+  "a lost invoice is not recreated in an account that skipped its payment (%o)",
+  async (fields) => {
+    await using shop = await TestShop.open();
+    const backup = await shop.backUp();
+    await shop.pay(await shop.create("lost", fields), [100n]);
+    await shop.restore(backup);
+    await shop.importFrom(2n);
+    expect(await shop.call("/invoices", { ...shop.terms("lost"), ...fields })).toMatchObject({
+      status: 400,
+      body: { error: { message: expect.stringContaining("imported from block 2") } },
+    });
+
+    const fresh = await shop.create("new", { first_block_index: "2" });
+    await shop.pay(fresh, [100n]);
+    expect((await shop.create("new")).state).toBe("paid");
+
+    await shop.importFrom(BigInt(fields.first_block_index ?? 0));
+    await expect.poll(async () => (await shop.create("lost", fields)).state).toBe("paid");
+  },
+);
+
+test("a recreated invoice is unknown if its account then skips the blocks of the original", async () => {
+  await using shop = await TestShop.open();
+  const backup = await shop.backUp();
+  const { id } = await shop.create("lost");
+  await shop.pay(await shop.get(id), [100n]);
+  await shop.restore(backup);
+  await synced(shop.engine, shop.ledger);
+  {
+    using _ = vi.spyOn(AccountWallet.prototype, "lookAt").mockReturnValue();
+    await shop.create("lost");
+  }
+  await shop.importFrom(2n);
+  expect((await shop.get(id)).state).toBe("unknown");
+});
+
 test("an invoice does not expire by the clock while the network is silent", async () => {
   await using shop = await TestShop.open();
   const { id } = await shop.create("a");

@@ -17,6 +17,7 @@ export function invoiceRoutes(invoices: Invoices): GuardedRoutes {
         amount: { value: body.amount.value, tokenId: body.amount.token_id },
         expiresAt: Number(body.expires_at),
         reference: body.reference,
+        firstBlockIndex: body.first_block_index,
       });
       return JSON.stringify({ invoice: formatInvoice(invoice) });
     },

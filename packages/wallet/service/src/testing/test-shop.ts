@@ -72,6 +72,13 @@ export class TestShop implements AsyncDisposable {
     await synced(this.engine, this.ledger);
   }
 
+  /** Removes the account, and imports it again from a block. */
+  async importFrom(firstBlockIndex: bigint): Promise<void> {
+    await this.engine.removeAccount(this.accountId);
+    await this.engine.importAccount({ accountKey: SHOP }, { firstBlockIndex });
+    await synced(this.engine, this.ledger);
+  }
+
   async backUp(): Promise<string> {
     const file = join(this.#directory.path, "backup");
     await backUpWalletService(join(this.#directory.path, "first"), file);

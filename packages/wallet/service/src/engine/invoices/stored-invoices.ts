@@ -66,21 +66,13 @@ export class StoredInvoices implements InvoiceBook {
       const existing = await this.find(id);
       if (existing !== undefined) requireSameTerms(existing, terms);
       if (existing !== undefined && existing.coverage !== "untracked") return existing;
-      let { firstBlockIndex } = account;
-      const height = this.#context.readNetworkHeight();
-      if (existing === undefined && height !== undefined && firstBlockIndex > height) {
-        throw new WalletServiceError(
-          "InvalidArgument",
-          `the account starts at block ${firstBlockIndex}, but the network has ${height} blocks, so it would miss the invoice's payments: import it from an earlier block`,
-        );
-      }
-      if (account.nextBlockIndex > firstBlockIndex) firstBlockIndex = account.nextBlockIndex;
+      if (existing === undefined) requireScanned(account, terms, this.#context.readNetworkHeight());
       const value = existing ?? {
         ...terms,
         id,
         subaddressIndex,
         address: account.addressAt(subaddressIndex),
-        firstBlockIndex,
+        firstBlockIndex: account.firstBlockIndex,
       };
       const row = {
         key: tables.hash("invoice index", subaddressIndex),
@@ -168,6 +160,31 @@ export class StoredInvoices implements InvoiceBook {
       ),
     );
     return { ...value, accountId: account?.id ?? value.accountId, coverage, deposits };
+  }
+}
+
+/**
+ * Checks that an account scans every block that can pay an invoice. A request may repeat one whose record was lost, so
+ * only its `firstBlockIndex` can rule out an earlier payment.
+ */
+function requireScanned(
+  account: ManagedAccount,
+  terms: InvoiceTerms,
+  networkHeight: bigint | undefined,
+): void {
+  const { firstBlockIndex: start } = account;
+  if (networkHeight !== undefined && start > networkHeight) {
+    throw new WalletServiceError(
+      "InvalidArgument",
+      `the account starts at block ${start}, but the network has ${networkHeight} blocks, so it would miss the invoice's payments: import it from an earlier block`,
+    );
+  }
+  const { firstBlockIndex = 0n } = terms;
+  if (account.record.isImported && start > firstBlockIndex) {
+    throw new WalletServiceError(
+      "InvalidArgument",
+      `the account was imported from block ${start}, but this invoice may have been paid from block ${firstBlockIndex}: to recover an invoice, remove the account and import it from block ${firstBlockIndex}; for a new order only, set \`first_block_index\` to ${start} in the request`,
+    );
   }
 }
 

@@ -11,6 +11,8 @@ export interface InvoiceTerms {
   readonly expiresAt: number;
   /** The text that the payer sees, such as an order number. */
   readonly reference: string;
+  /** The first block that can contain a payment to the invoice. Defaults to 0. */
+  readonly firstBlockIndex?: bigint | undefined;
 }
 
 /** The stored facts about an invoice. They never change. */
@@ -19,7 +21,7 @@ export interface InvoiceRecord extends InvoiceTerms {
   readonly id: string;
   readonly subaddressIndex: bigint;
   readonly address: PublicAddress;
-  /** The first block that the account had not scanned when the invoice was stored. */
+  /** The account's first block when the invoice was stored. No earlier block contains a payment to the invoice. */
   readonly firstBlockIndex: bigint;
 }
 
