@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -417,6 +418,17 @@ test("a separate reader sees appended blocks and requires an existing ledger", a
   expect(reader.blockCount()).toBe(2n);
   expect(reader.membershipProofs([0n, 3n]).map(impliedMerkleRoot)).toEqual([root, root]);
   await expect.poll(() => reader.blockCount()).toBe(3n);
+});
+
+test("a ledger with a relative path is not replaced by a change of the working directory", () => {
+  // A worker thread cannot change its working directory.
+  const script = `
+    const { LedgerStore } = await import(${JSON.stringify(import.meta.resolve("./ledger-store.ts"))});
+    await using store = LedgerStore.open(".", { readOnly: true });
+    process.chdir("..");
+    console.log(store.isReplaced());`;
+  const options = { cwd: directory, encoding: "utf8" } as const;
+  expect(execFileSync(process.execPath, ["--input-type=module", "--eval", script], options)).toBe("false\n");
 });
 
 test("requires and stores metadata for version 3 blocks", () => {

@@ -25,7 +25,7 @@ import {
   TransactionService,
   type TransparentTransaction,
 } from "@mobilecoin-ts/wire/gen/t3_pb";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { eventually } from "../testing/eventually.ts";
 import { testEngine } from "../testing/test-engine.ts";
 import { accountKeyToApi } from "./api-messages.ts";
@@ -177,6 +177,20 @@ test("a transaction is built first, and submitted later by the client", async ()
     await client.validateAuthenticatedSenderMemo({ monitorId: shopId, utxo: utxo!, sender }),
   ).toMatchObject({ success: true });
   expect(await balanceOf(customerId, 5n)).toBe(19n * MOB - FEE);
+});
+
+test("a monitor that starts at a future block does not make transactions wait for that block", async () => {
+  const accountKey = accountKeyToApi(AccountKey.random());
+  const { monitorId } = await client.addMonitor({ accountKey, numSubaddresses: 1n, firstBlock: 1_000_000n });
+  using networkState = vi.spyOn(ledger, "networkState");
+  await client.generateTx({
+    senderMonitorId: shopId,
+    inputList: await utxosOf(shopId),
+    outlayList: [{ value: MOB, receiver: publicAddressToApi(customer.defaultSubaddress) }],
+  });
+  await client.removeMonitor({ monitorId });
+  const { blockCount } = await ledger.networkState();
+  expect(networkState).toHaveBeenCalledWith(expect.objectContaining({ minBlockCount: blockCount }));
 });
 
 test("an outlay with a tx_private_key is paid only once", async () => {
