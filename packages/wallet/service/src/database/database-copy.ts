@@ -40,19 +40,21 @@ export function* exportRows(dialect: Dialect, position: number): Listing<StoredR
   for (const table of TABLES.slice(0, isIndexed ? undefined : -DERIVED_TABLES.length)) {
     // A database that has not been upgraded yet lacks the newer tables.
     if (!existing.has(qualify(table))) continue;
-    for (let last = { key: "", account: "" }; ; ) {
-      const { key, account } = last;
-      const rows = yield builder
-        .selectFrom(qualify(table))
-        .selectAll()
-        .where((where) => where(where.refTuple("key", "account"), ">", where.tuple(key, account)))
-        .orderBy("key")
-        .orderBy("account")
-        .limit(BATCH_SIZE);
-      const put = rows.map(parseRow);
-      if (put.length === 0) break;
+    const all = builder
+      .selectFrom(qualify(table))
+      .selectAll()
+      .orderBy("key")
+      .orderBy("account")
+      .limit(BATCH_SIZE);
+    // The first page has no lower bound, because a row's key and account can both be empty.
+    for (let query = all; ; ) {
+      const put = (yield query).map(parseRow);
+      const last = put.at(-1);
+      if (last === undefined) break;
       yield { page: [{ name: nameChanges(position++), bytes: encodeChanges([{ table, put }]) }] };
-      last = put.at(-1) ?? last;
+      query = all.where((where) =>
+        where(where.refTuple("key", "account"), ">", where.tuple(last.key, last.account)),
+      );
     }
   }
 }
