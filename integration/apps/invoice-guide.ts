@@ -9,7 +9,9 @@ const guide = readFileSync(new URL("../../docs/wallet-service/invoices.md", impo
 /** The shell commands of the invoice guide, in order. */
 const GUIDE_COMMANDS = Array.from(guide.matchAll(/^```sh\n(.*?)\n```$/gms), ([, command = ""]) => command);
 
-const newAccount = z.object({ result: z.object({ account: z.object({ id: z.string() }) }) });
+const newAccount = z.object({
+  result: z.object({ account: z.object({ id: z.string(), first_block_index: z.string() }) }),
+});
 const newInvoice = z.object({ invoice: z.object({ id: z.string(), link: z.string() }) });
 
 /** Follows the guide on a devnet and free ports, until it has created an invoice. `run` runs one of its later commands. */
@@ -36,7 +38,9 @@ export async function startShop(dataDir: string, name: string) {
     if (status !== 0) throw new Error(`${line} exited with status ${status}: ${err}`);
     return out;
   };
-  env.ACCOUNT_ID = newAccount.parse(JSON.parse(await run(createAccount))).result.account.id;
+  const { account } = newAccount.parse(JSON.parse(await run(createAccount))).result;
+  env.ACCOUNT_ID = account.id;
+  env.FIRST_BLOCK = account.first_block_index;
   const { invoice } = newInvoice.parse(JSON.parse(await run(createInvoice)));
   env.INVOICE_ID = invoice.id;
   const running = parts.move();

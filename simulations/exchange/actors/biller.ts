@@ -88,7 +88,10 @@ export class Biller {
     await world.until("the end of the invoice events", () => this.readEvents());
     for (const bill of world.records.bills) {
       const path = `/invoices?id=${bill.issued?.id}`;
-      const { state, received } = await world.until(bill.key, () => world.api.http(path, undefined, invoice));
+      const { state, received } = await world.until(bill.key, async () => {
+        const found = await world.api.http(path, undefined, invoice);
+        return found.state === "unknown" ? undefined : found;
+      });
       bill.reported = { state, received: received.value };
     }
   }

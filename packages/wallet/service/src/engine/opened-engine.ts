@@ -172,7 +172,6 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     this.invoices = new StoredInvoices({
       connection,
       tables,
-      findAccount: (id) => this.account(id),
       accounts,
       readNetworkHeight: () =>
         ["starting", "unreachable"].includes(this.syncStatus.state) ? undefined : this.heights.network,
@@ -214,7 +213,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     try {
       await engine.#context.finality.load();
       await engine.#balanceChecks.load();
-      await engine.invoices.load();
+      await engine.invoices.load(engine.#context.finality.isMarkedRestored);
       for await (const record of stream(
         connection,
         tables.accounts.list(

@@ -7,14 +7,31 @@ import { synced } from "../testing/test-engine.ts";
 import { EXPIRY, SHOP, TestShop } from "../testing/test-shop.ts";
 
 const DAY = 86_400;
+const FOG = { reportUrl: "fog://fog.invalid", reportId: "", authoritySpki: new Uint8Array(32).fill(1) };
+
+/** Delays every account's sync until the result is disposed. */
+function pauseSyncs(): Disposable {
+  const paused = Promise.withResolvers<void>();
+  const { sync } = AccountWallet.prototype;
+  const spy = vi.spyOn(AccountWallet.prototype, "sync");
+  spy.mockImplementation(async function (this: AccountWallet, to) {
+    await paused.promise;
+    return sync.call(this, to);
+  });
+  return {
+    [Symbol.dispose]() {
+      spy.mockRestore();
+      paused.resolve();
+    },
+  };
+}
 
 test("invoices follow their keys to an account with other Fog settings", async () => {
   await using shop = await TestShop.open();
   const invoice = await shop.create("a");
   await shop.pay(invoice, [60n]);
   await shop.engine.removeAccount(shop.accountId);
-  const fog = { reportUrl: "fog://fog.invalid", reportId: "", authoritySpki: new Uint8Array(32).fill(1) };
-  const account = await shop.engine.importAccount({ rootEntropy: new Uint8Array(32).fill(9) }, { fog });
+  const account = await shop.engine.importAccount({ accountKey: SHOP.withFog(FOG) });
   expect(account.id).not.toBe(shop.accountId);
   shop.accountId = account.id;
   await shop.pay(invoice, [40n]);
@@ -22,6 +39,23 @@ test("invoices follow their keys to an account with other Fog settings", async (
   expect(await shop.create("a")).toMatchObject({ state: "paid", account_id: account.id, link: invoice.link });
   expect((await shop.call("/invoices/events")).body.invoice_events).toHaveLength(2);
   expect((await fetch(`${shop.served.checkoutUrl}/${invoice.id}`)).status).toBe(200);
+});
+
+test("an account with other Fog settings does not take the id of a lost invoice", async () => {
+  await using shop = await TestShop.open();
+  const backup = await shop.backUp();
+  const lost = await shop.create("a");
+  await shop.pay(lost, [100n]);
+  await shop.restore(backup);
+  await shop.engine.removeAccount(shop.accountId);
+  const { id } = await shop.engine.importAccount({ accountKey: SHOP.withFog(FOG) });
+  expect((await shop.call("/invoices", shop.terms("a"))).body.error.message).toContain(
+    "original Fog settings",
+  );
+  // Over Fog, this account would not receive the payments to the lost invoice's address.
+  const other = await shop.create("a", { account_id: id });
+  expect((await fetch(`${shop.served.checkoutUrl}/${lost.id}`)).status).toBe(404);
+  await expect.poll(async () => (await shop.get(other.id)).state).toBe("paid");
 });
 
 test("a payment to the same subaddress index of another account is not counted", async () => {
@@ -34,6 +68,20 @@ test("a payment to the same subaddress index of another account is not counted",
   expect(await shop.engine.reads.deposits(undefined, 10)).toHaveLength(1);
   expect((await shop.get(invoice.id)).state).toBe("open");
   expect((await shop.call("/invoices/events")).body.invoice_events).toEqual([]);
+});
+
+test("an invoice is unknown until its subaddress has been searched for earlier payments", async () => {
+  await using shop = await TestShop.open();
+  await synced(shop.engine, shop.ledger);
+  {
+    using _ = pauseSyncs();
+    const { id, state } = await shop.create("a");
+    const page = await fetch(`${shop.served.checkoutUrl}/${id}/revision`);
+    expect([state, await page.text()]).toEqual(["unknown", "syncing 0"]);
+  }
+  // A request normally waits for the search.
+  let order = 0;
+  await expect.poll(async () => (await shop.create(`order ${order++}`)).state).toBe("open");
 });
 
 test("a paid invoice that is recreated after its expiry is never reported as expired", async () => {
@@ -59,19 +107,11 @@ test("an invoice is unknown while its account is removed, and never expires if i
   const event = { cause: "expiry", invoice: { state: "unknown" } };
   expect((await shop.call("/invoices/events")).body.invoice_events).toMatchObject([event, event]);
 
-  const scan = Promise.withResolvers<void>();
-  const { sync } = AccountWallet.prototype;
-  using _ = vi.spyOn(AccountWallet.prototype, "sync").mockImplementation(async function (
-    this: AccountWallet,
-    to,
-  ) {
-    await scan.promise;
-    return sync.call(this, to);
-  });
-  await shop.engine.importAccount({ accountKey: SHOP });
-  const whileScanning = await readStates();
-  scan.resolve();
-  expect(whileScanning).toEqual(["unknown", "unknown"]);
+  {
+    using _ = pauseSyncs();
+    await shop.engine.importAccount({ accountKey: SHOP });
+    expect(await readStates()).toEqual(["unknown", "unknown"]);
+  }
   await expect.poll(readStates).toEqual(["paid", "expired"]);
 });
 
@@ -107,6 +147,15 @@ test.for([{}, { first_block_index: "0" }, { first_block_index: "1" }])(
     await expect.poll(async () => (await shop.create("lost", fields)).state).toBe("paid");
   },
 );
+
+test("an invoice stays tracked if its account is imported from the block in its request", async () => {
+  await using shop = await TestShop.open();
+  const invoice = await shop.create("a", { first_block_index: "1" });
+  await shop.importFrom(1n);
+  await expect.poll(async () => (await shop.get(invoice.id)).state).toBe("open");
+  const { body } = await shop.call("/invoices", { ...shop.terms("b"), first_block_index: "2" });
+  expect(body.error.message).toContain("`first_block_index` is 2, but the network has 1 blocks");
+});
 
 test("a recreated invoice is unknown if its account then skips the blocks of the original", async () => {
   await using shop = await TestShop.open();
@@ -232,6 +281,26 @@ test("a restored service rejects a cursor from a clock that was ahead, and redel
   await expect
     .poll(async () => (await shop.call(`${path}&redeliver=true`)).body.invoice_events)
     .toMatchObject([{ invoice: { idempotency_key: "a" } }]);
+});
+
+test("a cursor from a store that lacked an invoice does not skip its expiry", async () => {
+  await using shop = await TestShop.open();
+  const older = await shop.backUp();
+  await shop.create("only in the newer backup");
+  const newer = await shop.backUp();
+  await shop.restore(older);
+  await shop.create("interim", { expires_at: String(EXPIRY + 1) });
+  shop.now = EXPIRY + 1;
+  await expect.poll(followExpiries(shop)).toEqual(["interim"]);
+  const path = `/invoices/events?after=${(await shop.call("/invoices/events")).body.cursor}`;
+  await shop.restore(newer);
+  expect((await shop.call(path)).body.error).toMatchObject({ code: "UnknownCursor", recovery: "redeliver" });
+  await expect
+    .poll(async () => (await shop.call(`${path}&redeliver=true`)).body.invoice_events)
+    .toMatchObject([{ invoice: { idempotency_key: "only in the newer backup" } }]);
+  // The cursor skips nothing in a store that had no invoice before it.
+  await shop.restore(older);
+  expect((await shop.call(path)).body.invoice_events).toEqual([]);
 });
 
 test("a paid invoice does not appear unpaid while the ledger does not match the store", async () => {

@@ -22,7 +22,7 @@ const POLL_MS = 500;
 const MAX_CACHED_POSITIONS = 256;
 
 /** The cursor that precedes all events. */
-const START = "0.0_";
+const START = "0.0.0_";
 
 const UNDECIDED: ReadonlySet<InvoiceState> = new Set(["open", "partly_paid", "unknown"]);
 
@@ -100,12 +100,13 @@ export function invoiceSource(invoices: Invoices): FeedSource {
 }
 
 function formatCursor({ expiry, deposit = "" }: Position): string {
-  return `${expiry.seq}.${expiry.offset}_${deposit}`;
+  return `${expiry.seq}.${expiry.offset}.${expiry.branch}_${deposit}`;
 }
 
 function parseCursor(cursor: string): Position {
-  const [, seq, offset, deposit] = /^([0-9]{1,16})\.([0-9]{1,10})_(.+)?$/.exec(cursor) ?? [];
-  if (seq !== undefined) return { expiry: { seq: Number(seq), offset: Number(offset) }, deposit };
+  const [, seq, offset, branch, deposit] = /^(\d{1,16})\.(\d{1,10})\.(\d{1,10})_(.+)?$/.exec(cursor) ?? [];
+  if (seq !== undefined)
+    return { expiry: { seq: Number(seq), offset: Number(offset), branch: Number(branch) }, deposit };
   throw new WalletServiceError(
     "UnknownCursor",
     "invalid invoice cursor: pass the `cursor` of an invoice event unchanged, or omit it to start at the first event",

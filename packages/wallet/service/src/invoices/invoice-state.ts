@@ -39,8 +39,8 @@ export function deriveStatus(invoice: Invoice, { now, syncedAt }: Times): Invoic
   const decide = (): InvoiceState => {
     if (onTime >= amount.value) return received > amount.value ? "overpaid" : "paid";
     if (received >= amount.value) return "paid_late";
-    if (invoice.coverage === "complete" && syncedAt >= expiresAt) return "expired";
-    if (invoice.coverage === "untracked" || now >= expiresAt) return "unknown";
+    if (invoice.coverage !== "complete") return "unknown";
+    if (now >= expiresAt) return syncedAt >= expiresAt ? "expired" : "unknown";
     return received > 0n ? "partly_paid" : "open";
   };
   return { ...invoice, state: decide(), received };

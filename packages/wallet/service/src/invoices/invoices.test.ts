@@ -36,7 +36,7 @@ test("the state follows the deposits, their block times and the service's clock"
 test("creation is idempotent, validated and needs the build scope", async () => {
   await using shop = await TestShop.open();
   const [first, second] = await Promise.all([shop.create("a"), shop.create("a")]);
-  expect(second).toEqual(first);
+  expect(second).toEqual({ ...first, state: expect.any(String) });
   expect(decodePrintable(first.payment_request)).toMatchObject({
     request: { value: 100n, tokenId: 0n, memo: "Order 7", paymentId: BigInt(first.subaddress_index) },
   });
@@ -126,8 +126,9 @@ test("a restored service never reuses a subaddress, and a repeated request recov
 });
 
 test("ids and subaddresses depend on the account and the idempotency key, and never change", () => {
-  const derived = deriveInvoice(SHOP, "order-1");
-  expect(derived).toEqual({ id: "ee8311d6f55db54e82e2f642c490dcf2", subaddressIndex: 5618814066186404600n });
-  expect(deriveInvoice(SHOP.viewAccountKey(), "order-1")).toEqual(derived);
-  expect(deriveInvoice(AccountKey.random(), "order-1").id).not.toBe(derived.id);
+  const mainAddress = SHOP.defaultSubaddress;
+  const derived = deriveInvoice({ keys: SHOP, mainAddress }, "order-1");
+  expect(derived).toEqual({ id: "13157bebe5617dc451db1951b39646d6", subaddressIndex: 5618814066186404600n });
+  expect(deriveInvoice({ keys: SHOP.viewAccountKey(), mainAddress }, "order-1")).toEqual(derived);
+  expect(deriveInvoice({ keys: AccountKey.random(), mainAddress }, "order-1").id).not.toBe(derived.id);
 });

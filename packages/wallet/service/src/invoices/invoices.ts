@@ -3,6 +3,9 @@ import type { Invoice, InvoiceTerms, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { deriveStatus, type InvoiceStatus, type Times } from "./invoice-state.ts";
 
+/** The waits in milliseconds for the search of a new invoice's subaddress, which starts at the engine's next poll. */
+const SEARCH_DELAYS_MS = [50, 100, 100, 250, 500, 500, 500, 1_000];
+
 /** An engine's invoices with their current states. */
 export class Invoices {
   readonly engine: WalletEngine;
@@ -33,9 +36,18 @@ export class Invoices {
     return { now, syncedAt: this.#syncedAt };
   }
 
-  /** Creates an invoice. Throws the same errors as `InvoiceBook.create`. */
-  create(terms: InvoiceTerms): Promise<InvoiceStatus> {
-    return this.#read(() => this.engine.invoices.create(terms, this.now));
+  /**
+   * Creates an invoice, and waits briefly for the search that decides its state. Throws the same errors as
+   * `InvoiceBook.create`.
+   */
+  async create(terms: InvoiceTerms): Promise<InvoiceStatus> {
+    let invoice = await this.#read(() => this.engine.invoices.create(terms, this.now));
+    for (const delay of SEARCH_DELAYS_MS) {
+      if (invoice.coverage !== "searching") break;
+      await this.clock.sleep(delay);
+      invoice = await this.get(invoice.id);
+    }
+    return invoice;
   }
 
   /** Returns an invoice. @throws WalletServiceError `InvoiceNotFound` */

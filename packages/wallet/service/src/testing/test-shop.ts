@@ -27,13 +27,14 @@ export class TestShop implements AsyncDisposable {
   engine!: WalletEngine;
   served!: ServedEngine;
   readonly #directory = mkdtempDisposableSync(join(tmpdir(), "shop-"));
+  #store = this.#createPath();
   #parts = new AsyncDisposableStack();
 
   static async open(): Promise<TestShop> {
     const shop = new TestShop();
     shop.ledger.readTime = () => BigInt(shop.now);
     shop.ledger.fund(AccountKey.random().defaultSubaddress, [1n]);
-    await shop.#start("first");
+    await shop.#start();
     shop.accountId = (await shop.engine.importAccount({ accountKey: SHOP })).id;
     return shop;
   }
@@ -80,20 +81,21 @@ export class TestShop implements AsyncDisposable {
   }
 
   async backUp(): Promise<string> {
-    const file = join(this.#directory.path, "backup");
-    await backUpWalletService(join(this.#directory.path, "first"), file);
+    const file = this.#createPath();
+    await backUpWalletService(this.#store, file);
     return file;
   }
 
   async restart(): Promise<void> {
     await this.#parts.disposeAsync();
-    await this.#start("first");
+    await this.#start();
   }
 
   async restore(file: string): Promise<void> {
     await this.#parts.disposeAsync();
-    await restoreWalletService(file, join(this.#directory.path, "restored"));
-    await this.#start("restored");
+    this.#store = this.#createPath();
+    await restoreWalletService(file, this.#store);
+    await this.#start();
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -101,10 +103,14 @@ export class TestShop implements AsyncDisposable {
     this.#directory.remove();
   }
 
-  async #start(name: string): Promise<void> {
+  #createPath(): string {
+    return join(this.#directory.path, crypto.randomUUID());
+  }
+
+  async #start(): Promise<void> {
     this.#parts = new AsyncDisposableStack();
     const options = { passphrase: "correct horse", network: this.ledger, pollInterval: 5, scryptCostLog2: 4 };
-    this.engine = await openDirectory(join(this.#directory.path, name), options, this.#parts);
+    this.engine = await openDirectory(this.#store, options, this.#parts);
     // The test clock stands still, so the wait for the network's next response must take no time.
     const { engine } = this;
     const syncStatus = () => {

@@ -255,7 +255,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       if (this.requiresSpendSubaddress) {
         throw new WalletServiceError(
           "InvalidArgument",
-          "this account requires a spend subaddress, which must be an assigned address, so it could not spend an invoice's funds: use another account",
+          "this account requires a spend subaddress, which must be an assigned address, so it could not spend an invoice's funds: call `set_require_spend_subaddress` to remove the requirement, or use another account",
         );
       }
       await this.#tracked.addInvoice(index, store);

@@ -3,7 +3,9 @@
  *
  * Positions are times on a logical clock: the service's clock plus a stored offset. If the service's clock goes back
  * past a position that is in use, the offset grows by the difference, and the invoices that have not expired move ahead.
+ * A position from another branch of the store's history may have passed invoices that its store did not have.
  */
+import { randomInt } from "node:crypto";
 import { type Connection, collect, read, type Write } from "../../database/program.ts";
 import { type FoundEntry, mapEntries } from "../../database/table.ts";
 import type { ExpiryPosition, InvoiceRecord } from "../engine.ts";
@@ -20,22 +22,25 @@ type InvoiceRow = Pick<FoundEntry<InvoiceRecord>, "key" | "account" | "value">;
 export class ExpiryOrder {
   readonly #connection: Connection;
   readonly #tables: Tables;
-  #clock: LogicalClock = { offset: 0, horizon: 0 };
+  #clock: LogicalClock = { offset: 0, horizon: 0, branches: [] };
 
   constructor(connection: Connection, tables: Tables) {
     this.#connection = connection;
     this.#tables = tables;
   }
 
-  async load(): Promise<void> {
+  async load(isRestored: boolean): Promise<void> {
     const [row] = await read(this.#connection, this.#tables.invoiceClock.find({}));
     this.#clock = row?.value ?? this.#clock;
+    const { branches } = this.#clock;
+    if (isRestored || branches.length === 0)
+      await this.#save({ ...this.#clock, branches: [...branches, randomInt(2 ** 32)] });
   }
 
   /** Returns the position that follows all invoices that have expired. */
   findEnd(now: number): ExpiryPosition {
-    const { offset, horizon } = this.#clock;
-    return { seq: toLastPosition(Math.max(now + offset, horizon)), offset };
+    const { offset, horizon, branches } = this.#clock;
+    return { seq: toLastPosition(Math.max(now + offset, horizon)), offset, branch: branches.at(-1) ?? 0 };
   }
 
   /** Stores an invoice, unless it is already stored. If it has expired, it is ordered by the current time. */
@@ -53,24 +58,22 @@ export class ExpiryOrder {
   /**
    * Returns the next rows that are due, with their positions.
    *
-   * @throws WalletServiceError `UnknownCursor` if the position is ahead of the logical clock.
+   * @throws WalletServiceError `UnknownCursor` if resuming from the position could skip a row.
    */
   async take(position: ExpiryPosition, now: number, limit: number) {
     await this.#correctClock(now);
-    const { seq: end, offset } = this.findEnd(now);
+    const { seq: end, offset, branch } = this.findEnd(now);
     // A restore can lose a part of the offset. The rows then have positions that are earlier by that much.
     const after = Math.max(0, position.seq - Math.max(0, position.offset - offset) * POSITIONS_PER_SECOND);
-    if (after > end) {
-      throw new WalletServiceError(
-        "UnknownCursor",
-        "cannot resume from this cursor without skipping expiries, because it is ahead of the service's clock: " +
-          "pass `redeliver=true` to receive all events again under the same ids",
-        { data: { recovery: "redeliver" } },
-      );
+    if (after > end) throw cannotResume("it is ahead of the service's clock");
+    if (!this.#clock.branches.includes(position.branch)) {
+      const passed = await read(this.#connection, this.#tables.invoices.take({ before: after + 1 }, 1));
+      if (passed.length > 0)
+        throw cannotResume("it is from a store that may have lacked some of these invoices");
     }
     const rows = await read(this.#connection, this.#tables.invoices.take({ after, before: end + 1 }, limit));
     await this.#raiseHorizon(Math.floor((rows.at(-1)?.seq ?? after) / POSITIONS_PER_SECOND));
-    return rows.map((row) => ({ row, position: { seq: row.seq, offset } }));
+    return rows.map((row) => ({ row, position: { seq: row.seq, offset, branch } }));
   }
 
   async #raiseHorizon(horizon: number): Promise<void> {
@@ -84,7 +87,11 @@ export class ExpiryOrder {
       { after: toLastPosition(now + offset) },
       mapEntries((row) => row),
     );
-    await this.#save({ offset: horizon - now, horizon }, await read(this.#connection, collect(ahead)), now);
+    await this.#save(
+      { ...this.#clock, offset: horizon - now },
+      await read(this.#connection, collect(ahead)),
+      now,
+    );
   }
 
   /** Stores the clock, and places the rows in `moved` according to it. */
@@ -96,6 +103,14 @@ export class ExpiryOrder {
     });
     this.#clock = clock;
   }
+}
+
+function cannotResume(reason: string): WalletServiceError {
+  return new WalletServiceError(
+    "UnknownCursor",
+    `cannot resume from this cursor without skipping expiries, because ${reason}: pass \`redeliver=true\` to receive all events again under the same ids`,
+    { data: { recovery: "redeliver" } },
+  );
 }
 
 function toLastPosition(time: number): number {

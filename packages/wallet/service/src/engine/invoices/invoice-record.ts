@@ -3,24 +3,30 @@
  * cannot give a lost invoice's subaddress to another invoice, and repeating the request recreates the lost one.
  */
 import { createHmac } from "node:crypto";
-import { AccountKey, publicAddressCodec } from "@mobilecoin-ts/account";
+import { AccountKey, type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
+import { accountIdOf } from "../accounts/txo-id.ts";
 import type { InvoiceRecord } from "../engine.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 
 /** Invoices use the indices from 2^62 to 2^63-1, which fit a signed 64-bit column and are never assigned or reserved. */
 const INDEX_BITS = 62n;
 
-/** Derives an invoice's id and subaddress index. Stored invoices depend on this function, so it must not change. */
+/**
+ * Derives an invoice's id and subaddress index. Stored invoices depend on this function, so it must not change.
+ *
+ * The id depends on the address, because an account with other Fog settings may not receive a lost invoice's payments,
+ * and must not serve its checkout page. The index does not, so that the keys alone suffice to find the funds.
+ */
 export function deriveInvoice(
-  keys: AccountKeys,
+  { keys, mainAddress }: { readonly keys: AccountKeys; readonly mainAddress: PublicAddress },
   idempotencyKey: string,
 ): Pick<InvoiceRecord, "id" | "subaddressIndex"> {
   const digest = createHmac("sha256", keys.viewPrivateKey.toBytes())
     .update(`mobilecoin-ts invoice\0${idempotencyKey}`)
     .digest();
   return {
-    id: digest.toString("hex", 0, 16),
+    id: createHmac("sha256", digest).update(accountIdOf(mainAddress)).digest("hex").slice(0, 32),
     subaddressIndex: (1n << INDEX_BITS) | (digest.readBigUint64BE(16) >> (64n - INDEX_BITS)),
   };
 }
@@ -74,10 +80,24 @@ export interface LogicalClock {
   readonly offset: number;
   /** The latest logical time that a position depends on. The logical clock never goes back past it. */
   readonly horizon: number;
+  /** A random id for the store's creation, and one for each restore since then. */
+  readonly branches: readonly number[];
 }
 
 export const logicalClockCodec: Codec<LogicalClock> = mapped(
-  message<Record<keyof LogicalClock, bigint>>("LogicalClock", { offset: f.uint64(1), horizon: f.uint64(2) }),
-  ({ offset, horizon }) => ({ offset: Number(offset), horizon: Number(horizon) }),
-  ({ offset, horizon }) => ({ offset: BigInt(offset), horizon: BigInt(horizon) }),
+  message<{ offset: bigint; horizon: bigint; branches: readonly bigint[] }>("LogicalClock", {
+    offset: f.uint64(1),
+    horizon: f.uint64(2),
+    branches: f.packedUint64(3),
+  }),
+  (stored) => ({
+    offset: Number(stored.offset),
+    horizon: Number(stored.horizon),
+    branches: stored.branches.map(Number),
+  }),
+  (clock) => ({
+    offset: BigInt(clock.offset),
+    horizon: BigInt(clock.horizon),
+    branches: clock.branches.map(BigInt),
+  }),
 );

@@ -15,13 +15,16 @@ import type {
 import { WalletServiceError } from "../error.ts";
 import type { ChainProblem } from "../ledger/chain-guard.ts";
 import type { Tables } from "../store/tables.ts";
+import { accountNotFound } from "../views/queries.ts";
 import { ExpiryOrder } from "./expiry-order.ts";
 import { deriveInvoice, hashInvoice, isInvoiceIndex } from "./invoice-record.ts";
+
+const RECOVERY_ADVICE =
+  "to recover an invoice, import its account with the original Fog settings, or without any if it had none";
 
 interface InvoiceContext {
   readonly connection: Connection;
   readonly tables: Tables;
-  readonly findAccount: (id: string) => ManagedAccount;
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
   /** Returns whether any of an account's outputs may be waiting to be appended to the deposit feed. */
   readonly hasBacklog: (account: ManagedAccount) => boolean;
@@ -54,35 +57,34 @@ export class StoredInvoices implements InvoiceBook {
     this.#order = new ExpiryOrder(context.connection, context.tables);
   }
 
-  load(): Promise<void> {
-    return this.#order.load();
+  load(isRestored: boolean): Promise<void> {
+    return this.#order.load(isRestored);
   }
 
   create(terms: InvoiceTerms, now: number): Promise<Invoice> {
     return this.#queue.run(async () => {
-      const { connection, tables, findAccount } = this.#context;
-      const account = findAccount(terms.accountId);
-      const { id, subaddressIndex } = deriveInvoice(account.keys, terms.idempotencyKey);
-      const existing = await this.find(id);
-      if (existing !== undefined) requireSameTerms(existing, terms);
-      if (existing !== undefined && existing.coverage !== "untracked") return existing;
-      if (existing === undefined) requireScanned(account, terms, this.#context.readNetworkHeight());
-      const value = existing ?? {
+      const { connection, tables, accounts, readNetworkHeight } = this.#context;
+      const account = accounts.get(terms.accountId) ?? accountNotFound(terms.accountId, RECOVERY_ADVICE);
+      const { id, subaddressIndex } = deriveInvoice(account, terms.idempotencyKey);
+      const place = { key: tables.hash("invoice index", subaddressIndex), account: account.invoiceOwner };
+      const [stored] = await read(connection, tables.invoices.find(place));
+      if (stored !== undefined) {
+        const existing = await read(connection, this.#join(stored));
+        requireSameTerms(existing, terms);
+        if (existing.coverage !== "untracked") return existing;
+      }
+      const value = stored?.value ?? {
         ...terms,
         id,
         subaddressIndex,
         address: account.addressAt(subaddressIndex),
-        firstBlockIndex: account.firstBlockIndex,
+        firstBlockIndex: findFirstBlock(account, terms, readNetworkHeight()),
       };
-      const row = {
-        key: tables.hash("invoice index", subaddressIndex),
-        account: account.invoiceOwner,
-        value,
-      };
-      this.#creating = id;
+      const row = { ...place, value };
+      this.#creating = value.id;
       try {
         await account.trackInvoice(subaddressIndex, () => this.#order.insert(row, now));
-        this.#updateSearches(account).pending.set(id, account.opened.lookups.started);
+        this.#updateSearches(account).pending.set(value.id, account.opened.lookups.started);
       } finally {
         this.#creating = undefined;
       }
@@ -164,28 +166,32 @@ export class StoredInvoices implements InvoiceBook {
 }
 
 /**
- * Checks that an account scans every block that can pay an invoice. A request may repeat one whose record was lost, so
- * only its `firstBlockIndex` can rule out an earlier payment.
+ * Returns the first block that can pay an invoice. A request may repeat one whose record was lost, so only its
+ * `firstBlockIndex` can rule out a payment in the blocks that an imported account skips.
+ *
+ * @throws WalletServiceError `InvalidArgument` if a payment could be missed.
  */
-function requireScanned(
-  account: ManagedAccount,
-  terms: InvoiceTerms,
-  networkHeight: bigint | undefined,
-): void {
+function findFirstBlock(account: ManagedAccount, terms: InvoiceTerms, height: bigint | undefined): bigint {
   const { firstBlockIndex: start } = account;
-  if (networkHeight !== undefined && start > networkHeight) {
-    throw new WalletServiceError(
-      "InvalidArgument",
-      `the account starts at block ${start}, but the network has ${networkHeight} blocks, so it would miss the invoice's payments: import it from an earlier block`,
+  const { firstBlockIndex: requested = 0n } = terms;
+  const reject = (message: string) => new WalletServiceError("InvalidArgument", message);
+  if (height !== undefined && start > height) {
+    throw reject(
+      `the account starts at block ${start}, but the network has ${height} blocks, so it would miss the invoice's payments: import it from an earlier block`,
     );
   }
-  const { firstBlockIndex = 0n } = terms;
-  if (account.record.isImported && start > firstBlockIndex) {
-    throw new WalletServiceError(
-      "InvalidArgument",
-      `the account was imported from block ${start}, but this invoice may have been paid from block ${firstBlockIndex}: to recover an invoice, remove the account and import it from block ${firstBlockIndex}; for a new order only, set \`first_block_index\` to ${start} in the request`,
+  if (height !== undefined && requested > height) {
+    throw reject(
+      `\`first_block_index\` is ${requested}, but the network has ${height} blocks: use the account's first block, ${start}`,
     );
   }
+  if (requested >= start) return requested;
+  if (account.record.isImported) {
+    throw reject(
+      `the account was imported from block ${start}, but this invoice may have been paid from block ${requested}: to recover an invoice, remove the account and import it from block ${requested}; for a new order only, set \`first_block_index\` to ${start} in the request`,
+    );
+  }
+  return start;
 }
 
 function requireSameTerms(existing: Invoice, terms: InvoiceTerms): void {

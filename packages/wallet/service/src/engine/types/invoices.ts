@@ -21,7 +21,7 @@ export interface InvoiceRecord extends InvoiceTerms {
   readonly id: string;
   readonly subaddressIndex: bigint;
   readonly address: PublicAddress;
-  /** The account's first block when the invoice was stored. No earlier block contains a payment to the invoice. */
+  /** The first block of the request or of the account, whichever is later. */
   readonly firstBlockIndex: bigint;
 }
 
@@ -40,6 +40,8 @@ export interface ExpiryPosition {
   readonly seq: number;
   /** The number of seconds by which the store's clock had been set back in total when the position was issued. */
   readonly offset: number;
+  /** Identifies the store that issued the position. A restore starts a new branch. */
+  readonly branch: number;
 }
 
 /**

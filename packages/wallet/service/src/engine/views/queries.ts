@@ -324,6 +324,7 @@ export function logNotFound(id: string): never {
   throw new WalletServiceError("TransactionLogNotFound", "no transaction log has this id", { data: { id } });
 }
 
-export function accountNotFound(id: string): never {
-  throw new WalletServiceError("AccountNotFound", "no account has this id", { data: { id } });
+export function accountNotFound(id: string, advice?: string): never {
+  const message = `no account has this id${advice === undefined ? "" : `: ${advice}`}`;
+  throw new WalletServiceError("AccountNotFound", message, { data: { id } });
 }

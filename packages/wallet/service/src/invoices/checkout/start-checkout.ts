@@ -32,9 +32,6 @@ interface CheckoutOptions extends CheckoutAddress {
   readonly logger: Logger;
 }
 
-/** The waits in milliseconds before a page is served without its code. A new invoice is usually searched by then. */
-const SYNC_DELAYS_MS = [50, 100, 200, 400, 800];
-
 /** The age of the deposits above which a page hides its code. A healthy service queries the network every 2 seconds. */
 const MAX_DEPOSIT_AGE_MS = 7_000;
 
@@ -62,12 +59,7 @@ export function startCheckout(invoices: Invoices, options: CheckoutOptions): Pro
     return sendText(c, 200, typeof found === "string" ? found : describeRevision(found.invoice, found.state));
   });
   app.get("/:id{[0-9a-f]{32}}", async (c) => {
-    let found = await findCheckout(invoices, c.req.param("id"));
-    for (const delay of SYNC_DELAYS_MS) {
-      if (typeof found === "string" || found.state !== "syncing") break;
-      await invoices.clock.sleep(delay);
-      found = await findCheckout(invoices, found.invoice.id);
-    }
+    const found = await findCheckout(invoices, c.req.param("id"));
     if (typeof found === "string") return sendNotice(c, found);
     return sendPage(c, 200, renderCheckout(found.invoice, found.state, chainId));
   });
@@ -92,9 +84,12 @@ async function findCheckout(
 }
 
 /** Returns the state of an invoice's page, if it is tracked. The page requests a payment only if none may have been missed. */
-function findState({ engine }: Invoices, invoice: InvoiceStatus): CheckoutState | undefined {
+function findState({ engine, now }: Invoices, invoice: InvoiceStatus): CheckoutState | undefined {
   const { state, coverage } = invoice;
-  if (state === "unknown") return coverage === "untracked" ? undefined : "checking";
+  if (state === "unknown") {
+    if (coverage === "untracked") return undefined;
+    return now < invoice.expiresAt ? "syncing" : "checking";
+  }
   if (state !== "open" && state !== "partly_paid") return state;
   const { syncStatus, heights, accounts } = engine;
   // Importing or rescanning another account does not delay this account's deposits.
@@ -105,5 +100,5 @@ function findState({ engine }: Invoices, invoice: InvoiceStatus): CheckoutState 
       accounts.some(
         ({ id, nextBlockIndex }) => id === invoice.accountId && nextBlockIndex >= heights.network,
       ));
-  return isCurrent && coverage === "complete" ? state : "syncing";
+  return isCurrent ? state : "syncing";
 }
