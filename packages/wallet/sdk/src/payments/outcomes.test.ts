@@ -15,7 +15,7 @@ import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import { legacyKey, outputTo } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { newAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
@@ -251,6 +251,6 @@ test("of two concurrent claims on one store, only the one whose subaddress is pa
   expect(claims.filter(({ status }) => status === "rejected")).toMatchObject([
     { reason: { code: "GiftUnavailable" } },
   ]);
-  // The first proposal funded the gift.
-  expect(ledger.proposed).toHaveLength(2);
+  // The first transaction funded the gift.
+  expect(listTransactions(ledger)).toHaveLength(2);
 });

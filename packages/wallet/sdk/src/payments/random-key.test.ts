@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { parseViewKeys } from "../signing/view-keys.ts";
 import { legacyKey, outputTo, squatter, transactionOf } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import type { Payee, PayOptions } from "./payee.ts";
 import { createIdempotencyKey } from "./random-key.ts";
@@ -21,7 +21,7 @@ beforeEach(() => {
   ledger.fund(shop.defaultSubaddress, [50n * MOB]);
 });
 
-const countOutputs = () => ledger.proposed.map(({ prefix }) => prefix.outputs.length);
+const countOutputs = () => listTransactions(ledger).map(({ prefix }) => prefix.outputs.length);
 
 async function payFromNewDevice(payee: Payee, options: PayOptions) {
   await using wallet = await walletOf(shop, ledger);

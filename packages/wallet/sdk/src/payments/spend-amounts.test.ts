@@ -2,7 +2,15 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test } from "vitest";
 import { parseAmount } from "../amounts.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { FEE, ledgerOfStrangers, MOB, OTHER_FEE, QUICKLY, walletOf } from "../testing/people.ts";
+import {
+  FEE,
+  ledgerOfStrangers,
+  listTransactions,
+  MOB,
+  OTHER_FEE,
+  QUICKLY,
+  walletOf,
+} from "../testing/people.ts";
 import { Wallet } from "../wallet/wallet.ts";
 import type { FeeLimit } from "./prepared-payment.ts";
 
@@ -86,7 +94,7 @@ test("every spend enforces maxFee", async () => {
     await expect(spend({ maxFee }), String(spend)).rejects.toMatchObject({ code: "FeeTooHigh" });
     await expect(spend({ maxFee: eusd }), String(spend)).rejects.toMatchObject(WRONG_TOKEN);
   }
-  expect(ledger.proposed).toHaveLength(1);
+  expect(listTransactions(ledger)).toHaveLength(1);
 });
 
 test("a rebuild after a fee increase stays within maxFee", async () => {

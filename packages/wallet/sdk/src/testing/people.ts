@@ -1,4 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 import { memoryStore } from "../store/memory-store.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
@@ -12,6 +14,11 @@ export const OTHER_FEE = 1024n;
 
 /** Short polling intervals that suit an in-memory ledger. */
 export const QUICKLY = { pollInterval: 1, resubmitInterval: 5 };
+
+/** Returns each proposed transaction once. With `QUICKLY`, a short pause of the test makes a wallet repeat a proposal. */
+export function listTransactions({ proposed }: MemoryLedger): Tx[] {
+  return [...new Map(proposed.map((tx) => [bytesToHex(txHash(tx)), tx])).values()];
+}
 
 /** Returns a test ledger with another account's outputs, which serve as mixins. */
 export function ledgerOfStrangers(outputs = 60): MemoryLedger {
