@@ -96,7 +96,8 @@ function checkEnvironment(): boolean {
 async function runStaticChecks(): Promise<void> {
   // The checks inherit this priority, so they mostly use the CPU time that waiting tests leave idle.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  record("type check", await runTool("typescript/bin/tsc", ["-p", "."]));
+  // Parallel checkers repeat part of the work, which takes CPU time from the tests.
+  record("type check", await runTool("typescript/bin/tsc", ["-p", ".", "--checkers", "1"]));
   record("lint and format", await runTool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
   record("unused code", await runTool("knip/bin/knip.js", []));
   record("layering", checkLayers(root).join("\n"));
