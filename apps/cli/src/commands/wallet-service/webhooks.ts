@@ -43,7 +43,7 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
       ]);
     },
   );
-  add("new-webhook", "register a webhook for deposits and print its signing secret, which is shown only once")
+  add("new-webhook", "register a webhook and print its signing secret, which is shown only once")
     .argument("<url>", "https://… or http://…")
     .addOption(
       new Option("--topic <topic>", 'events to send; "accounts" is the full-service message format')
@@ -52,7 +52,7 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
     )
     .option("--allow-private", "allow a receiver on a private network or on this machine")
     .option("--redirects <n>", "maximum number of redirects to follow", parseWholeNumber(0, 10), 0)
-    .option("--all", "send all past deposits as well as new ones")
+    .option("--all", "send all past events as well as new ones")
     .action(
       async (url: string, { topic, allowPrivate = false, redirects, all, ...options }: NewWebhookOptions) => {
         const { secret } = await callService<{ readonly secret: string }>(options, "POST webhooks", {

@@ -190,9 +190,10 @@ function cannotResume(received: number, length: number, isSynced: boolean): Wall
   return new WalletServiceError(
     "UnknownCursor",
     `cannot resume from this cursor without skipping or repeating deposits: it covers ${received} deposits that cannot all be ` +
-      `identified among the ${length} in this feed. After a restore or re-import, import any missing accounts, assign the ` +
-      "missing addresses, repeat the requests of missing invoices, sync key images, and retry. Otherwise pass `redeliver=true` to receive all deposits again under the " +
-      "same ids, and skip those that you have already credited",
+      `identified among the ${length} in this feed. After a restore or re-import, import any missing accounts from ` +
+      "their original first blocks, assign the missing addresses, repeat the requests of missing invoices, sync key images, " +
+      "and retry. Otherwise pass `redeliver=true` to receive all deposits again under the same ids, and skip those that you " +
+      "have already credited",
     { retryable: received > length, data: { recovery: "redeliver" } },
   );
 }
