@@ -16,7 +16,7 @@ export function yesOption(): Option {
 /** Parses the value of `--token`. */
 export function parseTokenId(text: string): bigint {
   if (!/^\d{1,20}$/.test(text) || BigInt(text) >= 1n << 64n) {
-    throw new InvalidArgumentError("Expected a whole number. MOB is token 0.");
+    throw new InvalidArgumentError("Expected a whole number. MOB is token 0, and eUSD is token 1.");
   }
   return BigInt(text);
 }

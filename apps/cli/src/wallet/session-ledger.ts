@@ -1,17 +1,26 @@
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 
+/** The permissions of a command. An open wallet resubmits pending payments in the background, unless they forbid it. */
+export interface Permissions {
+  /** Whether the command may build payments. A read-only command must not start a stopped devnet. */
+  readonly canSubmit: boolean;
+  /** Returns whether the command has passed its checks and the user's confirmation. */
+  readonly isApproved: () => boolean;
+}
+
 /**
- * Wraps a ledger for the duration of one command. The wrapper rejects submissions unless `canSubmit` is set. Without
- * this check, a read-only command could start a stopped devnet, because an open wallet resubmits pending payments in
- * the background.
+ * Wraps a ledger for the duration of one command, and rejects the calls that the command does not permit.
  *
  * Disposing the wrapper waits for any submissions in progress, so that the connection is not closed while the devnet is
  * starting.
  */
-export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerAccess & AsyncDisposable {
+export function sessionLedger(
+  ledger: LedgerAccess,
+  { canSubmit, isApproved }: Permissions,
+): LedgerAccess & AsyncDisposable {
   const submissions: Promise<unknown>[] = [];
-  const submit = <T>(call: () => Promise<T>): Promise<T> => {
-    if (!canSubmit) return rejectSubmission();
+  const submit = <T>(isPermitted: boolean, call: () => Promise<T>): Promise<T> => {
+    if (!isPermitted) return rejectSubmission();
     const result = call();
     submissions.push(result);
     return result;
@@ -23,8 +32,8 @@ export function sessionLedger(ledger: LedgerAccess, canSubmit: boolean): LedgerA
     networkState: (options) => ledger.networkState(options),
     blocks: (from, to) => ledger.blocks(from, to),
     provenTxOuts: (indices, options) => ledger.provenTxOuts(indices, options),
-    propose: (tx, options) => submit(() => ledger.propose(tx, options)),
-    ...(fogResolver && { fogResolver: (...args) => submit(() => fogResolver(...args)) }),
+    propose: (tx, options) => submit(isApproved(), () => ledger.propose(tx, options)),
+    ...(fogResolver && { fogResolver: (...args) => submit(canSubmit, () => fogResolver(...args)) }),
     ...(ledger.heights && { heights: ledger.heights.bind(ledger) }),
     ...(ledger.spentIn && { spentIn: ledger.spentIn.bind(ledger) }),
     ...(ledger.txOutIndex && { txOutIndex: ledger.txOutIndex.bind(ledger) }),

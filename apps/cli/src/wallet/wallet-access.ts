@@ -24,7 +24,7 @@ import { CliError } from "../core/cli-error.ts";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import type { NamedAccount } from "./account-store.ts";
-import { rejectSubmission, sessionLedger } from "./session-ledger.ts";
+import { type Permissions, rejectSubmission, sessionLedger } from "./session-ledger.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { devnetStoreDirectory, networkStoreDirectory } from "./wallet-stores.ts";
 
@@ -41,11 +41,10 @@ interface WalletAccess {
   readonly storeDirectory: string | undefined;
 }
 
-interface AccessRequest {
+interface AccessRequest extends Permissions {
   readonly scope: WalletScope;
   readonly account: NamedAccount;
   readonly options: WalletOptions;
-  readonly canSubmit: boolean;
   /** The stack that closes the connections. */
   readonly cleanup: AsyncDisposableStack;
   readonly signal: AbortSignal;
@@ -53,13 +52,13 @@ interface AccessRequest {
 
 /** Connects an account to the command's network. @throws CliError if the network cannot find the account's payments. */
 export async function openAccess(request: AccessRequest): Promise<WalletAccess> {
-  const { scope, account, options, canSubmit, cleanup, signal } = request;
+  const { scope, account, options, cleanup, signal } = request;
   if (scope.network === undefined) return openDevnetFiles(request);
   const network = withFogUris(scope.network, options);
   const access =
     options.ledgerDb === undefined
       ? connectFog(network, request)
-      : cleanup.use(sessionLedger(cleanup.use(connectLedger(options.ledgerDb, network)), canSubmit));
+      : cleanup.use(sessionLedger(cleanup.use(connectLedger(options.ledgerDb, network)), request));
   const { key } = account;
   const downloadsBlocks = options.ledgerDb === undefined && findFog(request) === undefined;
   // Only a view-only wallet scans the blocks from Fog ledger, so the spend key acts as its signer.
@@ -95,7 +94,7 @@ function reportFogProblem({ terminal }: WalletScope) {
 }
 
 async function openDevnetFiles(request: AccessRequest): Promise<WalletAccess> {
-  const { scope, account, options, canSubmit, cleanup } = request;
+  const { scope, account, options, cleanup } = request;
   if (options.proxy !== undefined) {
     throw new CliError("a proxy needs a network to connect to", {
       advice: "add --network, or remove --proxy and MC_PROXY to use the data directory's devnet",
@@ -104,7 +103,7 @@ async function openDevnetFiles(request: AccessRequest): Promise<WalletAccess> {
   }
   const { running, dataDir } = scope;
   const devnet = running?.dataDir === dataDir ? running : cleanup.use(await connectDevnet(dataDir));
-  const ledger = cleanup.use(sessionLedger(devnet.ledger, canSubmit));
+  const ledger = cleanup.use(sessionLedger(devnet.ledger, request));
   const first = (await Array.fromAsync(ledger.blocks(0n, 1n)))[0]?.outputs[0];
   const storeDirectory = first && devnetStoreDirectory(dataDir, first, account.key);
   const uris =
@@ -151,6 +150,7 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
   const connection = cleanup.use(
     connectNetwork(network, { fallbackTransport: grpcTransport, onProblem: reportFogProblem(scope) }),
   );
-  if (!canSubmit) connection.propose = rejectSubmission;
+  const propose = connection.propose.bind(connection);
+  connection.propose = (...args) => (request.isApproved() ? propose(...args) : rejectSubmission());
   return connection;
 }

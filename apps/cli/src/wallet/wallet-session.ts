@@ -45,6 +45,8 @@ export interface WalletSession {
   readonly access: LedgerAccess | FogAccess;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;
+  /** Lets the wallet submit transactions, including the pending ones of earlier commands. */
+  readonly approve: () => void;
 }
 
 interface WalletSessionOptions extends WalletOptions {
@@ -68,6 +70,10 @@ export async function withWallet<T>(
   const { terminal, accounts } = scope;
   const { sending } = options;
   const canSubmit = sending !== undefined;
+  let isApproved = false;
+  const approve = () => {
+    isApproved = canSubmit;
+  };
   accounts.requireOnNetwork(options.account);
   const account = await accounts.open(options.account);
   return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
@@ -77,6 +83,7 @@ export async function withWallet<T>(
       account,
       options,
       canSubmit,
+      isApproved: () => isApproved,
       cleanup,
       signal,
     });
@@ -138,7 +145,7 @@ export async function withWallet<T>(
         await close(wallet);
         throw failure;
       }
-      return { wallet: cleanup.adopt(wallet, close), account, access: network, signal };
+      return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve };
     };
     const session = await open(access).catch((error: unknown) => {
       if (error instanceof SdkError && error.is("StoredState") && error.data.reason === "reverted") {

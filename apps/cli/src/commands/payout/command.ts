@@ -32,7 +32,7 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
     .option("--dry-run", "check the file and show the totals without sending anything")
     .option(
       "--output <file>",
-      "write the status and receipt of each row here (default: wages.result.csv for wages.csv)",
+      "write the status and receipt of each row here (default: wages.RUN.result.csv for wages.csv)",
     )
     .addOption(maxFeeOption())
     .addOption(yesOption());

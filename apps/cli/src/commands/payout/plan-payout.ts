@@ -83,6 +83,14 @@ export async function planPayout(
       `row ${number}: this run has a payment to the same address that matches no row, so the row's id or token may have changed`,
     );
   }
+  for (const payment of wallet.openPayments) {
+    const intentId = readIntentId(payment.id);
+    // The wallet would submit this payment again, although the summary does not include it.
+    if (payment.status.state !== "underWay" || intentId === undefined || !unlisted.has(intentId)) continue;
+    problems.push(
+      `this run's pending payment of ${formatAmount(payment)} matches no row, and can complete until block ${payment.tombstoneBlock}`,
+    );
+  }
   rejectProblems(
     problems,
     "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run; this command sent no new payment",

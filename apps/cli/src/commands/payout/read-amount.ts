@@ -9,6 +9,15 @@ const FORMATS = {
   comma: /^(?<whole>\d*|[1-9]\d{0,2}(?<group>[. '’])\d{3}(?:\k<group>\d{3})*)(?:,(?<fraction>\d+))?$/,
 } as const;
 
+/** The ISO 4217 codes, such as USD. */
+const CURRENCIES: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
+
+/** Returns whether a word is the symbol of a token, the code of a national currency, or neither. */
+export function classifyWord(word: string): "token" | "currency" | undefined {
+  if (/^(?:mob|eusd)$/i.test(word)) return "token";
+  return CURRENCIES.has(word) ? "currency" : undefined;
+}
+
 /** Returns the id of a token that is specified by its symbol or id. @throws RowError if the token is unknown. */
 export function readToken(text: string): bigint {
   if (/^\d{1,20}$/.test(text) && BigInt(text) < 1n << 64n) return BigInt(text);

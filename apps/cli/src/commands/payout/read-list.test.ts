@@ -81,13 +81,23 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["conflicting tokens", `address,amount,currency\n${ann},1 MOB,eUSD`, /row 2: expected one token/],
   ["a missing token", `address,amount,token\n${ann},1,`, /row 2: the token is missing/],
   ["a token in an unknown column", `address,amount,Currency code\n${ann},1,eUSD`, /row 2: column 3 .*"eUSD"/],
-  ["another currency", `address,amount (USD)\n${ann},1`, /unknown token "usd"/],
+  ["a token above the header", `Currency:,eUSD\naddress,amount\n${ann},1`, /row 3: the title .*"eUSD"/],
+  ["a currency in the title", `Wages (EUR)\naddress,amount\n${ann},1`, /row 3: the title .*"EUR".*--token/],
+  ["a currency in an unknown column", `address,amount,Ccy\n${ann},1,USD`, /row 2: column 3 .*"USD"/],
+  ["an unknown word in a heading", `address,Amount due\n${ann},1`, /row 1: .*"due"/],
+  ["another currency", `address,amount (USD)\n${ann},1`, /row 1: .*"usd"/],
   ["a numbered amount column", `address,Amount 1\n${ann},1`, /no header/],
   ["two amount columns", `address,amount,Amount\n${ann},1,2`, /row 1: expected one amount column/],
   ["no header", `${ann},1`, /no header/],
   ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /not a text file/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
+
+test("an explicit token takes precedence over a currency in ignored text", () => {
+  const list = (amount: string) => `Wages in USD\naddress;amount\n${ann};${amount}`;
+  const amounts = [read(list("5"), { token: 1n }), read(list("5 eUSD"))].map(([row]) => row?.amount);
+  expect(amounts).toEqual(Array(2).fill({ value: 5_000_000n, tokenId: 1n }));
+});
 
 test("a number in a unit column does not select a token", () => {
   expect(read(`address;amount;unit\n${ann};5;1`)[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });

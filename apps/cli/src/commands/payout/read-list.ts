@@ -5,7 +5,7 @@ import { AccountError, type Printable, type PublicAddress, readPrintable } from 
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Amount, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import { type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
+import { classifyWord, type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
 import { type Column, readTable, type Table } from "./read-table.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
 
@@ -143,18 +143,28 @@ function readRowToken(texts: readonly (string | undefined)[]): bigint | undefine
   return first;
 }
 
-/** Returns the token for a row that specifies none. @throws RowError if an ignored column contradicts it. */
-function chooseDefaultToken({ columns }: Table, cells: readonly string[], { token }: ListOptions): bigint {
-  if (token === undefined && columns.token !== undefined)
+/** Returns the token for a row that specifies none. @throws RowError if text that is otherwise ignored contradicts it. */
+function chooseDefaultToken(table: Table, cells: readonly string[], { token }: ListOptions): bigint {
+  if (token === undefined && table.columns.token !== undefined)
     throw new RowError("the token is missing; enter it, or add --token");
   const tokenId = token ?? 0n;
-  const used = Object.values(columns);
-  for (const [index, text] of cells.entries()) {
-    if (used.includes(index) || !/^(?:mob|eusd)$/i.test(text) || readToken(text) === tokenId) continue;
-    throw new RowError(
-      `column ${index + 1} is ignored, but contains ${quoteCell(text)}, which is not the default token; ` +
-        'rename that column to "token", or write the token after the amount',
-    );
+  const used = Object.values(table.columns);
+  const ignored = [
+    ...table.titleUnits.map((text) => ({ place: "the title", text })),
+    ...cells.flatMap((text, index) => (used.includes(index) ? [] : [{ place: `column ${index + 1}`, text }])),
+  ];
+  for (const { place, text } of ignored) {
+    const kind = classifyWord(text);
+    if (kind === "token" && readToken(text) !== tokenId) {
+      throw new RowError(
+        `${place} contains ${quoteCell(text)}, which is not the default token; add a "token" column, or write the token after the amount`,
+      );
+    }
+    if (kind === "currency" && token === undefined) {
+      throw new RowError(
+        `${place} contains ${quoteCell(text)}, but the amount would be paid in MOB; write the token after the amount, or add --token`,
+      );
+    }
   }
   return tokenId;
 }

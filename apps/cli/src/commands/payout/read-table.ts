@@ -2,7 +2,8 @@
 import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
 import { CsvError, parse } from "csv-parse/sync";
 import { CliError } from "../../core/cli-error.ts";
-import { quoteCell } from "./row-problems.ts";
+import { classifyWord, readToken } from "./read-amount.ts";
+import { quoteCell, RowError } from "./row-problems.ts";
 
 const MAX_ROWS = 5_000;
 /** The number of lines that are searched for the header. */
@@ -26,6 +27,8 @@ export interface Table {
   /** The number of cells in the header. */
   readonly width: number;
   readonly columns: Readonly<Record<Column, number | undefined>>;
+  /** The tokens and currencies that the text above the header names. */
+  readonly titleUnits: readonly string[];
   /** The token in the heading of the amount column, if any. */
   readonly unit: string | undefined;
   /** The rows below the header that are not empty, with the numbers that a spreadsheet shows for them. */
@@ -55,7 +58,8 @@ export function readTable(bytes: Uint8Array): Table {
         separator,
         width: headings.length,
         columns,
-        unit: headings.map((heading) => HEADINGS.amount.exec(heading)?.groups?.unit).find(Boolean),
+        titleUnits: [...new Set(text.slice(0, offset - line.length).match(/\p{L}+/gu))].filter(classifyWord),
+        unit: readUnit(headings, index + 1),
         rows: readRows(text.slice(offset), separator, index + 1),
       };
     }
@@ -108,6 +112,19 @@ function findColumn(headings: readonly string[], column: Column, row: number): n
     );
   }
   return matches[0] === undefined ? undefined : headings.indexOf(matches[0]);
+}
+
+function readUnit(headings: readonly string[], row: number): string | undefined {
+  const unit = headings.map((heading) => HEADINGS.amount.exec(heading)?.groups?.unit).find(Boolean);
+  try {
+    if (unit !== undefined) readToken(unit);
+    return unit;
+  } catch (error) {
+    if (!(error instanceof RowError)) throw error;
+    throw new CliError(`row ${row}: the heading of the amounts has an ${error.message}`, {
+      advice: 'rename the column to "amount", or to "amount (MOB)" with the token to pay',
+    });
+  }
 }
 
 function readRows(text: string, delimiter: string, headerRow: number): Table["rows"] {

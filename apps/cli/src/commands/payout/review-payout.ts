@@ -89,7 +89,9 @@ export function describePlan(
     }),
   ]);
   if (unpaid.length === rows.length && unlistedPayments === 0)
-    lines.push("note: this run has no earlier payments; to resume a payout, use its original run name");
+    lines.push(
+      "note: the wallet has found no earlier payments of this run; to resume a payout, use its original run name",
+    );
   if (unlistedPayments > 0)
     lines.push(
       `warning: ${unlistedPayments} of this run's payments match no row, so rows were deleted or edited`,

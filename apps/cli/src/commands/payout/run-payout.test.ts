@@ -37,7 +37,7 @@ async function payout(list: string, ...flags: readonly string[]) {
   return `${terminal.err.read()}${terminal.out.read()}`;
 }
 
-const readResult = () => readFileSync(join(dataDir, "list.result.csv"), "utf8");
+const readResult = (run = "march") => readFileSync(join(dataDir, `list.${run}.result.csv`), "utf8");
 
 test("derives keys that never change", () => {
   expect(new PayoutKeys(devnetAccount(0), "March").deriveRowKey("id 7").idempotencyKey).toBe(
@@ -53,7 +53,7 @@ test("sends nothing in a dry run, or unless the whole list can be paid", async (
   await expect(payout(list, "--output", join(dataDir, "list.csv"))).rejects.toThrow("is an input");
   await expect(payout(list, "--output", join(dataDir, "missing/result.csv"))).rejects.toThrow("cannot write");
   expect(ledger.proposed).toEqual([]);
-  expect(existsSync(join(dataDir, "list.result.csv"))).toBe(false);
+  expect(existsSync(join(dataDir, "list.march.result.csv"))).toBe(false);
 });
 
 test("rejects changes to a paid row, with or without the store", async () => {
@@ -74,6 +74,26 @@ test("rejects changes to a paid row, with or without the store", async () => {
   );
   // The ledger has the two funding blocks and one payment.
   expect((await ledger.networkState()).blockCount).toBe(3n);
+});
+
+test("reports a row as already paid if the wallet skipped its block", async () => {
+  const list = `address,amount\n${ann},1`;
+  await payout(list);
+  removeWalletStores(dataDir);
+  ledger.fund(devnetAccount(0).defaultSubaddress, [10n * MOB]);
+  expect(await payout(list, "--since", "3")).toContain("Paid 1 of 1 rows (1 already paid");
+});
+
+test("keeps the result of each run", async () => {
+  await payout(`address,amount\n${ann},1`);
+  const march = readResult();
+  const file = join(dataDir, "list.csv");
+  const terminal = { out: new PassThrough(), err: new PassThrough() };
+  await runWords(["payout", file, "--from", "devnet-0", "--run", "April"], {
+    terminal,
+    running: { dataDir, ledger },
+  });
+  expect([readResult(), readResult("april")]).toEqual([march, expect.stringContaining(",paid,3,")]);
 });
 
 test("rejects ids on a network whose ledger cannot show that they have changed", async () => {
@@ -102,6 +122,14 @@ test("reports an interrupted payment as unknown, and keeps it from being renamed
   await expect(payout(list.replace("\na,", "\nc,"), "--dry-run")).rejects.toThrow(
     "id or token may have changed",
   );
+
+  const proposals = ledger.proposed.length;
+  await expect(payout(list.replace(`${ann},1`, `${ann},0.1`))).rejects.toThrow("started to pay 1 MOB");
+  await expect(payout(list, "--max-fee", "0.0001")).rejects.toThrow("--max-fee is");
+  await expect(payout(`id,address,amount\nb,${ben},2`)).rejects.toThrow(
+    /pending payment of 1 MOB matches no row/,
+  );
+  expect(ledger.proposed).toHaveLength(proposals);
 
   // Once the payment has expired, the error must not advise paying its wrong amount.
   const stranger = AccountKey.random().defaultSubaddress;

@@ -29,6 +29,9 @@ export interface PayoutOptions extends WalletOptions, ListOptions {
 
 const RESUME = "repeat the command with the same run name, which pays no row twice";
 
+/** The interval at which a row that is not confirmed yet is reported, in milliseconds. */
+const REMINDER_MS = 30_000;
+
 /** The errors with which the SDK reports that a row is not paid, unless its stored payment is still open. */
 const UNPAID_CODES: ReadonlySet<string> = new Set([
   "FeeTooHigh",
@@ -45,8 +48,8 @@ export async function runPayout(
   options: PayoutOptions,
 ): Promise<void> {
   const { terminal } = context;
-  const { from: account, run, dryRun = false, output = `${file.replace(/\.\w+$/, "")}.result.csv` } = options;
-  // Check the arguments first, because opening the wallet resubmits pending payments.
+  const { from: account, run, dryRun = false } = options;
+  const { output = `${file.replace(/\.\w+$/, "")}.${run.toLowerCase()}.result.csv` } = options;
   const list = await readList(file, options);
   const scope = await resolveScope(context, options);
   scope.accounts.describe(account);
@@ -86,6 +89,7 @@ export async function runPayout(
       result.status === "paid" ? result : ({ ...result, status: "unknown" } as const),
     );
     writeOutput(output, formatResults(provisional), rule);
+    session.approve();
     try {
       await payRows(session, terminal, totals, results, options);
     } finally {
@@ -110,11 +114,17 @@ async function payRows(
 ): Promise<void> {
   const { unknown = [], unpaid = [] } = Object.groupBy(results, ([, { status }]) => status);
   const remaining = [...unknown, ...unpaid];
+  const syncedBlocks = wallet.blockCount;
   using progress = new Progress();
   for (const [index, [row, before]] of remaining.entries()) {
     await setImmediate();
     signal.throwIfAborted();
-    progress.show(`paying row ${row.number} (${index + 1} of ${remaining.length})`);
+    const step = `row ${row.number} (${index + 1} of ${remaining.length})`;
+    progress.show(`paying ${step}`);
+    using _reminder = setInterval(
+      () => progress.show(`still waiting for ${step}; Fog or the network may be behind, and Ctrl-C is safe`),
+      REMINDER_MS,
+    );
     const { to, amount, idempotencyKey, paymentIntentId } = row;
     const maxFee = totals.find(({ tokenId }) => tokenId === amount.tokenId)?.feePerRow ?? 0n;
     const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId) };
@@ -124,8 +134,9 @@ async function payRows(
         { to, amount },
         { idempotencyKey, memos: { paymentIntentId }, maxFee, ...waiting },
       );
-      await payment.confirmed(waiting);
-      results.set(row, await describeResult(row, payment));
+      // The ledger can have an earlier payment that the wallet did not find while syncing.
+      const alreadyPaid = (await payment.confirmed(waiting)) < syncedBlocks;
+      results.set(row, { ...(await describeResult(row, payment)), alreadyPaid });
     } catch (cause) {
       if (cause instanceof SdkError && UNPAID_CODES.has(cause.code))
         results.set(row, await describeResult(row, await wallet.payment(idempotencyKey)));

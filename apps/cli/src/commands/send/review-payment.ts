@@ -180,6 +180,8 @@ async function waitForChange(session: WalletSession, tokenId: bigint, { err }: T
     }
     err.write(`waiting until the pending payment completes, or expires at block ${tombstoneBlock}\n`);
   }
+  // If no node has these payments, they complete only once the wallet submits them again.
+  session.approve();
   // A payment that fails releases its inputs, so either outcome settles the balance.
   await Promise.allSettled(pending.map((payment) => payment.confirmed({ signal })));
   signal.throwIfAborted();

@@ -89,6 +89,17 @@ describe("mobilecoin send", () => {
     await expect(sweep()).rejects.toThrow("below the network's fee of 1 MOB");
   });
 
+  test("resubmits a pending payment if a sweep waits for it, but not if it rejects its own", async () => {
+    const { fate } = ledger;
+    ledger.fate = "forgotten";
+    await send("1", ...KEY, "--no-wait");
+    ledger.fate = fate;
+    const proposals = ledger.proposed.length;
+    await expect(sweep("--token", "1")).rejects.toThrow("nothing to send");
+    expect(ledger.proposed).toHaveLength(proposals);
+    expect((await sweep()).out).toMatch(/^Paid 8.9992 MOB/);
+  });
+
   test("reports a sweep as pending if it cannot afford a fee rise", async () => {
     ledger.fates.push("forgotten");
     await sweep(...KEY, "--no-wait");

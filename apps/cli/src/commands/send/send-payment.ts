@@ -56,7 +56,6 @@ interface SendResult {
 export async function sendPayment(context: CommandContext, options: SendOptions): Promise<void> {
   const { terminal } = context;
   const { from: account, idempotencyKey = createIdempotencyKey() } = options;
-  // Check the arguments first, because opening the wallet resubmits pending payments.
   const scope = await resolveScope(context, options);
   scope.accounts.describe(account);
   const recipient = await readRecipient(options.to, scope.accounts);
@@ -84,6 +83,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId) };
       const syncedBlocks = wallet.blockCount;
       const approved = await reviewPayment(scope, session, order);
+      session.approve();
       const limits = { ...waiting, ...(approved.maxFee !== undefined && { maxFee: approved.maxFee }) };
       if (approved.merges > 0) await mergeOutputs(wallet, approved, tokenId, limits);
       const payee = {
