@@ -21,6 +21,25 @@ const END_TO_END = [
   "simulations/wallet-ui/short-walk.test.ts",
 ];
 
+/** Component tests that do not fit in the six minutes of `npm test`. `npm run test:e2e` runs them first. */
+const SLOW = [
+  "apps/cli/src/commands/{devnet/phone-gateway,enclave/command,install-names/command,signer/signer-requests}.test.ts",
+  "apps/wallet/src/{ledger-device/device-access,pay/pay-flow,session/account-history,session/account-tracker}.test.ts",
+  "integration/{enclave-sizes,enclave-traces/enclave-traces,fog-ledger,helm-chart,released-wallet-service,wallet-service-gift-claims}.test.ts",
+  "packages/base/curve/src/bounds.test.ts",
+  "packages/fog/{ledger,view}/src/server/start-router.test.ts",
+  "packages/fog/ingest/src/{overseer/overseer,server/cluster,server/recover-key,server/state-file}.test.ts",
+  "packages/fog/recovery/src/recovery-database.test.ts",
+  "packages/node/consensus/src/enclave-host/start-consensus-enclave.test.ts",
+  "packages/node/enclave/src/host/start-enclave.test.ts",
+  "packages/node/ledger-store/src/writer-lock.test.ts",
+  "packages/wallet/sdk/src/{files/node-threads,ledger-device/failures,ledger-device/rebuilds,react-native/open-wallet}.test.ts",
+  "packages/wallet/service/src/engine/{accounts/output-pool,block-follower,deposits/feed-order,hardware-wallet,payments/submit-transaction}.test.ts",
+  "packages/wallet/service/src/{guard/engine-for-key,json-rpc/v1/gift-codes,mobilecoind/calls/status-calls}.test.ts",
+  "scripts/{mutation/mutation,package/dispose-symbols,run}.test.ts",
+  "simulations/{exchange/exchange-day,simulate,wallet/simulate-wallet}.test.ts",
+];
+
 /** End-to-end tests that do not fit in the 30 minutes of `.ci/run`. `npm run test:long` runs them. */
 const LONG = [
   "integration/gramine/*.test.ts",
@@ -100,7 +119,7 @@ export default defineConfig({
             "conformance/**/*.test.ts",
             "integration/**/*.test.ts",
           ],
-          exclude: [...END_TO_END, ...LONG, ...FRESH_MODULES],
+          exclude: [...SLOW, ...END_TO_END, ...LONG, ...FRESH_MODULES],
           provide: { isFullSize: false },
         },
       },
@@ -112,6 +131,7 @@ export default defineConfig({
           include: FRESH_MODULES,
         },
       },
+      { test: { ...common, name: "slow", include: SLOW, provide: { isFullSize: false } } },
       // These run last, with more workers than cores, because their processes often wait for each other.
       {
         test: {

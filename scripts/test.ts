@@ -2,10 +2,10 @@
  * Runs checks and tests, then prints the skips, the failures and a one-line summary. The tests' own output is printed only
  * if one of them fails.
  *
- * - `npm test` runs the static checks and all tests except the end-to-end ones.
+ * - `npm test` runs the static checks and all tests except the slow and end-to-end ones.
  * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.
  * - `--watch` reruns the affected tests whenever a file changes. `--verbose` lists every test and shows all output.
- * - `npm run test:e2e` runs the end-to-end tests, and `npm run test:long` runs those that are too slow for CI.
+ * - `npm run test:e2e` runs the slow and end-to-end tests, and `npm run test:long` runs those that are too slow for CI.
  * - `npm run test:conformance` runs the conformance vectors.
  */
 import { execFile, spawn } from "node:child_process";
@@ -26,7 +26,7 @@ import { formatSummary } from "./test-run/summary.ts";
 
 const USAGE = `Usage: npm test -- [FILE...] [options]
 
-Runs the test files whose path contains a FILE (default: the static checks, and all tests except the end-to-end ones).
+Runs the test files whose path contains a FILE (default: the static checks, and all tests except the slow and end-to-end ones).
 
   -t PATTERN   run only the tests whose name matches this regular expression
   --watch      rerun the affected tests whenever a file changes
@@ -176,7 +176,7 @@ async function runTests(): Promise<void> {
 
 /** Returns the names of the projects in vitest.config.ts to run. */
 function projects(): readonly string[] {
-  if (options.e2e) return ["end to end"];
+  if (options.e2e) return ["slow", "end to end"];
   if (options.long) return ["long"];
   return isWhole ? ["parts", "fresh modules"] : ["*"];
 }
