@@ -1,7 +1,7 @@
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 
-/** The permissions of a command. An open wallet resubmits pending payments in the background, unless they forbid it. */
-export interface Permissions {
+/** Restricts the calls of an open wallet, which resubmits pending payments in the background. */
+export interface CommandPermissions {
   /** Whether the command may build payments. A read-only command must not start a stopped devnet. */
   readonly canSubmit: boolean;
   /** Returns whether the command has passed its checks and the user's confirmation. */
@@ -16,7 +16,7 @@ export interface Permissions {
  */
 export function sessionLedger(
   ledger: LedgerAccess,
-  { canSubmit, isApproved }: Permissions,
+  { canSubmit, isApproved }: CommandPermissions,
 ): LedgerAccess & AsyncDisposable {
   const submissions: Promise<unknown>[] = [];
   const submit = <T>(isPermitted: boolean, call: () => Promise<T>): Promise<T> => {

@@ -24,7 +24,7 @@ import { CliError } from "../core/cli-error.ts";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import type { NamedAccount } from "./account-store.ts";
-import { type Permissions, rejectSubmission, sessionLedger } from "./session-ledger.ts";
+import { type CommandPermissions, rejectSubmission, sessionLedger } from "./session-ledger.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { devnetStoreDirectory, networkStoreDirectory } from "./wallet-stores.ts";
 
@@ -41,7 +41,7 @@ interface WalletAccess {
   readonly storeDirectory: string | undefined;
 }
 
-interface AccessRequest extends Permissions {
+interface AccessRequest extends CommandPermissions {
   readonly scope: WalletScope;
   readonly account: NamedAccount;
   readonly options: WalletOptions;

@@ -420,15 +420,15 @@ test("a separate reader sees appended blocks and requires an existing ledger", a
   await expect.poll(() => reader.blockCount()).toBe(3n);
 });
 
-test("a ledger with a relative path is not replaced by a change of the working directory", () => {
+test("a ledger with a relative path does not appear replaced after the working directory changes", () => {
   // A worker thread cannot change its working directory.
   const script = `
     const { LedgerStore } = await import(${JSON.stringify(import.meta.resolve("./ledger-store.ts"))});
     await using store = LedgerStore.open(".", { readOnly: true });
     process.chdir("..");
-    console.log(store.isReplaced());`;
+    process.stdout.write(String(store.isReplaced()));`;
   const options = { cwd: directory, encoding: "utf8" } as const;
-  expect(execFileSync(process.execPath, ["--input-type=module", "--eval", script], options)).toBe("false\n");
+  expect(execFileSync(process.execPath, ["--input-type=module", "--eval", script], options)).toBe("false");
 });
 
 test("requires and stores metadata for version 3 blocks", () => {

@@ -73,6 +73,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["a comma that fills another column", `address,amount,note\n${ann},12,50`, /row 2: .*"12" or "12,50"/],
   ["a truncated row", `address,amount,name\n${ann},12`, /row 2: expected 3 cells/],
   ["an open quote", `Title\naddress,amount\n\n"${ann},1\n${ben},2`, /row 4: a quotation mark/],
+  ["a row below a title with a line break", `"Wages\nMarch",\n\naddress,amount\n${ann},0`, /^row 4: /],
   ["a repeated recipient", `address,amount\n${ann},1\n${ann},2`, /row 3: row 2 has the same address/],
   ["a repeated id", `id,address,amount\n01,${ann},1\n1,${ben},2`, /row 3: .* already used in row 2/],
   ["bad ids", `id,address,amount\né,${ann},1\n,${ben},2`, /row 2: .*ASCII.*\nrow 3: the id is missing/],

@@ -40,13 +40,15 @@ export function readTable(bytes: Uint8Array): Table {
   const text = decode(bytes);
   const lines = text.split(/(?<=\n|\r(?!\n))/, MAX_TITLE_LINES);
   let offset = 0;
-  for (const [index, line] of lines.entries()) {
+  for (const line of lines) {
     offset += line.length;
     for (const separator of SEPARATORS) {
       const headings = readHeadings(line, separator);
       if (!headings.some((heading) => HEADINGS.address.test(heading))) continue;
       if (!headings.some((heading) => HEADINGS.amount.test(heading))) continue;
-      const find = (column: Column) => findColumn(headings, column, index + 1);
+      const title = text.slice(0, offset - line.length);
+      const headerRow = countRows(title, separator) + 1;
+      const find = (column: Column) => findColumn(headings, column, headerRow);
       const columns = {
         id: find("id"),
         address: find("address"),
@@ -58,9 +60,9 @@ export function readTable(bytes: Uint8Array): Table {
         separator,
         width: headings.length,
         columns,
-        titleUnits: [...new Set(text.slice(0, offset - line.length).match(/\p{L}+/gu))].filter(classifyWord),
-        unit: readUnit(headings, index + 1),
-        rows: readRows(text.slice(offset), separator, index + 1),
+        titleUnits: [...new Set(title.match(/\p{L}+/gu))].filter(classifyWord),
+        unit: readUnit(headings, headerRow),
+        rows: readRows(text.slice(offset), separator, headerRow),
       };
     }
   }
@@ -83,6 +85,18 @@ function decode(bytes: Uint8Array): string {
     throw new CliError("the file is not a text file, or is damaged", {
       advice: "save the list from your spreadsheet in CSV format",
     });
+  }
+}
+
+/** Counts the rows that a spreadsheet shows for a title, in which a quoted cell can span several lines. */
+function countRows(title: string, delimiter: string): number {
+  const options = { delimiter, record_delimiter: LINE_ENDS, relax_column_count: true };
+  try {
+    return parse(title, options).length;
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error;
+    // A title does not have to be valid CSV. Each of its lines is then a row.
+    return parse(title, { ...options, quote: false }).length;
   }
 }
 

@@ -17,9 +17,11 @@ const [ann, ben] = [createAddress(), createAddress()];
 
 let dataDir: string;
 let ledger: MemoryLedger;
+let runName: string;
 
 beforeEach(() => {
   dataDir = mkdtempSync(join(tmpdir(), "payout-"));
+  runName = "march";
   ledger = new MemoryLedger();
   ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(12).fill(1n));
   ledger.fund(devnetAccount(0).defaultSubaddress, [10n * MOB]);
@@ -30,7 +32,7 @@ async function payout(list: string, ...flags: readonly string[]) {
   const file = join(dataDir, "list.csv");
   writeFileSync(file, list);
   const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
-  await runWords(["payout", file, "--from", "devnet-0", "--run", "march", ...flags], {
+  await runWords(["payout", file, "--from", "devnet-0", "--run", runName, ...flags], {
     terminal,
     running: { dataDir, ledger },
   });
@@ -87,12 +89,8 @@ test("reports a row as already paid if the wallet skipped its block", async () =
 test("keeps the result of each run", async () => {
   await payout(`address,amount\n${ann},1`);
   const march = readResult();
-  const file = join(dataDir, "list.csv");
-  const terminal = { out: new PassThrough(), err: new PassThrough() };
-  await runWords(["payout", file, "--from", "devnet-0", "--run", "April"], {
-    terminal,
-    running: { dataDir, ledger },
-  });
+  runName = "April";
+  await payout(`address,amount\n${ann},1`);
   expect([readResult(), readResult("april")]).toEqual([march, expect.stringContaining(",paid,3,")]);
 });
 

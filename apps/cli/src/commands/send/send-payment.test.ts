@@ -89,7 +89,7 @@ describe("mobilecoin send", () => {
     await expect(sweep()).rejects.toThrow("below the network's fee of 1 MOB");
   });
 
-  test("resubmits a pending payment if a sweep waits for it, but not if it rejects its own", async () => {
+  test("resubmits a pending payment while a sweep waits for it, but not if the command is rejected", async () => {
     const { fate } = ledger;
     ledger.fate = "forgotten";
     await send("1", ...KEY, "--no-wait");

@@ -36,7 +36,8 @@ test("the state follows the deposits, their block times and the service's clock"
 test("creation is idempotent, validated and needs the build scope", async () => {
   await using shop = await TestShop.open();
   const [first, second] = await Promise.all([shop.create("a"), shop.create("a")]);
-  expect(second).toEqual({ ...first, state: expect.any(String) });
+  expect([second.id, second.link]).toEqual([first.id, first.link]);
+  await expect.poll(() => shop.create("a")).toEqual({ ...first, state: "open" });
   expect(decodePrintable(first.payment_request)).toMatchObject({
     request: { value: 100n, tokenId: 0n, memo: "Order 7", paymentId: BigInt(first.subaddress_index) },
   });

@@ -29,6 +29,7 @@ export class ExpiryOrder {
     this.#tables = tables;
   }
 
+  /** Reads the stored clock, and starts a branch if the store is new or was restored. */
   async load(isRestored: boolean): Promise<void> {
     const [row] = await read(this.#connection, this.#tables.invoiceClock.find({}));
     this.#clock = row?.value ?? this.#clock;

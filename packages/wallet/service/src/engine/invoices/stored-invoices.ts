@@ -66,8 +66,8 @@ export class StoredInvoices implements InvoiceBook {
       const { connection, tables, accounts, readNetworkHeight } = this.#context;
       const account = accounts.get(terms.accountId) ?? accountNotFound(terms.accountId, RECOVERY_ADVICE);
       const { id, subaddressIndex } = deriveInvoice(account, terms.idempotencyKey);
-      const place = { key: tables.hash("invoice index", subaddressIndex), account: account.invoiceOwner };
-      const [stored] = await read(connection, tables.invoices.find(place));
+      const rowId = { key: tables.hash("invoice index", subaddressIndex), account: account.invoiceOwner };
+      const [stored] = await read(connection, tables.invoices.find(rowId));
       if (stored !== undefined) {
         const existing = await read(connection, this.#join(stored));
         requireSameTerms(existing, terms);
@@ -80,7 +80,7 @@ export class StoredInvoices implements InvoiceBook {
         address: account.addressAt(subaddressIndex),
         firstBlockIndex: findFirstBlock(account, terms, readNetworkHeight()),
       };
-      const row = { ...place, value };
+      const row = { ...rowId, value };
       this.#creating = value.id;
       try {
         await account.trackInvoice(subaddressIndex, () => this.#order.insert(row, now));
@@ -174,20 +174,20 @@ export class StoredInvoices implements InvoiceBook {
 function findFirstBlock(account: ManagedAccount, terms: InvoiceTerms, height: bigint | undefined): bigint {
   const { firstBlockIndex: start } = account;
   const { firstBlockIndex: requested = 0n } = terms;
-  const reject = (message: string) => new WalletServiceError("InvalidArgument", message);
+  const invalid = (message: string) => new WalletServiceError("InvalidArgument", message);
   if (height !== undefined && start > height) {
-    throw reject(
+    throw invalid(
       `the account starts at block ${start}, but the network has ${height} blocks, so it would miss the invoice's payments: import it from an earlier block`,
     );
   }
   if (height !== undefined && requested > height) {
-    throw reject(
+    throw invalid(
       `\`first_block_index\` is ${requested}, but the network has ${height} blocks: use the account's first block, ${start}`,
     );
   }
   if (requested >= start) return requested;
   if (account.record.isImported) {
-    throw reject(
+    throw invalid(
       `the account was imported from block ${start}, but this invoice may have been paid from block ${requested}: to recover an invoice, remove the account and import it from block ${requested}; for a new order only, set \`first_block_index\` to ${start} in the request`,
     );
   }
