@@ -441,6 +441,29 @@ describe("a Fog account", () => {
     expect(summarize(await upgraded.sync())).toEqual([2n, 3n]);
   });
 
+  test.each([1, 2, 3])(
+    "state from release 0.3 is incomplete until the same block, if it was paid in block %i",
+    async (paidIn) => {
+      const outputs = [0, 1, 2, 3, 4].map((index) => (index === paidIn ? [pay(1n).txOut] : []));
+      for (const block of outputs) view.append(block);
+      ledger.append([], []);
+      const wallet = open();
+      await wallet.sync();
+      let stored = encodeStoredAccount(account, {
+        ...decodeStoredAccount(account, wallet.store()),
+        blockCount: undefined,
+      });
+      const incomplete: boolean[] = [];
+      for (const block of outputs.slice(1)) {
+        ledger.append(block, []);
+        const upgraded = open({ stored });
+        incomplete.push((await upgraded.sync()).isIncomplete);
+        stored = upgraded.store();
+      }
+      expect(incomplete).toEqual([true, true, true, false]);
+    },
+  );
+
   test("does not report blocks whose search keys it cannot derive", async () => {
     append([pay(1n)]);
     const queryView = altered((response) => ({

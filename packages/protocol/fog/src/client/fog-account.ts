@@ -93,7 +93,8 @@ export interface FogSnapshot {
   readonly heights: FogHeights;
   /**
    * Whether a subaddress or a scan's outputs were added, but are not included because a service has fallen behind
-   * `blockCount`. It does not depend on whether they contribute any funds.
+   * `blockCount`. It does not depend on whether they contribute any funds. State from a release before 0.4 is also
+   * incomplete until both services have reached the block count that Fog view last reported to that release.
    */
   readonly isIncomplete: boolean;
 }
@@ -138,6 +139,11 @@ export class FogAccount {
   #claimedTableSize: number;
   /** Whether outputs may have been added to the blocks that the snapshot covers. */
   #isIncomplete = false;
+  /**
+   * The block count that must be reached to replace a snapshot from a release before 0.4. Such a snapshot's own count can
+   * depend on a payment, so no sync may report it as complete. Undefined once the snapshot has been replaced.
+   */
+  #upgradeBlockCount: BlockCount | undefined;
   #knownBlockCount = 0n;
   #ledgerBlockCount = 0n;
   #snapshot: FogSnapshot = {
@@ -176,6 +182,8 @@ export class FogAccount {
     this.#claimedTableSize = this.#subaddresses.size;
     // Releases before 0.4 did not store the block count.
     this.#settle(known?.blockCount ?? this.#txOuts.completeBlockCount ?? this.#search.blockCount);
+    if (known !== undefined && known.blockCount === undefined)
+      this.#upgradeBlockCount = this.#snapshot.heights.view;
     // Restart after settling, so that the stored outputs stay in the snapshot until the new search catches up.
     if (known?.isSameProvider === false) this.#search.restart();
     // Gifts and redirected change have their records here. Every wallet queries it, so the query does not reveal them.
@@ -304,13 +312,14 @@ export class FogAccount {
    * what the account received, so store it securely.
    */
   store(): Uint8Array {
+    const blockCount = this.#isIncomplete ? 0n : this.#snapshot.blockCount;
     const stored = {
       search: this.#search.state,
       txOuts: this.#txOuts.records,
       paid: [...this.#listPaid()],
       recoveredBlockCount: this.#recoveredBlockCount,
       sizeClass: this.#keyImages.sizeClass,
-      blockCount: this.#isIncomplete ? 0n : this.#snapshot.blockCount,
+      blockCount: this.#upgradeBlockCount === undefined ? blockCount : undefined,
     };
     return encodeStoredAccount(this.#options.account, stored);
   }
@@ -369,13 +378,17 @@ export class FogAccount {
     const blockCount = lesser(view, checkedBlockCount);
     // A stored output may never have been checked, if its subaddress was unknown.
     const hasUncheckedOutput = (this.#txOuts.completeBlockCount ?? blockCount) < blockCount;
-    const isCurrent = !hasUncheckedOutput && blockCount >= this.#snapshot.blockCount;
-    if (isCurrent) this.#isIncomplete = false;
+    const isCurrent =
+      !hasUncheckedOutput && blockCount >= (this.#upgradeBlockCount ?? this.#snapshot.blockCount);
+    if (isCurrent) {
+      this.#isIncomplete = false;
+      this.#upgradeBlockCount = undefined;
+    }
     const ledgerState = {
       recordGaps: this.#search.recordGaps.list,
       knownBlockCount: greater(this.#knownBlockCount, this.#search.knownBlockCount),
       heights: { view, ledger: this.#ledgerBlockCount },
-      isIncomplete: this.#isIncomplete,
+      isIncomplete: this.#isIncomplete || this.#upgradeBlockCount !== undefined,
     };
     this.#snapshot = isCurrent
       ? {
