@@ -63,6 +63,13 @@ describe.skipIf(chromium === undefined)("app screens", () => {
     expect(await gallery.findings()).toEqual([]);
   });
 
+  test("a search for an unknown subaddress reports that it found nothing", async () => {
+    await gallery.show("settings/scan-subaddress");
+    await gallery.frame.getByRole("button", { name: "Guthaben suchen" }).click();
+    await gallery.frame.getByText("Die Suche hat die Adresse nicht gefunden").waitFor();
+    expect(await gallery.findings()).toEqual([]);
+  });
+
   test("a missing record is reported after a scan that did not cover it", async () => {
     await gallery.show("settings/scan-missing");
     await gallery.frame.getByText("Das angezeigte Guthaben ist möglicherweise zu niedrig").waitFor();

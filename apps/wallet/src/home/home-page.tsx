@@ -4,7 +4,7 @@ import { DueGifts } from "../pay/gifts/due-gifts.tsx";
 import { Outbox } from "../payments/outbox.tsx";
 import { useIntents } from "../payments/use-intents.ts";
 import { type AccountView, useAccount } from "../session/index.ts";
-import { ScanOffer } from "../settings/accounts/scan-offer.tsx";
+import { ScanOffer, SubaddressOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
 import { AccountSwitch } from "./accounts.tsx";
 import { Balances, HideButton, OtherBalances } from "./balances.tsx";
@@ -55,6 +55,7 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
         <UnverifiedFunds />
         <DueGifts />
         {view.blockIndex !== undefined && <ScanOffer />}
+        {view.blockIndex !== undefined && <SubaddressOffer />}
         {hasHistory && <BackupReminder />}
       </NoticeStack>
       <Outbox view={view} />

@@ -114,6 +114,7 @@ export type { IndexRange } from "./sync/index-ranges.ts";
 export type { AccountOutput } from "./sync/owned-outputs.ts";
 export type { Balance, Freshness, Snapshot } from "./sync/snapshot.ts";
 export type { Subaddresses } from "./sync/subaddress-book.ts";
+export type { SubaddressSearchOptions } from "./sync/subaddress-search.ts";
 export { WalletState } from "./sync/wallet-state.ts";
 export type { FoundTxOut, UnverifiedTxOut, WalletTxOut } from "./sync/wallet-tx-out.ts";
 export { accountKeysOf, type WalletAccount } from "./wallet/account.ts";

@@ -97,6 +97,12 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       done: "Wenn du dieses Konto wiederherstellst, erscheint sein verfügbares Guthaben ohne Suche.",
       dust: "Das restliche gefundene Guthaben ist zu klein, um die Gebühr für die Umbuchung zu decken.",
     },
+    subaddressSearch: {
+      offer:
+        "Dieses Konto hat Guthaben an einer Adresse erhalten, die eine andere Wallet erstellt hat. Die Suche kann einige Minuten dauern.",
+      notFound:
+        "Die Suche hat die Adresse nicht gefunden. Wenn eine andere Wallet mehr Guthaben anzeigt, sende es von dort an diese Wallet.",
+    },
     scan: {
       title: "Guthabensuche",
       detail: "Guthaben aus Signal oder einer anderen Wallet finden",

@@ -95,6 +95,12 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       done: "Si restauras esta cuenta, su saldo disponible aparecerá sin búsqueda.",
       dust: "Los fondos recuperados restantes no cubren la comisión por moverlos.",
     },
+    subaddressSearch: {
+      offer:
+        "Esta cuenta recibió fondos en una dirección creada por otra billetera. La búsqueda puede tardar unos minutos.",
+      notFound:
+        "La búsqueda no encontró la dirección. Si otra billetera muestra más fondos, envíalos desde allí a esta billetera.",
+    },
     scan: {
       title: "Búsqueda de fondos",
       detail: "Encuentra fondos recibidos en Signal o en otra billetera",

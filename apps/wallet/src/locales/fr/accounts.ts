@@ -96,6 +96,12 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       done: "Si vous restaurez ce compte, son solde disponible apparaîtra sans recherche.",
       dust: "Les fonds retrouvés restants ne couvrent pas les frais de transfert.",
     },
+    subaddressSearch: {
+      offer:
+        "Ce compte a reçu des fonds à une adresse créée par un autre portefeuille. La recherche peut prendre quelques minutes.",
+      notFound:
+        "La recherche n’a pas trouvé l’adresse. Si un autre portefeuille affiche davantage de fonds, utilisez-le pour les envoyer à ce portefeuille.",
+    },
     scan: {
       title: "Recherche de fonds",
       detail: "Retrouver les fonds reçus dans Signal ou un autre portefeuille",

@@ -89,6 +89,12 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       done: "Se você restaurar esta conta, o saldo disponível aparecerá sem busca.",
       dust: "O saldo recuperado restante não cobre a taxa para movê-lo.",
     },
+    subaddressSearch: {
+      offer:
+        "Esta conta recebeu saldo em um endereço criado por outra carteira. A busca pode levar alguns minutos.",
+      notFound:
+        "A busca não encontrou o endereço. Se outra carteira mostrar mais saldo, envie-o de lá para esta carteira.",
+    },
     scan: {
       title: "Busca de saldo",
       detail: "Encontre valores recebidos no Signal ou em outra carteira",

@@ -95,6 +95,12 @@ export const messages = defineMessages("settings/accounts", {
     done: "If you restore this account, its available balance will appear without a scan.",
     dust: "The remaining recovered funds are too small to cover the fee for moving them.",
   },
+  subaddressSearch: {
+    offer:
+      "This account received funds at an address that another wallet created. Searching for it can take a few minutes.",
+    notFound:
+      "The search didn’t find the address. If another wallet shows more funds, send them from there to this wallet.",
+  },
   scan: {
     title: "Recovery scan",
     detail: "Find funds received in Signal or another wallet",

@@ -70,7 +70,7 @@ export class RecoveryScan {
 }
 
 /** A reason to offer a scan. Dismissing the offer stores its `key`. */
-export interface ScanReason {
+interface ScanReason {
   readonly kind: "restored" | "providerChanged";
   readonly key: string;
 }

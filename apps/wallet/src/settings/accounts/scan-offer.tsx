@@ -8,7 +8,7 @@ import { VaultRecord } from "../../session/vault-record.ts";
 import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
 import { SCAN_PATH } from "./paths.ts";
-import { RecoveryScan, type ScanReason, scanReason } from "./recovery-scan.ts";
+import { RecoveryScan, scanReason } from "./recovery-scan.ts";
 import { useCoverage } from "./use-coverage.ts";
 
 /** The keys of the offers that the user has dismissed. */
@@ -39,17 +39,44 @@ export function ScanOffer() {
   }
   const use = usedUnder(record?.value.value.accounts.get(account.id), fogProviderOf(network));
   const reason = scanReason(account, use);
-  return reason && coverage.kind === "fogOnly" ? <Offer reason={reason} /> : null;
+  if (reason && coverage.kind === "fogOnly") {
+    const isRestored = reason.kind === "restored";
+    return (
+      <Offer id={reason.key} title={isRestored ? text.offerTitle : text.providerTitle}>
+        {isRestored ? text.offerText : text.providerText}
+      </Offer>
+    );
+  }
+  return null;
 }
 
-function Offer({ reason: { kind, key } }: { readonly reason: ScanReason }) {
+/** Offers the search for an unknown subaddress. Any sender can cause this offer, so it can be dismissed. */
+export function SubaddressOffer() {
+  const { id } = useAccount();
+  if (!useCoverage().hasUnknownSubaddresses) return null;
+  return (
+    <Offer id={`unknown subaddress ${id}`} title={messages.scan.missingTitle}>
+      {messages.subaddressSearch.offer}
+    </Offer>
+  );
+}
+
+function Offer({
+  id: key,
+  title,
+  children,
+}: {
+  readonly id: string;
+  readonly title: string;
+  readonly children: string;
+}) {
   const dismissed = useDismissed();
   const { run, error } = useTask();
   if (dismissed === undefined || dismissed.value.value.includes(key)) return null;
   const text = messages.scan;
   return (
     <Notice
-      title={kind === "restored" ? text.offerTitle : text.providerTitle}
+      title={title}
       action={
         <div class="button-row">
           <LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>
@@ -59,7 +86,7 @@ function Offer({ reason: { kind, key } }: { readonly reason: ScanReason }) {
         </div>
       }
     >
-      {kind === "restored" ? text.offerText : text.providerText}
+      {children}
       {error !== undefined && <p role="alert">{error}</p>}
     </Notice>
   );

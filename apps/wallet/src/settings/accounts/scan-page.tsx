@@ -8,6 +8,7 @@ import { MoveFunds } from "./move-funds.tsx";
 import { accountPath } from "./paths.ts";
 import { RecoveryScan } from "./recovery-scan.ts";
 import { ScanStartForm } from "./scan-start.tsx";
+import { SubaddressSearch } from "./subaddress-search.tsx";
 import { useCoverage } from "./use-coverage.ts";
 import "./accounts.css";
 
@@ -22,7 +23,10 @@ export function ScanPage() {
       back={accountPath(id)}
     >
       <p class="quiet">{messages.accountLabel(name)}</p>
-      {coverage.kind === "allBlocks" && <Notice title={text.notNeeded}>{text.notNeededText}</Notice>}
+      {coverage.hasUnknownSubaddresses && <SubaddressSearch key={id} />}
+      {coverage.kind === "allBlocks" && !coverage.hasUnknownSubaddresses && (
+        <Notice title={text.notNeeded}>{text.notNeededText}</Notice>
+      )}
       {coverage.kind === "fromBlock" && (
         <>
           <p>{messages.scanStart.earlierText(number(coverage.firstBlock))}</p>

@@ -9,7 +9,7 @@ import { ConfirmPassword } from "../../start/confirm-password.tsx";
 import { messages as lockMessages } from "../lock/messages.ts";
 import { AccountPage } from "./account-page.tsx";
 import { RecoveryScan } from "./recovery-scan.ts";
-import { ScanOffer } from "./scan-offer.tsx";
+import { ScanOffer, SubaddressOffer } from "./scan-offer.tsx";
 import { ScanPage } from "./scan-page.tsx";
 import { ScanStartForm } from "./scan-start.tsx";
 import "../settings.css";
@@ -67,6 +67,16 @@ function missingAfterSync() {
   );
 }
 
+/** Renders an account with funds at an unknown subaddress, which the search does not find. */
+function withUnknownSubaddress(children: ComponentChildren) {
+  const snapshot: Partial<PageSnapshot> = { coverage: { kind: "allBlocks" }, hasUnknownSubaddresses: true };
+  return () => {
+    const wallet = { snapshot: snapshot as PageSnapshot, searchSubaddresses: async () => [] };
+    const session = sampleSession({ wallet, vault: { read: async () => undefined } });
+    return <SessionProvider value={session}>{children}</SessionProvider>;
+  };
+}
+
 const output = {
   amount: { value: 7_716_049_312_500_001n, tokenId: 0n },
   blockIndex: 1n,
@@ -102,6 +112,12 @@ export const stories = {
     hasMissingRecords: true,
   }),
   "settings/scan-missing-after-sync": missingAfterSync,
+  "settings/scan-subaddress": withUnknownSubaddress(<ScanPage />),
+  "settings/scan-subaddress-offer": withUnknownSubaddress(
+    <Page title="Home">
+      <SubaddressOffer />
+    </Page>,
+  ),
   "settings/scan-earlier": story(<ScanPage />, { kind: "fromBlock", firstBlock: progress.blocks }),
   "settings/scan-start-offline": story(
     <Page title="Recovery scan">

@@ -110,6 +110,14 @@ export function keyContested(): SdkError {
   );
 }
 
+export function seriesUnscanned(blockIndex: bigint): SdkError {
+  return new SdkError(
+    "IdempotencyKeyContested",
+    `block ${blockIndex} contains an earlier payment of this series that the wallet has not found; scan the ledger from that block, and retry`,
+    { data: { unscannedBlock: blockIndex } },
+  );
+}
+
 export function outcomeUnknown(reason: string, cause?: unknown): SdkError {
   const advice = "so the payment's outcome is unknown; retry only with the same idempotency key";
   return new SdkError("OutcomeUnknown", `${reason}, ${advice}`, { cause });

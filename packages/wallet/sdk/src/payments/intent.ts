@@ -26,6 +26,8 @@ export interface Intent extends NamedTerms, RepeatOptions {
    * payment with the same id.
    */
   readonly isUnkeyed?: boolean;
+  /** See `PayOptions.series`. */
+  readonly series?: string | undefined;
   /** The fee. Defaults to the network's minimum. */
   readonly fee?: bigint | undefined;
   readonly maxFee?: bigint | undefined;

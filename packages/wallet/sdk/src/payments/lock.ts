@@ -10,6 +10,7 @@ import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
+import { type OpenedChange, readChangeIndex, selectMacKey } from "../sync/change-index.ts";
 import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
@@ -39,6 +40,12 @@ export interface Stamp {
   readonly fee: bigint;
   /** Whether this memo was authenticated with the spend key. Always false for a view-only wallet. */
   readonly isAuthentic: boolean;
+}
+
+/** The transaction private key of a lock output, and its 32-byte public key. */
+export interface LockKeyPair {
+  readonly privateKey: Scalar;
+  readonly publicKey: Uint8Array;
 }
 
 /** Derives the output keys and the lock memo of one payment. */
@@ -123,9 +130,12 @@ export class PaymentKeys {
   }
 
   /** Reads the `Stamp` from an unused memo or a destination memo. Returns undefined if there is none. */
-  readStamp(memo: Uint8Array): Stamp | undefined {
+  readStamp(lock: OpenedChange): Stamp | undefined {
+    const memo = lock.memoPayload;
     if (memo.subarray(TERMS_AT).every((byte) => byte === 0)) return undefined;
-    const hasMac = equalBytes(memo.subarray(MAC_AT), this.#mac(memo.subarray(0, MAC_AT)));
+    const hasMac =
+      equalBytes(memo.subarray(MAC_AT), this.#mac(memo.subarray(0, MAC_AT))) ||
+      readChangeIndex(this.#account, lock, [selectMacKey(this.#account)]) !== undefined;
     return {
       hasSameTerms: equalBytes(memo.subarray(TERMS_AT, VARIANT_AT), this.#termsTag),
       variant: memo.slice(VARIANT_AT, MAC_AT),
@@ -139,8 +149,7 @@ export class PaymentKeys {
    * message, but the bytes are still pseudorandom.
    */
   #mac(message: Uint8Array): Uint8Array {
-    const account = this.#account;
-    const key = account instanceof AccountKey ? account.spendPrivateKey : account.viewPrivateKey;
+    const key = selectMacKey(this.#account);
     const info = concat(utf8("mac"), message, utf8(this.#id));
     return hkdfSha512({ salt: DOMAIN, key: key.toBytes(), info, length: TAG_LENGTH });
   }
@@ -162,6 +171,12 @@ export function hasIdempotencyKey(tx: Tx, account: AccountKey | ViewAccountKey, 
     if (tx.prefix.outputs.some(({ publicKey }) => equalBytes(publicKey, lock))) return true;
   }
   return false;
+}
+
+/** Returns the keys of the lock at a position in a series (see `SeriesLocks`). */
+export function deriveSeriesLock(account: AccountKeys, name: string, position: number): LockKeyPair {
+  const privateKey = Scalar.fromBytesWide(derive(account, 64, "series", position, name));
+  return { privateKey, publicKey: changeSpendKeyOf(account).multiply(privateKey).encode() };
 }
 
 function deriveLockKey(account: AccountKeys, id: string, generation: number): Scalar {

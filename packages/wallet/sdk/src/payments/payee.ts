@@ -8,6 +8,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import { writeChangeIndex } from "../sync/change-index.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
@@ -47,6 +48,11 @@ export interface PayOptions extends FeeLimit {
    * A key that you choose adds an output that anyone can count on the ledger. Use `createIdempotencyKey` to avoid that.
    */
   readonly idempotencyKey?: string;
+  /**
+   * @internal The name of a series (see `SeriesLocks`). The payment lands only if the wallet had found every earlier
+   * payment of the series when it last called `authorize`. It adds one output.
+   */
+  readonly series?: string;
   /** The fee, in the payment's token. Defaults to the network's minimum. */
   readonly fee?: AmountInput;
   /**
@@ -56,7 +62,7 @@ export interface PayOptions extends FeeLimit {
   readonly memos?: "history" | "none" | MemoOptions;
   /** Spends only outputs of this subaddress, and returns the change to it. */
   readonly from?: bigint;
-  /** Sends the change to this subaddress. Use an index below 10,000, so that a restored wallet finds it. */
+  /** Sends the change to this subaddress. */
   readonly changeTo?: bigint;
   /** Spends exactly the outputs that have these 32-byte public keys. */
   readonly inputs?: readonly Uint8Array[];
@@ -88,6 +94,9 @@ export type MemoOptions =
 /** The maximum number of payees. One of a transaction's outputs is reserved for the change. */
 const MAX_PAYEES = MAX_OUTPUTS - 1;
 
+/** The maximum number of payees in a series, which leaves room for all three locks. */
+const MAX_SERIES_PAYEES = MAX_PAYEES - 3;
+
 interface ResolvedPayee {
   readonly to: PublicAddress;
   readonly amount: bigint;
@@ -107,11 +116,12 @@ export function payIntent(
   options: PayOptions,
   find: (publicKey: Uint8Array) => UnverifiedTxOut | undefined,
 ): Intent {
-  const { from, changeTo: changeSubaddress = from, inputs, memos } = options;
+  const { from, changeTo: changeSubaddress = from, inputs, memos, series } = options;
+  const maxPayees = series === undefined ? MAX_PAYEES : MAX_SERIES_PAYEES;
   const resolved = payees.map(resolvePayee);
   const [first] = resolved;
-  if (first === undefined || resolved.length > MAX_PAYEES) {
-    const message = `expected 1 to ${MAX_PAYEES} payees, got ${resolved.length}; split larger batches into several payments`;
+  if (first === undefined || resolved.length > maxPayees) {
+    const message = `expected 1 to ${maxPayees} payees, got ${resolved.length}; split larger batches into several payments`;
     throw new SdkError("InvalidPayment", message);
   }
   const { tokenId, paymentRequestId } = first;
@@ -144,8 +154,22 @@ export function payIntent(
       (from === undefined || subaddressIndex === from) &&
       (maxInputValue === undefined || value <= maxInputValue),
     sender,
+    series,
     authorize: options.authorize,
-    memoBuilder: () => memosOf(account, options, paymentRequestId),
+    memoBuilder: () =>
+      withChangeIndex(memosOf(account, options, paymentRequestId), account, changeSubaddress),
+  };
+}
+
+/** Returns a memo builder that also records the change's subaddress index. */
+function withChangeIndex(memos: MemoBuilder, account: AccountKeys, index: bigint | undefined): MemoBuilder {
+  return {
+    setFee: (amount) => memos.setFee(amount),
+    memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
+    memoForChange(amount, addresses, context) {
+      const memoPayload = memos.memoForChange(amount, addresses, context);
+      return writeChangeIndex({ memoPayload, publicKey: context.txPublicKey }, index, account.viewPrivateKey);
+    },
   };
 }
 

@@ -16,6 +16,7 @@ import {
   rejectedWithoutKey,
 } from "./errors.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
+import { SeriesLocks } from "./evidence/series.ts";
 import { Settler } from "./evidence/settler.ts";
 import { hasRequestedMemos, type Intent } from "./intent.ts";
 import { externalAttempt } from "./journal/attempt.ts";
@@ -80,7 +81,8 @@ export class Pipeline {
     const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
     const planner = new Planner({ ...options, ledger, reservations, earmarks, tombstoneDistance });
     const settler = new Settler(account, ledger, journal, sync);
-    const drafter = new Drafter({ ...options, journal, settler, planner, earmarks });
+    const seriesLocks = new SeriesLocks(account, ledger);
+    const drafter = new Drafter({ ...options, journal, settler, seriesLocks, planner, earmarks });
     const tracksInBackground = records !== undefined;
     this.tracker = new Tracker({ ...options, journal, planner, drafter, settler, tracksInBackground });
     this.journal = journal;

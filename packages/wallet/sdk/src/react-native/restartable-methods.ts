@@ -143,6 +143,7 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     readSignerRequest: repeated((methods) => methods.readSignerRequest),
     reconcile: repeated((methods) => methods.reconcile),
     recover: repeated((methods) => methods.recover),
+    searchSubaddresses: saved((methods) => methods.searchSubaddresses),
     resume: repeated((methods) => methods.resume),
     save: repeated((methods) => methods.save),
     store: repeated((methods) => methods.save),

@@ -106,17 +106,6 @@ test("a restored wallet follows redirected change as far as a ledger wallet does
   }
 });
 
-test("a restored wallet finds change beyond the searched subaddresses once it tracks the index", async () => {
-  network.fund(account.defaultSubaddress, [5n * MOB]);
-  await using wallet = await open();
-  const changeTo = 1n << 40n;
-  await wallet.pay({ to: bob.defaultSubaddress, amount: 1n }, { ...QUICKLY, changeTo });
-  await using restored = await open();
-  await restored.sync();
-  restored.trackSubaddresses(changeTo);
-  expect((await restored.sync()).balance()).toEqual((await wallet.sync()).balance());
-});
-
 test("Fog delivers payments to the account's own change address and non-Fog addresses", async () => {
   network.fund(account.defaultSubaddress, [5n * MOB]);
   await using wallet = await open();

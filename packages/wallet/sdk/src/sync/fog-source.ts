@@ -11,6 +11,7 @@ import type {
   ServiceHeights,
   SyncOptions,
 } from "./account-source.ts";
+import { ChangeFinder } from "./change-finder.ts";
 import { FogOutputs } from "./fog-outputs.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { isLockOutput } from "./lock-output.ts";
@@ -20,7 +21,6 @@ import { findingsOf, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts"
 import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
 import { GAP_LIMIT, rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { WalletState } from "./wallet-state.ts";
-import { isDestinationMemo } from "./wallet-tx-out.ts";
 
 /**
  * The subaddress limit for a Fog wallet. One `lookAt` call can add at most this many. The wallet also stops adding
@@ -98,10 +98,12 @@ export class FogSource implements AccountSource {
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
     // Fog delivers change for untracked subaddresses too. Recognize those that a ledger wallet would find.
     const untracked = new SubaddressBook(this.#view, options.gapLimit);
+    const change = new ChangeFinder(account, options.gapLimit);
     this.#fog = new FogAccount({
       account,
-      findSubaddress: (key, { eMemo, sharedSecret }) =>
-        isDestinationMemo(decryptMemo(eMemo, sharedSecret)) ? untracked.findChange(key) : untracked.find(key),
+      findSubaddress: (spendPublicKey, { publicKey, eMemo, sharedSecret }) =>
+        untracked.find(spendPublicKey) ??
+        change.find({ memoPayload: decryptMemo(eMemo, sharedSecret), publicKey, spendPublicKey }),
       // The first query of a sync has no search keys, and nothing else happens until it returns.
       queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
       ledger: fogLedger,
@@ -172,7 +174,7 @@ export class FogSource implements AccountSource {
     try {
       const required = await this.#currentBlockCount({ signal });
       let end = required;
-      for (const seen of [this.heights.known, this.outputs.blockCount]) if (seen > end) end = seen;
+      for (const seen of [this.heights.known, this.heights.view ?? 0n]) if (seen > end) end = seen;
       await scanFogBlocks(this.#ledger, scan, end, options);
       if (scan.blockCount < required || scan.blockCount + MAX_RECOVERY_LAG < end) throw recoveryIsBehind();
     } catch (error) {

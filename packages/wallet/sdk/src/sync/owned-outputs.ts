@@ -241,6 +241,11 @@ export abstract class OwnedOutputs {
     return this.#unclaimed.get(bytesToHex(publicKey));
   }
 
+  /** @internal Returns the outputs of nonzero value that belong to subaddresses that the wallet does not know. */
+  listUnclaimed(): UnclaimedTxOut[] {
+    return [...this.#unclaimed.values()].filter(({ amount }) => amount.value > 0n);
+  }
+
   /** @internal Works like `has` for owned, unclaimed and lock outputs, but ignores the archived part of the history. */
   hasInMemory(publicKey: Uint8Array): boolean {
     const known = this.findUnspentByPublicKey(publicKey) ?? this.#unclaimed.get(bytesToHex(publicKey));

@@ -5,7 +5,7 @@ import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
 import { type Coverage, limitCoverage } from "./coverage.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
-import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
+import type { UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
 const LAG_LIMIT = 2n;
@@ -41,6 +41,7 @@ interface SnapshotOptions {
   readonly blockCount: BlockCount;
   readonly coverage: Coverage;
   readonly revision: number;
+  readonly unclaimed: readonly UnclaimedTxOut[];
   /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
   readonly isPaged: boolean;
@@ -70,6 +71,11 @@ export class Snapshot {
    * final.
    */
   readonly coverage: Coverage;
+  /**
+   * Whether the wallet has found funds for a subaddress whose index it does not know, so that the balance may be too
+   * low. Offer the user `OpenWallet.searchSubaddresses`. Any sender can also create an output that has no subaddress.
+   */
+  readonly hasUnknownSubaddresses: boolean;
   /** The received outputs that may or may not be spent, oldest first. See `Balance.unverified`. */
   readonly unverified: readonly UnverifiedTxOut[];
   /** The balances by token id. */
@@ -81,6 +87,7 @@ export class Snapshot {
     this.#options = options;
     this.blockCount = blockCount;
     this.coverage = limitCoverage(coverage, blockCount);
+    this.hasUnknownSubaddresses = options.unclaimed.some(({ blockIndex }) => blockIndex < blockCount);
     this.unverified = unverified;
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
     this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };
@@ -240,6 +247,7 @@ export function takeSnapshot(
   const { blockCount, coverage, revision, tokenIds, unverified } = source.outputs;
   return new Snapshot({
     ...{ blockCount, coverage, revision, tokenIds, unverified },
+    unclaimed: source.outputs.listUnclaimed(),
     heights:
       source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
     outputs: source.outputs.captureOutputs(),

@@ -14,9 +14,6 @@ export type Subaddresses = bigint | IndexRange;
  */
 export const GAP_LIMIT = 100n;
 
-/** The number of subaddresses that `findChange` searches. Any sender can trigger that search, so it must stay short. */
-const CHANGE_SEARCH_LIMIT = 10_000n;
-
 /** The maximum size of one range. Each subaddress takes a few hundred bytes, and about 20 microseconds to derive. */
 const MAX_RANGE_SIZE = 10_000_000n;
 
@@ -27,6 +24,14 @@ const BATCH_SIZE = 1024n;
 
 export function rangeOf(subaddresses: Subaddresses): IndexRange {
   return typeof subaddresses === "bigint" ? { from: subaddresses, to: subaddresses + 1n } : subaddresses;
+}
+
+/** Returns the 32-byte spend public keys of a range's first subaddresses, at most `BATCH_SIZE` of them. */
+export function deriveFirstBatch(account: ViewAccountKey, { from, to }: IndexRange): readonly Uint8Array[] {
+  const points: Point[] = [];
+  for (let index = from; index < to && index - from < BATCH_SIZE; index++)
+    points.push(account.subaddressSpendPublicKey(index));
+  return Point.encodeBatch(points);
 }
 
 /**
@@ -47,7 +52,6 @@ export class SubaddressBook {
    */
   #underived: IndexRange[] = [];
   #derivedRanges = 0;
-  #changeCandidates: SubaddressBook | undefined;
 
   /** @param known The value of `ranges` from an earlier session. */
   constructor(account: ViewAccountKey, gapLimit = GAP_LIMIT, known: readonly IndexRange[] = []) {
@@ -121,17 +125,6 @@ export class SubaddressBook {
     return index;
   }
 
-  /**
-   * Works like `find`, but also searches untracked subaddresses, because change can skip the gap limit. A gap limit of 0
-   * disables that search.
-   */
-  findChange(spendPublicKey: Uint8Array): bigint | undefined {
-    const index = this.find(spendPublicKey);
-    if (index !== undefined || this.#gapLimit === 0n) return index;
-    this.#changeCandidates ??= new SubaddressBook(this.#account, CHANGE_SEARCH_LIMIT);
-    return this.#changeCandidates.find(spendPublicKey);
-  }
-
   /** Derives the keys that `find` needs for this spend public key, and yields to the event loop between batches. */
   async prepare(spendPublicKey: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
     for (let derived = 0; this.#hasUnderived && this.#table.find(spendPublicKey) === undefined; ) {
@@ -159,16 +152,14 @@ export class SubaddressBook {
 
   #deriveSome(): { readonly from: bigint; readonly keys: readonly Uint8Array[] } {
     const { from, to: end } = this.#underived[this.#derivedRanges]!;
-    const to = end - from > BATCH_SIZE ? from + BATCH_SIZE : end;
+    const keys = deriveFirstBatch(this.#account, { from, to: end });
+    const to = from + BigInt(keys.length);
     if (to < end) this.#underived[this.#derivedRanges] = { from: to, to: end };
     else this.#derivedRanges++;
     if (!this.#hasUnderived) {
       this.#underived = [];
       this.#derivedRanges = 0;
     }
-    const points: Point[] = [];
-    for (let index = from; index < to; index++) points.push(this.#account.subaddressSpendPublicKey(index));
-    const keys = Point.encodeBatch(points);
     for (const [i, key] of keys.entries()) this.#table.add(key, from + BigInt(i));
     return { from, keys };
   }

@@ -9,6 +9,7 @@ import { InlineChecker } from "../scan/output-checker.ts";
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
+import { ChangeFinder } from "./change-finder.ts";
 import type { Coverage } from "./coverage.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { KeyImageLog, type Spending } from "./key-image-log.ts";
@@ -24,7 +25,6 @@ import { rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts
 import { type SubaddressTxOut, UnverifiedOutputs } from "./unverified-outputs.ts";
 import {
   type FoundTxOut,
-  isDestinationMemo,
   openTxOut,
   ownedTxOut,
   readTxOut,
@@ -46,6 +46,7 @@ export class WalletState extends OwnedOutputs {
   readonly #view: ViewAccountKey;
   readonly #encoder: StateEncoder;
   readonly #subaddresses: SubaddressBook;
+  readonly #change: ChangeFinder;
   /** The outputs for subaddresses that are not tracked yet, by spend public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
   readonly #unverified = new UnverifiedOutputs();
@@ -99,6 +100,7 @@ export class WalletState extends OwnedOutputs {
     this.#view = view;
     this.#encoder = new StateEncoder(view, known);
     this.#subaddresses = new SubaddressBook(view, gapLimit, known.subaddresses);
+    this.#change = new ChangeFinder(account, gapLimit);
     this.#keyImages = new KeyImageLog(known.keyImages);
     this.#firstUnlogged = known.firstUnlogged ?? inferFirstUnlogged(known);
     this.#blockCount = known.blockCount;
@@ -281,10 +283,10 @@ export class WalletState extends OwnedOutputs {
     }
   }
 
-  /** Tracks and returns an output's subaddress, if its memo marks it as change and a search finds the index. */
+  /** Tracks and returns an output's subaddress, if the output is change whose index can be found. */
   #trackIfChange({ txOut, sharedSecret }: FoundTxOut, spendPublicKey: Uint8Array): bigint | undefined {
-    if (!isDestinationMemo(decryptMemo(txOut.eMemo, sharedSecret))) return undefined;
-    const index = this.#subaddresses.findChange(spendPublicKey);
+    const memoPayload = decryptMemo(txOut.eMemo, sharedSecret);
+    const index = this.#change.find({ memoPayload, publicKey: txOut.publicKey, spendPublicKey });
     if (index !== undefined) this.track([rangeOf(index)]);
     return index;
   }

@@ -8,11 +8,13 @@ import {
   requestPayment,
 } from "../payments/payment-request.ts";
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
+import { viewKeyOf } from "../signing/account-keys.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
 import type { RecoverOptions, SyncOptions } from "../sync/account-source.ts";
 import { type Coverage, limitCoverage } from "../sync/coverage.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
+import { findSubaddresses, type SubaddressSearchOptions } from "../sync/subaddress-search.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type EventOptions, eventStream } from "./event-stream.ts";
 import type { WalletWatcher } from "./payment-feed.ts";
@@ -143,6 +145,31 @@ export abstract class AccountMethods {
     const signal = AbortSignal.any([closing, options.signal ?? closing]);
     await this.#core.sync.recover({ ...options, signal });
     return this.sync({ signal });
+  }
+
+  /**
+   * Searches for the subaddresses that `Snapshot.hasUnknownSubaddresses` reports, tracks those that it finds, and syncs.
+   * Returns their indexes. Over Fog, call `recover` first to include payments that others made to those subaddresses.
+   *
+   * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
+   * @example
+   * ```ts
+   * if ((await wallet.sync()).hasUnknownSubaddresses) await wallet.searchSubaddresses({ count: 100_000n });
+   * ```
+   */
+  async searchSubaddresses(options: SubaddressSearchOptions = {}): Promise<readonly bigint[]> {
+    const { account, source } = this.#core.options;
+    const { closing } = this.#core.pipeline.tracker;
+    const signal = AbortSignal.any([closing, options.signal ?? closing]);
+    await this.catchUp({ signal });
+    const keys = source.outputs.listUnclaimed().map(({ spendPublicKey }) => spendPublicKey);
+    const found: bigint[] = [];
+    for await (const index of findSubaddresses(viewKeyOf(account), keys, { ...options, signal })) {
+      this.trackSubaddresses(index);
+      found.push(index);
+    }
+    await this.catchUp({ signal });
+    return found;
   }
 
   /**

@@ -12,6 +12,7 @@ export class PageSnapshot {
   readonly blockCount: Snapshot["blockCount"];
   readonly freshness: Freshness;
   readonly coverage: Snapshot["coverage"];
+  readonly hasUnknownSubaddresses: boolean;
   readonly balances: Snapshot["balances"];
   readonly #remote: ReceivedSnapshot;
 
@@ -19,6 +20,7 @@ export class PageSnapshot {
     this.blockCount = received.blockCount;
     this.freshness = received.freshness;
     this.coverage = received.coverage;
+    this.hasUnknownSubaddresses = received.hasUnknownSubaddresses;
     this.balances = received.balances;
     this.#remote = received;
   }

@@ -8,7 +8,10 @@ export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
 
 /** The form in which the worker sends a snapshot to the page. Large lists are fetched on demand. */
 export interface SentSnapshot
-  extends Pick<Snapshot, "blockCount" | "freshness" | "coverage" | "revision" | "balances"> {
+  extends Pick<
+    Snapshot,
+    "blockCount" | "freshness" | "coverage" | "hasUnknownSubaddresses" | "revision" | "balances"
+  > {
   readonly outputs: () => readonly PageTxOut[];
   readonly unspent: () => readonly PageTxOut[];
   readonly balancesBySubaddress: Snapshot["balancesBySubaddress"];

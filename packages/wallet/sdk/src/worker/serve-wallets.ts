@@ -156,9 +156,9 @@ function omitBlinding({ amount: { value, tokenId }, ...output }: PageTxOut): Pag
 }
 
 function sentSnapshot(snapshot: Snapshot): SentSnapshot {
-  const { blockCount, freshness, coverage, revision, balances } = snapshot;
+  const { blockCount, freshness, coverage, hasUnknownSubaddresses, revision, balances } = snapshot;
   return {
-    ...{ blockCount, freshness, coverage, revision, balances },
+    ...{ blockCount, freshness, coverage, hasUnknownSubaddresses, revision, balances },
     outputs: () => snapshot.outputs.map(omitBlinding),
     unspent: () => snapshot.unspent.map(omitBlinding),
     balancesBySubaddress: () => snapshot.balancesBySubaddress(),

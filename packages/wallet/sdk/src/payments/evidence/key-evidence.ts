@@ -4,8 +4,15 @@
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import type { Scalar } from "@mobilecoin-ts/curve";
-import { type Amount, type BlockIndex, decryptMemo, type Memo, type TxOut } from "@mobilecoin-ts/transaction";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
+import {
+  type Amount,
+  type BlockIndex,
+  decryptMemo,
+  type Memo,
+  recoverSubaddressSpendKey,
+  type TxOut,
+} from "@mobilecoin-ts/transaction";
 import { isLegacyProceeds, legacyLockOf, listLegacyLocks } from "../../compat/legacy-lock.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { coversAllBlocksThrough } from "../../sync/coverage.ts";
@@ -148,7 +155,14 @@ export class KeyEvidence {
     const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
     const memo = readMemo(payload, CHANGE_SUBADDRESS);
     const hasRoomForStamp = memo?.kind === "unused" || (memo !== undefined && "recipientHash" in memo);
-    const stamp = hasRoomForStamp ? this.#keys.readStamp(payload) : undefined;
+    // A forged output can have an invalid target key, which belongs to no subaddress.
+    const targetKey = Point.tryDecode(txOut.targetKey);
+    const spendPublicKey = targetKey
+      ? recoverSubaddressSpendKey(opened.sharedSecret, targetKey).encode()
+      : new Uint8Array(0);
+    const stamp = hasRoomForStamp
+      ? this.#keys.readStamp({ memoPayload: payload, publicKey, spendPublicKey })
+      : undefined;
     const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
 
     const outputs = await this.#paidLegs(occupant);

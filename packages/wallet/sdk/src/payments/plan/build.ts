@@ -26,6 +26,7 @@ import type { AccountKeys } from "../../signing/account-keys.ts";
 import { signerCall, type TransactionSigner } from "../../signing/transaction-signer.ts";
 import { insufficientFunds } from "../errors.ts";
 import type { Intent } from "../intent.ts";
+import type { LockKeyPair } from "../lock.ts";
 import { otherOutput, type RecordedOutput } from "../outputs.ts";
 import type { PreparedPayment } from "../prepared-payment.ts";
 import { legsOf } from "../terms.ts";
@@ -111,20 +112,20 @@ export async function buildUnsigned(
     const { txOut } = builder.addChangeOutput(amount, target, { txPrivateKey, finalOwner });
     outputs.push(otherOutput("change", txOut.publicKey, amount));
   }
-  if (lock !== undefined && !isChangeLock) {
-    // The lock output uses the fee's token, which is public. Several attempts can therefore share an amount mask
-    // safely, because the masked amount is always the same and is already public.
-    const amount = { ...feeAmount, value: 0n };
-    builder.addChangeOutput(amount, own, { txPrivateKey: lock.privateKey });
-    outputs.push(otherOutput("lock", lock.publicKey, amount));
-    if (lock.legacy !== undefined) {
-      builder.addChangeOutput(amount, requested, {
-        txPrivateKey: lock.legacy.privateKey,
-        finalOwner: own.changeSubaddress,
-      });
-      outputs.push(otherOutput("lock", lock.legacy.publicKey, amount));
-    }
-  }
+  // Separate locks use the fee's token, which is public. Several attempts can therefore share an amount mask safely,
+  // because the masked amount is always the same and is already public.
+  const zero = { ...feeAmount, value: 0n };
+  const addLock = (keys: LockKeyPair | undefined, target = own) => {
+    if (keys === undefined) return;
+    builder.addChangeOutput(zero, target, {
+      txPrivateKey: keys.privateKey,
+      finalOwner: own.changeSubaddress,
+    });
+    outputs.push(otherOutput("lock", keys.publicKey, zero));
+  };
+  if (!isChangeLock) addLock(lock);
+  addLock(lock?.legacy, requested);
+  addLock(choice?.series);
 
   const tombstone = builder.setTombstoneBlock(tombstoneBlock);
   let unsigned = builder.buildUnsigned();

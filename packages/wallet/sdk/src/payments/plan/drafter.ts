@@ -7,6 +7,7 @@ import { signerNeeded } from "../../signing/account-keys.ts";
 import { isLocal, signerCall } from "../../signing/transaction-signer.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
 import { keyContested, keyReused, outputReserved } from "../errors.ts";
+import type { SeriesLocks } from "../evidence/series.ts";
 import type { Settler } from "../evidence/settler.ts";
 import type { Intent } from "../intent.ts";
 import { type Attempt, newAttempt, spentKeyImages } from "../journal/attempt.ts";
@@ -33,6 +34,7 @@ export interface DrafterOptions extends BuildContext {
   readonly sync: AccountSync;
   readonly journal: Journal;
   readonly settler: Settler;
+  readonly seriesLocks: SeriesLocks;
   readonly planner: Planner;
   readonly earmarks: Earmarks | undefined;
 }
@@ -223,7 +225,7 @@ export class Drafter {
    * which is the output that will mark the key as used.
    */
   async #checkKey(intent: Intent): Promise<{ record: PaymentRecord; choice: LockChoice | undefined }> {
-    const { journal, settler } = this.#options;
+    const { journal, settler, seriesLocks } = this.#options;
     const known = await journal.findOrNew(intent);
     requireSameTerms(known, intent.terms);
     if (intent.isUnkeyed || known.state.kind === "paid") return { record: known, choice: undefined };
@@ -232,12 +234,14 @@ export class Drafter {
       { canRebuild: true, isThorough: true },
     );
     if (verdict.key !== undefined) throw verdict.key === "reused" ? keyReused() : keyContested();
+    const series = record.state.kind === "paid" ? undefined : intent.series;
     return {
       record,
       choice: {
         skipped: verdict.skipped ?? [],
         isLegacyLockFree: verdict.isLegacyLockFree ?? false,
         hasCollided: record.hasCollided,
+        series: series === undefined ? undefined : await seriesLocks.findFree(series, record.hasCollided),
       },
     };
   }

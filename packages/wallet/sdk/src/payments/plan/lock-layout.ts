@@ -6,7 +6,8 @@ import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { legacyLockOf } from "../../compat/legacy-lock.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { TransactionSigner } from "../../signing/transaction-signer.ts";
-import { PaymentKeys, TAG_LENGTH } from "../lock.ts";
+import { selectMacKey, writeChangeIndex } from "../../sync/change-index.ts";
+import { type LockKeyPair, PaymentKeys, TAG_LENGTH } from "../lock.ts";
 import { isRandomKey } from "../random-key.ts";
 import { canonicalLeg, type Leg } from "../terms.ts";
 import type { PaymentPlan } from "./planner.ts";
@@ -23,6 +24,8 @@ export interface LockChoice {
    * outputs need random keys.
    */
   readonly hasCollided: boolean;
+  /** The first free lock of the payment's series, if it has one. */
+  readonly series: LockKeyPair | undefined;
 }
 
 /** The output keys and memos for a transaction with a lock, which is the output that enforces the idempotency key. */
@@ -35,7 +38,7 @@ export interface LockLayout {
    * The keys for a second lock that is compatible with release 0.2 (see `legacyLockOf`). They are set only if the
    * payment needs this lock and the transaction has room for it.
    */
-  readonly legacy: { readonly privateKey: Scalar; readonly publicKey: Uint8Array } | undefined;
+  readonly legacy: LockKeyPair | undefined;
   readonly legKeys: readonly Scalar[];
   /** The memo builder. It writes the intent's memos and adds a `Stamp` to the lock output's memo. */
   readonly memoBuilder: MemoBuilder;
@@ -57,7 +60,7 @@ export function lockLayoutOf(
   payer: Payer,
   plan: PaymentPlan,
   legs: readonly Leg[],
-  { skipped, isLegacyLockFree, hasCollided }: LockChoice,
+  { skipped, isLegacyLockFree, hasCollided, series }: LockChoice,
   room: number,
 ): LockLayout {
   const { intent, fee, network } = plan;
@@ -85,10 +88,14 @@ export function lockLayoutOf(
       setFee: (amount) => memos.setFee(amount),
       memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
       memoForChange(amount, addresses, context) {
-        const isLock = [publicKey, legacyKey].some((key) => key && equalBytes(context.txPublicKey, key));
-        if (isLock && !isChange) return keys.lockMemo(variant, fee);
+        const hasKey = (key: Uint8Array | undefined) =>
+          key !== undefined && equalBytes(context.txPublicKey, key);
+        if ([isChange ? undefined : publicKey, legacyKey, series?.publicKey].some(hasKey))
+          return keys.lockMemo(variant, fee);
         const memo = memos.memoForChange(amount, addresses, context);
-        return isLock && hasStamp ? keys.stamp(memo, variant) : memo;
+        if (!hasKey(publicKey) || !hasStamp) return memo;
+        const lock = { memoPayload: keys.stamp(memo, variant), publicKey };
+        return writeChangeIndex(lock, intent.terms.changeSubaddress, selectMacKey(payer.account));
       },
     },
   };
