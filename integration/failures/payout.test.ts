@@ -79,6 +79,34 @@ test("the guide's commands pay its list once, with receipts that the recipients 
   });
 });
 
+test("a run that was paid without Fog does not continue over Fog", async () => {
+  const machine = createMachine();
+  const run = async (...words: readonly string[]) => {
+    const result = await mobilecoinHere([...words, ...machine]);
+    expect(result.status, result.err).toBe(0);
+    return result.out;
+  };
+  const phrase = join(directory, "phrase.txt");
+  writeFileSync(phrase, `${"abandon ".repeat(11)}about`);
+  await run("account", "import", "plain", "--file", phrase, "--no-fog");
+  await run("account", "import", "fogged", "--file", phrase);
+  for (const to of ["plain", "fogged"]) await run("send", "--from", "devnet-0", "--to", to, "--amount", "2");
+  const file = join(directory, "mixed.csv");
+  const recipient = AccountKey.random();
+  const first = await countOutputs();
+  const save = (id: string) => writeFileSync(file, `id,address,amount\n${id},${formatAddress(recipient)},1`);
+  save("2027-03");
+  await run("payout", file, "--from", "plain", "--run", "mixed");
+  save("Mar-27");
+  expect(
+    await mobilecoinHere(["payout", file, "--from", "fogged", "--run", "mixed", ...machine]),
+  ).toMatchObject({
+    status: 1,
+    err: expect.stringMatching(/has a payment of this run that the wallet has not found.*--ledger-db/s),
+  });
+  expect(await readReceived([recipient], first)).toEqual([[MOB]]);
+});
+
 test.each([
   { source: "Fog", account: "fog-0", hasIds: true },
   { source: "the ledger's blocks", account: "devnet-0", hasIds: false },

@@ -9,6 +9,15 @@ export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint |
   return coverage.kind === "fromBlock" ? coverage.firstBlock : undefined;
 }
 
+/** Prints a warning if the account has funds at a subaddress whose index the wallet does not know. */
+export function reportUnknownSubaddresses({ snapshot }: OpenWallet, name: string, { err }: Terminal): void {
+  if (!snapshot.hasUnknownSubaddresses) return;
+  err.write(
+    "warning: the account was paid at an unknown subaddress, so the balance may be too low; " +
+      `to search the first million, use "mobilecoin account balance ${name} --search-subaddresses 1000000"\n`,
+  );
+}
+
 /** Prints a note if the wallet has skipped the oldest blocks, and a warning if Fog has skipped a payment. */
 export function reportSkippedBlocks(wallet: OpenWallet, { err }: Terminal): void {
   if (wallet.snapshot.coverage.hasMissingRecords) {

@@ -18,6 +18,8 @@ export interface PayoutKey {
 
 /** The keys of one run of one account. */
 export class PayoutKeys {
+  /** The name of the series that orders the run's payments. */
+  readonly series: string;
   readonly #secret: Uint8Array;
   readonly #run: string;
   readonly #runTag: string;
@@ -25,6 +27,7 @@ export class PayoutKeys {
   constructor(account: NamedAccount["key"], run: string) {
     this.#secret = account.viewPrivateKey.toBytes();
     this.#run = run.toLowerCase();
+    this.series = `payout ${this.#run}`;
     this.#runTag = this.#derive(4, "run");
   }
 

@@ -3,10 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { CommandContext } from "../core/command-context.ts";
 import { runWords } from "../program.ts";
+import { removeWalletStores } from "./wallet-stores.ts";
 
 const PHRASE =
   "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about";
@@ -69,6 +72,24 @@ describe("accounts", () => {
       cause: { code: "AccountIndex" },
     });
     expect(await run("account", "list")).not.toMatch(/^d /m);
+  });
+
+  test("warn about funds at an unknown subaddress until a search finds them", async () => {
+    const ledger = new MemoryLedger();
+    ledger.fund(devnetAccount(0).subaddress(12_345n), [10n ** 12n]);
+    context = { ...context, running: { dataDir: directory, ledger } };
+    const balance = async (...flags: readonly string[]) => [
+      await run("account", "balance", "devnet-0", ...flags),
+      output.err,
+    ];
+    expect(await balance()).toEqual(["0 MOB\n", expect.stringContaining("--search-subaddresses 1000000")]);
+    expect(await balance("--search-subaddresses", "12345")).toEqual([
+      "0 MOB\n",
+      expect.stringContaining("not among the first 12345"),
+    ]);
+    expect(await balance("--search-subaddresses", "1000000")).toContain("1 MOB\n");
+    removeWalletStores(directory);
+    expect(await balance()).toEqual(["1 MOB\n", expect.not.stringContaining("warning")]);
   });
 
   test("are listed even if one key file is unreadable", async () => {

@@ -21,9 +21,15 @@ import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "./account-store.ts";
-import { findFirstBlock, reportSkippedBlocks, reportStaleLedger } from "./coverage.ts";
+import {
+  findFirstBlock,
+  reportSkippedBlocks,
+  reportStaleLedger,
+  reportUnknownSubaddresses,
+} from "./coverage.ts";
 import { isPayoutKey } from "./payout-keys.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
+import { searchSubaddresses } from "./subaddress-search.ts";
 import { idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
@@ -51,6 +57,8 @@ export interface WalletSession {
 
 interface WalletSessionOptions extends WalletOptions {
   readonly account: string;
+  /** The number of subaddresses to search for funds whose subaddress is unknown. By default, none are searched. */
+  readonly searchSubaddresses?: bigint | undefined;
   /**
    * The details of a command that pays. It has an `idempotencyKey` if it makes a single payment. If undefined, the
    * session never submits a transaction.
@@ -138,6 +146,9 @@ export async function withWallet<T>(
           if (start < scan.blockCount) terminal.err.write(`note: the scan ${describeScan(scan)}\n`);
         }
         await sync(wallet, terminal, signal);
+        const count = options.searchSubaddresses;
+        if (count === undefined) reportUnknownSubaddresses(wallet, account.name, terminal);
+        else await searchSubaddresses(scope, wallet, { name: account.name, count, signal });
         reportSkippedBlocks(wallet, terminal);
         if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
       } catch (error) {

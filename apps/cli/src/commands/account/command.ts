@@ -88,6 +88,11 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 
   addSubaddressOption(addWalletOptions(account.command("balance <name>")))
     .description("show an account's balance across all subaddresses, scanning with its view key")
+    .option(
+      "--search-subaddresses <count>",
+      "search this many subaddresses if the account was paid at an unknown one",
+      parseCount,
+    )
     .addHelpText(
       "after",
       examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
@@ -121,4 +126,9 @@ function parseAccountIndex(text: string): number {
     throw new InvalidArgumentError("Expected a whole number. Most accounts use index 0.");
   }
   return Number(text);
+}
+
+function parseCount(text: string): bigint {
+  if (!/^\d{1,18}$/.test(text)) throw new InvalidArgumentError("expected a whole number, such as 1000000");
+  return BigInt(text);
 }

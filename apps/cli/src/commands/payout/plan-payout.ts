@@ -1,12 +1,11 @@
 /**
  * Compares a payout list with the wallet's payments. A payout stores nothing itself: every status comes from the SDK,
- * and the ledger's memos show which payments belong to a run.
+ * and the ledger's memos show which payments belong to a run. Those payments form a series, so a row can be paid only
+ * after it has been compared with all of them.
  */
 import { setImmediate } from "node:timers/promises";
-import { shortAddressHash } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { formatAmount, type OpenWallet, type Payment, SdkError } from "@mobilecoin-ts/sdk";
+import { formatAmount, type OpenWallet, type Payment, type PayOptions, SdkError } from "@mobilecoin-ts/sdk";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import { Progress } from "../../terminal/progress.ts";
@@ -14,13 +13,21 @@ import { type PayoutKey, PayoutKeys, readIntentId } from "../../wallet/payout-ke
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
 import { rejectProblems } from "./row-problems.ts";
+import { RunPayments } from "./run-payments.ts";
 
 /** The delays in milliseconds between the syncs of a wallet that is behind the network. */
 const SYNC_DELAYS_MS = [0, 100, 200, 400, 800, 1600, 3200];
 
+const RESTORE_ROWS =
+  "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run";
+
 export interface PlannedRow extends PayoutRow, PayoutKey {
   /** The row's payment before this command sent anything, if it had one. */
   readonly earlier: Payment | undefined;
+  /** The options that keep the row from being paid twice, even under another identity. */
+  readonly options: PayOptions;
+  /** @throws CliError if another machine may have paid the row under another identity since it was planned. */
+  readonly recheck: () => void;
 }
 
 export interface PayoutPlan {
@@ -59,6 +66,7 @@ export async function planPayout(
   await requireSynced(wallet, network.blockCount, signal);
   const keys = new PayoutKeys(account.key, run);
   const keyed = list.map((row) => ({ ...row, ...keys.deriveRowKey(row.identity) }));
+  const payments = new RunPayments(wallet, keys, keyed);
   const rows: PlannedRow[] = [];
   const problems: string[] = [];
   using progress = new Progress();
@@ -67,22 +75,28 @@ export async function planPayout(
     await setImmediate();
     signal.throwIfAborted();
     progress.show(`checking row ${index + 1} of ${keyed.length}`);
-    const { to, amount, idempotencyKey } = row;
+    const { to, amount, idempotencyKey, paymentIntentId } = row;
+    const recheck = () => rejectProblems(payments.describeRenamed([row]), RESTORE_ROWS);
+    const options = {
+      idempotencyKey,
+      memos: { paymentIntentId },
+      series: keys.series,
+      authorize: async () => recheck(),
+    };
     try {
-      rows.push({ ...row, earlier: await wallet.checkPayment({ to, amount }, { idempotencyKey }) });
+      rows.push({ ...row, options, recheck, earlier: await wallet.checkPayment({ to, amount }, options) });
     } catch (error) {
-      problems.push(`row ${row.number}: ${await explainConflict(wallet, keys, row, error)}`);
+      problems.push(`row ${row.number}: ${await explainConflict(wallet, payments, row, error)}`);
     }
   }
-  const unlisted = listRunPayments(wallet, keys);
-  for (const { paymentIntentId } of keyed) unlisted.delete(paymentIntentId);
-  const recipients = new Set(unlisted.values());
-  for (const { number, to, earlier } of rows) {
-    if (summarizeStatus(earlier) === "paid" || !recipients.has(bytesToHex(shortAddressHash(to)))) continue;
-    problems.push(
-      `row ${number}: this run has a payment to the same address that matches no row, so the row's id or token may have changed`,
-    );
+  const remaining = rows.filter(({ earlier }) => summarizeStatus(earlier) !== "paid");
+  if (remaining.length > 0 && wallet.coverage.hasMissingRecords) {
+    throw new CliError("Fog is missing one of the account's outputs, which may show that a row is paid", {
+      advice: "repeat the command with --ledger-db; this command sent no new payment",
+    });
   }
+  problems.push(...payments.describeRenamed(remaining));
+  const unlisted = payments.listUnlisted();
   for (const payment of wallet.openPayments) {
     const intentId = readIntentId(payment.id);
     // The wallet would submit this payment again, although the summary does not include it.
@@ -91,10 +105,7 @@ export async function planPayout(
       `this run's pending payment of ${formatAmount(payment)} matches no row, and can complete until block ${payment.tombstoneBlock}`,
     );
   }
-  rejectProblems(
-    problems,
-    "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run; this command sent no new payment",
-  );
+  rejectProblems(problems, `${RESTORE_ROWS}; this command sent no new payment`);
   return { rows, unlistedPayments: unlisted.size };
 }
 
@@ -115,21 +126,27 @@ async function requireSynced(wallet: OpenWallet, blockCount: bigint, signal: Abo
   );
 }
 
-/** Describes a conflict over a row's idempotency key. Rethrows any other error. */
+/**
+ * Describes a conflict over a row's idempotency key. Rethrows any other error.
+ *
+ * @throws CliError if the run has a payment that the wallet has not found.
+ */
 async function explainConflict(
   wallet: OpenWallet,
-  keys: PayoutKeys,
+  payments: RunPayments,
   row: PayoutRow & PayoutKey,
   error: unknown,
 ): Promise<string> {
   if (error instanceof SdkError && error.code === "IdempotencyKeyContested") {
+    const { unscannedBlock } = error.data;
+    if (typeof unscannedBlock === "bigint") throw describeUnscanned(wallet, unscannedBlock);
     return "the scanned blocks do not show whether this row was paid; retry with --ledger-db and --since all";
   }
   if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) throw error;
   const stored = await wallet.payment(row.idempotencyKey);
   if (stored?.status.state === "void") {
     // The stored payment has failed, but another machine may have paid the row since.
-    return listRunPayments(wallet, keys).has(row.paymentIntentId)
+    return payments.isPaid(row)
       ? "this run has already paid the row from another machine; repeat the command there"
       : `the row's earlier payment of ${formatAmount(stored)} failed, and cannot be changed; ` +
           (row.id === undefined
@@ -143,17 +160,13 @@ async function explainConflict(
     : `this run has already ${verb} ${before} for the row, but its amount is now ${now}`;
 }
 
-/** Returns the recipient's address hash for each of a run's paid and open payments, by payment intent id. */
-function listRunPayments({ snapshot, openPayments }: OpenWallet, keys: PayoutKeys): Map<bigint, string> {
-  const payments = new Map<bigint, string>();
-  for (const { memo } of [...snapshot.outputs, ...snapshot.unverified]) {
-    if (memo?.kind !== "destinationWithPaymentIntentId" || !keys.includes(memo.paymentIntentId)) continue;
-    payments.set(memo.paymentIntentId, bytesToHex(memo.recipientHash));
-  }
-  for (const { id, recipients } of openPayments) {
-    const intentId = readIntentId(id);
-    if (intentId === undefined || !keys.includes(intentId)) continue;
-    for (const recipient of recipients) payments.set(intentId, bytesToHex(shortAddressHash(recipient)));
-  }
-  return payments;
+function describeUnscanned({ coverage }: OpenWallet, blockIndex: bigint): CliError {
+  const advice =
+    coverage.kind === "fromBlock"
+      ? "repeat the command with an earlier --since, or with --since all"
+      : "repeat the command where the run was paid, or with --ledger-db, because Fog does not deliver that payment";
+  return new CliError(
+    `block ${blockIndex} has a payment of this run that the wallet has not found, so it cannot determine which rows are paid`,
+    { advice: `${advice}; this command sent no new payment` },
+  );
 }

@@ -5,6 +5,7 @@ import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWords } from "../../program.ts";
 import { PayoutKeys } from "../../wallet/payout-keys.ts";
@@ -45,6 +46,7 @@ test("derives keys that never change", () => {
   expect(new PayoutKeys(devnetAccount(0), "March").deriveRowKey("id 7").idempotencyKey).toBe(
     "payout-0c7900904d1bcfb8c67b0cc7189b7218427f8eb8",
   );
+  expect(new PayoutKeys(devnetAccount(0), "March").series).toBe("payout march");
 });
 
 test("sends nothing in a dry run, or unless the whole list can be paid", async () => {
@@ -78,12 +80,37 @@ test("rejects changes to a paid row, with or without the store", async () => {
   expect((await ledger.networkState()).blockCount).toBe(3n);
 });
 
-test("reports a row as already paid if the wallet skipped its block", async () => {
-  const list = `address,amount\n${ann},1`;
+test("pays nothing if the wallet has skipped one of the run's payments", async () => {
+  const list = `id,address,amount\n2027-03,${ann},1`;
   await payout(list);
-  removeWalletStores(dataDir);
   ledger.fund(devnetAccount(0).defaultSubaddress, [10n * MOB]);
-  expect(await payout(list, "--since", "3")).toContain("Paid 1 of 1 rows (1 already paid");
+  for (const edited of [list, list.replace("2027-03", "Mar-27")]) {
+    removeWalletStores(dataDir);
+    await expect(payout(edited, "--since", "3", "--dry-run")).rejects.toThrow(
+      "block 2 has a payment of this run",
+    );
+  }
+  expect(await payout(list, "--since", "2")).toContain("Paid 1 of 1 rows (1 already paid");
+});
+
+test("does not pay a row that another machine pays under another id after the summary", async () => {
+  const list = `id,address,amount\n2027-03,${ann},1`;
+  ledger.fate = "forgotten";
+  const interrupted = payout(list).catch(() => {});
+  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 60_000 });
+  process.emit("SIGINT");
+  await interrupted;
+  const pending = ledger.proposed[0]!;
+  removeWalletStores(dataDir);
+
+  const proposals = ledger.proposed.length;
+  const renamed = payout(list.replace("2027-03", "Mar-27")).catch((error: unknown) => error);
+  await vi.waitUntil(() => ledger.proposed.length > proposals, { timeout: 60_000 });
+  ledger.append(pending.prefix.outputs, keyImagesOf(pending.signature));
+  ledger.fate = "appended";
+  expect(String(await renamed)).toContain("id or token may have changed");
+  expect(readResult()).toContain(",unknown,");
+  expect((await ledger.networkState()).blockCount).toBe(3n);
 });
 
 test("keeps the result of each run", async () => {

@@ -125,19 +125,17 @@ async function payRows(
       () => progress.show(`still waiting for ${step}; Fog or the network may be behind, and Ctrl-C is safe`),
       REMINDER_MS,
     );
-    const { to, amount, idempotencyKey, paymentIntentId } = row;
+    const { to, amount, idempotencyKey } = row;
     const maxFee = totals.find(({ tokenId }) => tokenId === amount.tokenId)?.feePerRow ?? 0n;
     const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId) };
     results.set(row, { ...before, status: "unknown" });
     try {
-      const payment = await wallet.pay(
-        { to, amount },
-        { idempotencyKey, memos: { paymentIntentId }, maxFee, ...waiting },
-      );
+      const payment = await wallet.pay({ to, amount }, { ...row.options, maxFee, ...waiting });
       // The ledger can have an earlier payment that the wallet did not find while syncing.
       const alreadyPaid = (await payment.confirmed(waiting)) < syncedBlocks;
       results.set(row, { ...(await describeResult(row, payment)), alreadyPaid });
     } catch (cause) {
+      row.recheck();
       if (cause instanceof SdkError && UNPAID_CODES.has(cause.code))
         results.set(row, await describeResult(row, await wallet.payment(idempotencyKey)));
       if (cause instanceof CliError) throw cause;

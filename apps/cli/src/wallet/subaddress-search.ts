@@ -1,0 +1,25 @@
+import type { OpenWallet } from "@mobilecoin-ts/sdk";
+import { Progress } from "../terminal/progress.ts";
+import type { WalletScope } from "./wallet-scope.ts";
+
+/** Searches the first `count` subaddresses for funds whose subaddress is unknown, and records those that it finds. */
+export async function searchSubaddresses(
+  { accounts, terminal }: WalletScope,
+  wallet: OpenWallet,
+  { name, count, signal }: { readonly name: string; readonly count: bigint; readonly signal: AbortSignal },
+): Promise<void> {
+  {
+    using progress = new Progress();
+    const found = await wallet.searchSubaddresses({
+      count,
+      signal,
+      onProgress: ({ subaddresses, of }) => progress.show(`searching subaddress ${subaddresses} of ${of}`),
+    });
+    for (const index of found) accounts.subaddressesOf(name).note(index);
+  }
+  if (!wallet.snapshot.hasUnknownSubaddresses) return;
+  terminal.err.write(
+    `warning: the account was paid at a subaddress that is not among the first ${count}, so the balance may be too low; ` +
+      "search more, or pass its index to --subaddress\n",
+  );
+}
