@@ -49,7 +49,7 @@ function lookalike(name: string, owner: Holder, viewKey: Scalar): Holder {
 /** The index of a subaddress that all of the account's wallets track. */
 export const SAVINGS_INDEX = 1n;
 /** The index of a subaddress that a wallet tracks only after the subaddress has been specified in `changeTo`. */
-export const UNTRACKED_INDEX = 5n;
+export const UNTRACKED_INDEX = 2n ** 40n;
 
 export const MAIN = holder("main", ACCOUNT, 0n);
 export const SAVINGS = holder("savings", ACCOUNT, SAVINGS_INDEX);

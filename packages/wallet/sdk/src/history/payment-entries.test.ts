@@ -169,7 +169,12 @@ test.each([
   "an adopted transaction is described by what stayed in the account (%#)",
   async (payee, options, entry) => {
     await using builder = await walletOf(alice, ledger);
-    await using wallet = await walletOf(alice, ledger);
+    await using wallet = await openWallet({
+      account: alice,
+      network: ledger,
+      gapLimit: 0n,
+      subaddresses: [1n],
+    });
     await builder.pay(payee, options);
     await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
     expect((await readCheckedHistory(wallet))[0]).toMatchObject({ ...entry, paymentId: "copy" });

@@ -5,6 +5,7 @@ import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
 
 const alice = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -25,7 +26,7 @@ test("another process sees a payment as paid even if its change goes to an untra
   await using wallet = await walletOf(alice, ledger, store);
   await wallet.sync();
   await wallet.pay(invoice, { ...slowly, changeTo: 50_000n });
-  await using other = await walletOf(alice, ledger, store);
+  await using other = await openWallet({ account: alice, network: ledger, store, gapLimit: 0n });
   const payment = await other.payment("order-42");
   expect(await payment!.confirmed(QUICKLY)).toBe(2n);
 });

@@ -1,5 +1,5 @@
-import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
-import { blockVersion, createTxOut, encryptFogHint } from "@mobilecoin-ts/transaction";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { blockVersion, createTxOut, encryptFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
 import { PaymentKeys } from "../payments/lock.ts";
 import type { PayOptions } from "../payments/payee.ts";
@@ -27,6 +27,33 @@ beforeEach(async () => {
 
 const open = (source: "Fog" | "ledger", store = memoryStore()) =>
   openWallet({ account, network: source === "Fog" ? network.fog : network, store });
+
+/** Returns change of 1 MOB whose memo records no index, as release 0.3 created it. */
+function createOldChange(index: bigint, memo: Uint8Array): TxOut {
+  return createTxOut({
+    blockVersion: blockVersion(4),
+    amount: { value: MOB, tokenId: 0n },
+    recipient: account.subaddress(index),
+    eFogHint: encryptFogHint(network.view.ingressPublicKey, account.defaultSubaddress),
+    memo: () => memo,
+  }).txOut;
+}
+
+test.each(["Fog", "ledger"] as const)(
+  "a %s wallet finds older change with a destination memo or a payment tag",
+  async (source) => {
+    const [destination, tagged] = [new Uint8Array(66).with(0, 2), new Uint8Array(66).fill(7, 42)];
+    network.append([
+      createOldChange(500n, tagged),
+      createOldChange(9_999n, destination),
+      createOldChange(10_050n, destination),
+      createOldChange(20_000n, destination),
+    ]);
+    await using wallet = await open(source);
+    const snapshot = await wallet.sync();
+    expect([snapshot.balance().total, snapshot.hasUnknownSubaddresses]).toEqual([3n * MOB, true]);
+  },
+);
 
 test.each<[string, PayOptions]>([
   ["a random key", { changeTo: FAR }],
@@ -81,11 +108,7 @@ test("the index authenticates a lock only if the spend key masked it", async () 
 test.each(["Fog", "ledger"] as const)(
   "a %s wallet reports and searches for change that records no index",
   async (source) => {
-    const eFogHint = encryptFogHint(network.view.ingressPublicKey, account.defaultSubaddress);
-    const createChange = (recipient: PublicAddress) =>
-      createTxOut({ blockVersion: blockVersion(4), amount: { value: MOB, tokenId: 0n }, recipient, eFogHint })
-        .txOut;
-    network.append([500n, 12_345n].map((index) => createChange(account.subaddress(index))));
+    network.append([500n, 12_345n].map((index) => createOldChange(index, new Uint8Array(66))));
     const store = memoryStore();
     {
       await using wallet = await open(source, store);

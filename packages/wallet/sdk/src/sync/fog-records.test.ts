@@ -91,21 +91,6 @@ test("verifying a receipt queries the node equally often before and after the pa
   expect(queries).toHaveBeenCalledTimes(2);
 });
 
-test("a restored wallet follows redirected change as far as a ledger wallet does", async () => {
-  network.fund(account.defaultSubaddress, [5n * MOB]);
-  await using wallet = await open();
-  for (const changeTo of [9_999n, 10_050n])
-    await wallet.pay({ to: bob.defaultSubaddress, amount: 1n }, { ...QUICKLY, changeTo });
-  const expected = (await wallet.sync()).balance();
-  await using full = await walletOf(account, network);
-  expect((await full.sync()).balance()).toEqual(expected);
-  const store = memoryStore();
-  for (let opened = 0; opened < 2; opened++) {
-    await using restored = await open(store);
-    expect((await restored.sync()).balance()).toEqual(expected);
-  }
-});
-
 test("Fog delivers payments to the account's own change address and non-Fog addresses", async () => {
   network.fund(account.defaultSubaddress, [5n * MOB]);
   await using wallet = await open();

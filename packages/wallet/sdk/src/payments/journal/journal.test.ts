@@ -7,6 +7,7 @@ import type { Store } from "../../store/store.ts";
 import { transactionOf } from "../../testing/forgery.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
 import { Journal } from "./journal.ts";
 
 const shop = AccountKey.random();
@@ -149,7 +150,7 @@ test("a cursor does not pass a payment that another process is about to store", 
 
 test("reading a payment of another process finds its change in an untracked subaddress", async () => {
   await using wallet = await walletOf(shop, ledger, store);
-  await using other = await walletOf(shop, ledger, store);
+  await using other = await openWallet({ account: shop, network: ledger, store, gapLimit: 0n });
   await (await wallet.pay(invoice, { ...key, changeTo: 50_000n })).confirmed(QUICKLY);
   await other.sync();
   await other.payment("order-1");
