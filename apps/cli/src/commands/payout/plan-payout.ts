@@ -5,33 +5,30 @@
  */
 import { setImmediate } from "node:timers/promises";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { formatAmount, type OpenWallet, type Payment, type PayOptions, SdkError } from "@mobilecoin-ts/sdk";
+import { formatAmount, type OpenWallet, type Payment, type PayOptions } from "@mobilecoin-ts/sdk";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import { Progress } from "../../terminal/progress.ts";
-import { type PayoutKey, PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
+import { PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
+import { describeRenamed, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";
 import { rejectProblems } from "./row-problems.ts";
-import { RunPayments } from "./run-payments.ts";
+import { type KeyedRow, RunPayments } from "./run-payments.ts";
 
 /** The delays in milliseconds between the syncs of a wallet that is behind the network. */
 const SYNC_DELAYS_MS = [0, 100, 200, 400, 800, 1600, 3200];
 
-const RESTORE_ROWS =
-  "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run";
-
-export interface PlannedRow extends PayoutRow, PayoutKey {
+export interface PlannedRow extends KeyedRow {
   /** The row's payment before this command sent anything, if it had one. */
   readonly earlier: Payment | undefined;
   /** The options that keep the row from being paid twice, even under another identity. */
   readonly options: PayOptions;
-  /** @throws CliError if another machine may have paid the row under another identity since it was planned. */
-  readonly recheck: () => void;
 }
 
 export interface PayoutPlan {
   readonly rows: readonly PlannedRow[];
+  readonly payments: RunPayments;
   /** The number of this run's paid or pending payments that match no row, because rows were deleted or edited. */
   readonly unlistedPayments: number;
 }
@@ -76,17 +73,21 @@ export async function planPayout(
     signal.throwIfAborted();
     progress.show(`checking row ${index + 1} of ${keyed.length}`);
     const { to, amount, idempotencyKey, paymentIntentId } = row;
-    const recheck = () => rejectProblems(payments.describeRenamed([row]), RESTORE_ROWS);
     const options = {
       idempotencyKey,
       memos: { paymentIntentId },
       series: keys.series,
-      authorize: async () => recheck(),
+      // Another machine can pay the row under another identity at any time.
+      authorize: async () => rejectProblems(describeRenamed(payments, [row]), RESTORE_ROWS),
     };
     try {
-      rows.push({ ...row, options, recheck, earlier: await wallet.checkPayment({ to, amount }, options) });
+      const earlier = await wallet.checkPayment({ to, amount }, options);
+      if (summarizeStatus(earlier) === "paid") payments.markVerified(row);
+      rows.push({ ...row, options, earlier });
     } catch (error) {
-      problems.push(`row ${row.number}: ${await explainConflict(wallet, payments, row, error)}`);
+      const problem = await explainConflict(wallet, payments, row, error);
+      if (problem === undefined) throw error;
+      problems.push(`row ${row.number}: ${problem}`);
     }
   }
   const remaining = rows.filter(({ earlier }) => summarizeStatus(earlier) !== "paid");
@@ -95,8 +96,8 @@ export async function planPayout(
       advice: "repeat the command with --ledger-db; this command sent no new payment",
     });
   }
-  problems.push(...payments.describeRenamed(remaining));
-  const unlisted = payments.listUnlisted();
+  problems.push(...describeRenamed(payments, remaining));
+  const unlisted = new Set(payments.listUnlisted().map(({ paymentIntentId }) => paymentIntentId));
   for (const payment of wallet.openPayments) {
     const intentId = readIntentId(payment.id);
     // The wallet would submit this payment again, although the summary does not include it.
@@ -106,7 +107,7 @@ export async function planPayout(
     );
   }
   rejectProblems(problems, `${RESTORE_ROWS}; this command sent no new payment`);
-  return { rows, unlistedPayments: unlisted.size };
+  return { rows, payments, unlistedPayments: unlisted.size };
 }
 
 /** Waits briefly until the wallet has a number of blocks. A payment in a missing block could be repeated under another id. */
@@ -123,50 +124,5 @@ async function requireSynced(wallet: OpenWallet, blockCount: bigint, signal: Abo
       advice:
         "repeat the command when Fog or the local ledger has caught up; this command sent no new payment",
     },
-  );
-}
-
-/**
- * Describes a conflict over a row's idempotency key. Rethrows any other error.
- *
- * @throws CliError if the run has a payment that the wallet has not found.
- */
-async function explainConflict(
-  wallet: OpenWallet,
-  payments: RunPayments,
-  row: PayoutRow & PayoutKey,
-  error: unknown,
-): Promise<string> {
-  if (error instanceof SdkError && error.code === "IdempotencyKeyContested") {
-    const { unscannedBlock } = error.data;
-    if (typeof unscannedBlock === "bigint") throw describeUnscanned(wallet, unscannedBlock);
-    return "the scanned blocks do not show whether this row was paid; retry with --ledger-db and --since all";
-  }
-  if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) throw error;
-  const stored = await wallet.payment(row.idempotencyKey);
-  if (stored?.status.state === "void") {
-    // The stored payment has failed, but another machine may have paid the row since.
-    return payments.isPaid(row)
-      ? "this run has already paid the row from another machine; repeat the command there"
-      : `the row's earlier payment of ${formatAmount(stored)} failed, and cannot be changed; ` +
-          (row.id === undefined
-            ? "move the corrected row to another run"
-            : "give the corrected row a new id");
-  }
-  const verb = stored === undefined || stored.status.state === "paid" ? "paid" : "started to pay";
-  const [before, now] = [stored && formatAmount(stored), formatAmount(row.amount)];
-  return before === undefined || before === now
-    ? `this run has already ${verb} the row with a different address or amount`
-    : `this run has already ${verb} ${before} for the row, but its amount is now ${now}`;
-}
-
-function describeUnscanned({ coverage }: OpenWallet, blockIndex: bigint): CliError {
-  const advice =
-    coverage.kind === "fromBlock"
-      ? "repeat the command with an earlier --since, or with --since all"
-      : "repeat the command where the run was paid, or with --ledger-db, because Fog does not deliver that payment";
-  return new CliError(
-    `block ${blockIndex} has a payment of this run that the wallet has not found, so it cannot determine which rows are paid`,
-    { advice: `${advice}; this command sent no new payment` },
   );
 }

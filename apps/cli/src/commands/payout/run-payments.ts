@@ -1,55 +1,81 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { OpenWallet } from "@mobilecoin-ts/sdk";
+import type { Amount, OpenWallet } from "@mobilecoin-ts/sdk";
 import { type PayoutKey, type PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
+import type { PayoutRow } from "./read-list.ts";
 
-/** Tracks a run's paid and open payments by payment intent id, for as long as the wallet is open. */
+export type KeyedRow = PayoutRow & PayoutKey;
+
+/** A payment or a row, reduced to the fields that a memo records. */
+interface Transfer extends Amount {
+  readonly paymentIntentId: bigint;
+  /** The recipient's address hash, in hex. */
+  readonly recipient: string;
+}
+
+/** Tracks a run's paid and open payments, and compares them with its rows, for as long as the wallet is open. */
 export class RunPayments {
   readonly #wallet: OpenWallet;
   readonly #keys: PayoutKeys;
-  readonly #listed: ReadonlySet<bigint>;
-  /** The recipient's address hash for each payment that the ledger's memos show. */
-  readonly #paid = new Map<bigint, string>();
+  readonly #rows: ReadonlyMap<bigint, Transfer>;
+  /** The payments that the ledger's memos show, by payment intent id. */
+  readonly #paid = new Map<bigint, Transfer>();
+  readonly #verified = new Set<bigint>();
 
-  /** @param rows The keys of the rows in the payout list. */
-  constructor(wallet: OpenWallet, keys: PayoutKeys, rows: readonly PayoutKey[]) {
+  constructor(wallet: OpenWallet, keys: PayoutKeys, rows: readonly KeyedRow[]) {
     this.#wallet = wallet;
     this.#keys = keys;
-    this.#listed = new Set(rows.map(({ paymentIntentId }) => paymentIntentId));
+    this.#rows = new Map(
+      rows.map(({ paymentIntentId, to, amount }) => [
+        paymentIntentId,
+        { ...amount, paymentIntentId, recipient: hashAddress(to) },
+      ]),
+    );
     wallet.watch({
       output: ({ state, output }) => {
         const memo = state === "unclaimed" ? undefined : output.memo;
-        if (memo?.kind === "destinationWithPaymentIntentId" && keys.includes(memo.paymentIntentId))
-          this.#paid.set(memo.paymentIntentId, bytesToHex(memo.recipientHash));
+        if (memo?.kind !== "destinationWithPaymentIntentId" || !keys.includes(memo.paymentIntentId)) return;
+        const { paymentIntentId, recipientHash, totalOutlay, fee } = memo;
+        const amount = { value: totalOutlay - fee, tokenId: output.amount.tokenId };
+        this.#paid.set(paymentIntentId, { ...amount, paymentIntentId, recipient: bytesToHex(recipientHash) });
       },
       payment: () => {},
     });
   }
 
-  isPaid({ paymentIntentId }: PayoutKey): boolean {
+  /** The number of the run's payments in the synced blocks. */
+  get paidCount(): number {
+    return this.#paid.size;
+  }
+
+  /** Returns whether the ledger has a payment with the row's id, whatever its address and amount. */
+  hasPaidId({ paymentIntentId }: KeyedRow): boolean {
     return this.#paid.has(paymentIntentId);
   }
 
-  /** Returns the recipient's address hash for each payment that matches no row. */
-  listUnlisted(): ReadonlyMap<bigint, string> {
-    const payments = new Map(this.#paid);
-    for (const { id, recipients } of this.#wallet.openPayments) {
-      const intentId = readIntentId(id);
-      if (intentId === undefined || !this.#keys.includes(intentId)) continue;
-      for (const recipient of recipients) payments.set(intentId, hashAddress(recipient));
-    }
-    return new Map([...payments].filter(([intentId]) => !this.#listed.has(intentId)));
+  /** Records that the SDK found the row's payment. Its memo can have another hash, if the address has other Fog details. */
+  markVerified({ paymentIntentId }: KeyedRow): void {
+    this.#verified.add(paymentIntentId);
   }
 
-  /** Returns a problem for each of these rows that may have been paid under another identity. */
-  describeRenamed(rows: readonly { readonly number: number; readonly to: PublicAddress }[]): string[] {
-    const recipients = new Set(this.listUnlisted().values());
-    return rows
-      .filter(({ to }) => recipients.has(hashAddress(to)))
-      .map(
-        ({ number }) =>
-          `row ${number}: this run has a payment to the same address that matches no row, so the row's id or token may have changed`,
-      );
+  /** Returns the payments for which no row has the same id, address and amount. */
+  listUnlisted(): readonly Transfer[] {
+    const open = this.#wallet.openPayments.flatMap(({ id, recipients, amount: value, tokenId }) => {
+      const paymentIntentId = readIntentId(id);
+      if (paymentIntentId === undefined || !this.#keys.includes(paymentIntentId)) return [];
+      return recipients.map((to) => ({ value, tokenId, paymentIntentId, recipient: hashAddress(to) }));
+    });
+    return [...this.#paid.values(), ...open].filter(({ paymentIntentId, recipient, value, tokenId }) => {
+      const row = this.#rows.get(paymentIntentId);
+      const isListed = row?.recipient === recipient && row.value === value && row.tokenId === tokenId;
+      return !isListed && !this.#verified.has(paymentIntentId);
+    });
+  }
+
+  /** Returns the rows that may have been paid under another identity, because their address has an unlisted payment. */
+  findRenamed<Row extends KeyedRow>(rows: readonly Row[]): readonly Row[] {
+    const recipients = new Set(this.listUnlisted().map(({ recipient }) => recipient));
+    return rows.filter(({ to }) => recipients.has(hashAddress(to)));
   }
 }
 

@@ -5,7 +5,7 @@ import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
-import { keyImagesOf } from "@mobilecoin-ts/transaction";
+import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWords } from "../../program.ts";
 import { PayoutKeys } from "../../wallet/payout-keys.ts";
@@ -93,24 +93,61 @@ test("pays nothing if the wallet has skipped one of the run's payments", async (
   expect(await payout(list, "--since", "2")).toContain("Paid 1 of 1 rows (1 already paid");
 });
 
-test("does not pay a row that another machine pays under another id after the summary", async () => {
-  const list = `id,address,amount\n2027-03,${ann},1`;
+/** Starts a payout, and returns its outcome once it has proposed a transaction that the ledger forgets. */
+async function startPayout(list: string) {
   ledger.fate = "forgotten";
-  const interrupted = payout(list).catch(() => {});
-  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 60_000 });
-  process.emit("SIGINT");
-  await interrupted;
-  const pending = ledger.proposed[0]!;
-  removeWalletStores(dataDir);
-
   const proposals = ledger.proposed.length;
-  const renamed = payout(list.replace("2027-03", "Mar-27")).catch((error: unknown) => error);
+  const outcome = payout(list).catch((error: unknown) => error);
   await vi.waitUntil(() => ledger.proposed.length > proposals, { timeout: 60_000 });
-  ledger.append(pending.prefix.outputs, keyImagesOf(pending.signature));
-  ledger.fate = "appended";
-  expect(String(await renamed)).toContain("id or token may have changed");
-  expect(readResult()).toContain(",unknown,");
-  expect((await ledger.networkState()).blockCount).toBe(3n);
+  return { outcome };
+}
+
+/** Pays a list on another machine, and returns the transactions without adding them to this test's ledger. */
+async function payElsewhere(list: string): Promise<readonly Tx[]> {
+  const original = ledger;
+  ledger = new MemoryLedger();
+  for await (const { outputs } of original.blocks(0n, 2n)) ledger.append(outputs);
+  await payout(list);
+  const { proposed } = ledger;
+  removeWalletStores(dataDir);
+  ledger = original;
+  return proposed;
+}
+
+const land = ({ prefix, signature }: Tx) => ledger.append(prefix.outputs, keyImagesOf(signature));
+
+test.each([
+  ["rewritten", ["Mar-27", "Apr-27"], ben],
+  ["shifted", ["3", "4"], ben],
+  ["shifted for one address", ["3", "4"], ann],
+])(
+  "does not pay rows that another machine pays after the summary, under ids that were %s",
+  async (_, ids, second) => {
+    const formatList = ([one, two]: readonly string[]) =>
+      `id,address,amount\n${one},${ann},1\n${two},${second},2`;
+    const elsewhere = await payElsewhere(formatList(ids));
+    const { outcome } = await startPayout(formatList(["2", "3"]));
+    elsewhere.forEach(land);
+    ledger.fate = "appended";
+    expect(String(await outcome)).toContain("row 2: this run has a payment to the same address");
+    expect(readResult()).toMatch(/,unknown,,\r\n.*,unknown,,/);
+    expect((await ledger.networkState()).blockCount).toBe(4n);
+  },
+);
+
+test("finishes after it has lost many times to another machine", async () => {
+  const rows = Array.from({ length: 13 }, (_, id) => `${id},${ann},0.1`);
+  const elsewhere = [...(await payElsewhere(["id,address,amount", ...rows].join("\n")))];
+  const propose = ledger.propose.bind(ledger);
+  vi.spyOn(ledger, "propose").mockImplementation((tx) => {
+    const winner = elsewhere.shift();
+    if (winner !== undefined) land(winner);
+    return propose(tx);
+  });
+  expect(await payout(["id,address,amount", `last,${ben},1`, ...rows].join("\n"))).toContain(
+    "Paid 14 of 14 rows",
+  );
+  expect((await ledger.networkState()).blockCount).toBe(16n);
 });
 
 test("keeps the result of each run", async () => {
@@ -136,12 +173,10 @@ test("pays nothing while the wallet is behind the network", async () => {
 
 test("reports an interrupted payment as unknown, and keeps it from being renamed", async () => {
   const list = `id,address,amount\na,${ann},1\nb,${ben},2`;
-  ledger.fate = "forgotten";
-  const interrupted = payout(list).catch((error: unknown) => error);
-  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 60_000 });
+  const { outcome } = await startPayout(list);
   expect(readResult()).toMatch(/,unknown,,\r\n.*,unknown,,/);
   process.emit("SIGINT");
-  expect(await interrupted).toMatchObject({ exitCode: 130 });
+  expect(await outcome).toMatchObject({ exitCode: 130 });
   expect(readResult()).toMatch(/,unknown,,\r\n.*,unpaid,,/);
   expect(await payout(list, "--dry-run")).toMatch(/Outcome unknown +1 \(row 2\)/);
   await expect(payout(list.replace("\na,", "\nc,"), "--dry-run")).rejects.toThrow(

@@ -1,21 +1,17 @@
-import { setImmediate } from "node:timers/promises";
-import { SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";
-import { Progress } from "../../terminal/progress.ts";
-import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
+import { printJson, printLine } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
-import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
-import { formatWalletFlags } from "../../wallet/suggested-flags.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
-import { type WalletSession, withWallet } from "../../wallet/wallet-session.ts";
-import { type PlannedRow, planPayout } from "./plan-payout.ts";
+import { withWallet } from "../../wallet/wallet-session.ts";
+import { payRows, RESUME } from "./pay-rows.ts";
+import { type PayoutPlan, type PlannedRow, planPayout } from "./plan-payout.ts";
 import { type ListOptions, readList } from "./read-list.ts";
 import { describeResult, formatResults, isResultFile, type RowResult } from "./result-file.ts";
-import { describePlan, NOT_SENT, requireAffordable, sumTotals, type TokenTotal } from "./review-payout.ts";
+import { describePlan, NOT_SENT, requireAffordable, sumTotals } from "./review-payout.ts";
 
 export interface PayoutOptions extends WalletOptions, ListOptions {
   readonly from: string;
@@ -26,20 +22,6 @@ export interface PayoutOptions extends WalletOptions, ListOptions {
   readonly maxFee?: string;
   readonly yes?: boolean;
 }
-
-const RESUME = "repeat the command with the same run name, which pays no row twice";
-
-/** The interval at which a row that is not confirmed yet is reported, in milliseconds. */
-const REMINDER_MS = 30_000;
-
-/** The errors with which the SDK reports that a row is not paid, unless its stored payment is still open. */
-const UNPAID_CODES: ReadonlySet<string> = new Set([
-  "FeeTooHigh",
-  "InsufficientFunds",
-  "SpentByAnotherPayment",
-  "TombstonePassed",
-  "WouldNeedDefragmentation",
-]);
 
 /** Runs `mobilecoin payout`. */
 export async function runPayout(
@@ -91,69 +73,21 @@ export async function runPayout(
     writeOutput(output, formatResults(provisional), rule);
     session.approve();
     try {
-      await payRows(session, terminal, totals, results, options);
+      await payRows({ session, terminal, payments: plan.payments, totals, results, options });
     } finally {
+      markUncertain(plan, results);
       report();
       writeOutput(output, formatResults([...results.values()]), rule);
     }
   });
 }
 
-/**
- * Pays the remaining rows and updates `results`. Each payment is confirmed before the next one starts, so one output can
- * fund them all. Rows with an unknown outcome go first, because they hold inputs.
- *
- * @throws CliError at the first row that is not confirmed.
- */
-async function payRows(
-  { wallet, signal }: WalletSession,
-  terminal: Terminal,
-  totals: readonly TokenTotal[],
-  results: Map<PlannedRow, RowResult>,
-  options: PayoutOptions,
-): Promise<void> {
-  const { unknown = [], unpaid = [] } = Object.groupBy(results, ([, { status }]) => status);
-  const remaining = [...unknown, ...unpaid];
-  const syncedBlocks = wallet.blockCount;
-  using progress = new Progress();
-  for (const [index, [row, before]] of remaining.entries()) {
-    await setImmediate();
-    signal.throwIfAborted();
-    const step = `row ${row.number} (${index + 1} of ${remaining.length})`;
-    progress.show(`paying ${step}`);
-    using _reminder = setInterval(
-      () => progress.show(`still waiting for ${step}; Fog or the network may be behind, and Ctrl-C is safe`),
-      REMINDER_MS,
-    );
-    const { to, amount, idempotencyKey } = row;
-    const maxFee = totals.find(({ tokenId }) => tokenId === amount.tokenId)?.feePerRow ?? 0n;
-    const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId) };
-    results.set(row, { ...before, status: "unknown" });
-    try {
-      const payment = await wallet.pay({ to, amount }, { ...row.options, maxFee, ...waiting });
-      // The ledger can have an earlier payment that the wallet did not find while syncing.
-      const alreadyPaid = (await payment.confirmed(waiting)) < syncedBlocks;
-      results.set(row, { ...(await describeResult(row, payment)), alreadyPaid });
-    } catch (cause) {
-      row.recheck();
-      if (cause instanceof SdkError && UNPAID_CODES.has(cause.code))
-        results.set(row, await describeResult(row, await wallet.payment(idempotencyKey)));
-      if (cause instanceof CliError) throw cause;
-      const outcome =
-        results.get(row)?.status === "unpaid" ? "was not paid" : "is not confirmed, and may be paid";
-      throw new CliError(`the payout stopped, because row ${row.number} ${outcome}`, {
-        cause: formatFees(cause, amount.tokenId),
-        advice: `${suggestMerge(cause, options)}${RESUME}`,
-      });
-    }
+/** Marks the unpaid rows that another machine has paid, or may have paid, since they were planned. */
+function markUncertain({ rows, payments }: PayoutPlan, results: Map<PlannedRow, RowResult>): void {
+  for (const row of [...rows.filter((one) => payments.hasPaidId(one)), ...payments.findRenamed(rows)]) {
+    const result = results.get(row);
+    if (result?.status === "unpaid") results.set(row, { ...result, status: "unknown" });
   }
-}
-
-function suggestMerge(error: unknown, options: PayoutOptions): string {
-  if (!(error instanceof SdkError && error.code === "WouldNeedDefragmentation")) return "";
-  const { from } = options;
-  const command = `mobilecoin send --from ${from} --to ${from} --all --token ${error.data.tokenId}`;
-  return `merge the account's outputs with "${command}${formatWalletFlags(options)}", and then `;
 }
 
 function describeOutcome(rows: readonly RowResult[], output: string): string {

@@ -1,0 +1,62 @@
+/** Explains why a row conflicts with the earlier payments of its run. */
+import { formatAmount, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
+import { CliError } from "../../core/cli-error.ts";
+import type { KeyedRow, RunPayments } from "./run-payments.ts";
+
+export const RESTORE_ROWS =
+  "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run";
+
+/** Returns a problem for each of these rows that may have been paid under another identity. */
+export function describeRenamed(payments: RunPayments, rows: readonly KeyedRow[]): string[] {
+  return payments
+    .findRenamed(rows)
+    .map(
+      ({ number }) =>
+        `row ${number}: this run has a payment to the same address that matches no row, so the row's id or token may have changed`,
+    );
+}
+
+/**
+ * Describes a conflict over a row's idempotency key. Returns undefined for any other error.
+ *
+ * @throws CliError if the run has a payment that the wallet has not found.
+ */
+export async function explainConflict(
+  wallet: OpenWallet,
+  payments: RunPayments,
+  row: KeyedRow,
+  error: unknown,
+): Promise<string | undefined> {
+  if (error instanceof SdkError && error.code === "IdempotencyKeyContested") {
+    const { unscannedBlock } = error.data;
+    if (typeof unscannedBlock === "bigint") throw describeUnscanned(wallet, unscannedBlock);
+    return "the scanned blocks do not show whether this row was paid; retry with --ledger-db and --since all";
+  }
+  if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) return undefined;
+  const stored = await wallet.payment(row.idempotencyKey);
+  if (stored?.status.state === "void") {
+    // The stored payment has failed, but another machine may have paid the row since.
+    return payments.hasPaidId(row)
+      ? "this run has already paid the row from another machine; repeat the command there"
+      : `the row's earlier payment of ${formatAmount(stored)} failed, and cannot be changed; ` +
+          (row.id === undefined
+            ? "move the corrected row to another run"
+            : "give the corrected row a new id");
+  }
+  const verb = stored === undefined || stored.status.state === "paid" ? "paid" : "started to pay";
+  const [before, now] = [stored && formatAmount(stored), formatAmount(row.amount)];
+  return before === undefined || before === now
+    ? `this run has already ${verb} the row with a different address or amount`
+    : `this run has already ${verb} ${before} for the row, but its amount is now ${now}`;
+}
+
+function describeUnscanned({ coverage }: OpenWallet, blockIndex: bigint): CliError {
+  const advice =
+    coverage.kind === "fromBlock"
+      ? "repeat the command with an earlier --since, or with --since all"
+      : "repeat the command where the run was paid, or with --ledger-db, because Fog does not deliver that payment";
+  return new CliError(
+    `block ${blockIndex} has a payment of this run that the wallet has not found, so it cannot determine which rows are paid`,
+    { advice },
+  );
+}
