@@ -63,10 +63,10 @@ describe.skipIf(chromium === undefined)("app screens", () => {
     expect(await gallery.findings()).toEqual([]);
   });
 
-  test("a search for an unknown subaddress reports that it found nothing", async () => {
+  test("a search for an unknown subaddress reports that one is still unknown", async () => {
     await gallery.show("settings/scan-subaddress");
-    await gallery.frame.getByRole("button", { name: "Guthaben suchen" }).click();
-    await gallery.frame.getByText("Die Suche hat die Adresse nicht gefunden").waitFor();
+    await gallery.frame.getByRole("button", { name: "Adressen durchsuchen" }).click();
+    await gallery.frame.getByText("Mindestens eine Adresse ist weiterhin unbekannt").waitFor();
     expect(await gallery.findings()).toEqual([]);
   });
 

@@ -147,8 +147,8 @@ export async function withWallet<T>(
         }
         await sync(wallet, terminal, signal);
         const count = options.searchSubaddresses;
-        if (count === undefined) reportUnknownSubaddresses(wallet, account.name, terminal);
-        else await searchSubaddresses(scope, wallet, { name: account.name, count, signal });
+        if (count !== undefined)
+          await searchSubaddresses(scope, wallet, { name: account.name, count, signal });
         reportSkippedBlocks(wallet, terminal);
         if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
       } catch (error) {
@@ -171,9 +171,14 @@ export async function withWallet<T>(
       if (payment.id !== sending?.idempotencyKey) reportPending(payment, terminal);
     }
     if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
-    return await use(session).catch(async (error: unknown) => {
+    try {
+      return await use(session);
+    } catch (error) {
       throw await explainStop(wallet, error);
-    });
+    } finally {
+      // The command itself can track a subaddress, so this comes last.
+      if (options.searchSubaddresses === undefined) reportUnknownSubaddresses(wallet, account.name, terminal);
+    }
   });
 }
 

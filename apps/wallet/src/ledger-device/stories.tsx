@@ -93,7 +93,7 @@ export const stories = {
     </Page>
   ),
   "ledger-device/unverified": story(<Home />, {
-    wallet: { snapshot: { coverage: { kind: "allBlocks" } } as PageSnapshot },
+    wallet: { snapshot: { coverage: { kind: "allBlocks" }, untrackedSubaddressCount: 0 } as PageSnapshot },
     view: {
       balances: new Map([
         [0n, { total: 5n * MOB, spendable: 5n * MOB, unverified: 123_456_789_012_345_678n }],

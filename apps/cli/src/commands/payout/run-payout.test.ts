@@ -5,7 +5,7 @@ import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
-import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
+import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWords } from "../../program.ts";
 import { PayoutKeys } from "../../wallet/payout-keys.ts";
@@ -106,7 +106,8 @@ async function startPayout(list: string) {
 async function payElsewhere(list: string): Promise<readonly Tx[]> {
   const original = ledger;
   ledger = new MemoryLedger();
-  for await (const { outputs } of original.blocks(0n, 2n)) ledger.append(outputs);
+  ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(12).fill(1n));
+  ledger.fund(devnetAccount(0).defaultSubaddress, [1000n * MOB]);
   await payout(list);
   const { proposed } = ledger;
   removeWalletStores(dataDir);
@@ -114,7 +115,8 @@ async function payElsewhere(list: string): Promise<readonly Tx[]> {
   return proposed;
 }
 
-const land = ({ prefix, signature }: Tx) => ledger.append(prefix.outputs, keyImagesOf(signature));
+/** Adds a transaction's outputs without its key images, so that it conflicts with no input. */
+const land = ({ prefix }: Tx) => ledger.append(prefix.outputs);
 
 test.each([
   ["rewritten", ["Mar-27", "Apr-27"], ben],
@@ -138,9 +140,11 @@ test.each([
 test("finishes after it has lost many times to another machine", async () => {
   const rows = Array.from({ length: 13 }, (_, id) => `${id},${ann},0.1`);
   const elsewhere = [...(await payElsewhere(["id,address,amount", ...rows].join("\n")))];
+  const seen = new Set<string>();
   const propose = ledger.propose.bind(ledger);
   vi.spyOn(ledger, "propose").mockImplementation((tx) => {
-    const winner = elsewhere.shift();
+    const winner = seen.has(String(txHash(tx))) ? undefined : elsewhere.shift();
+    seen.add(String(txHash(tx)));
     if (winner !== undefined) land(winner);
     return propose(tx);
   });

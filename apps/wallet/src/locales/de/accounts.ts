@@ -100,8 +100,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     subaddressSearch: {
       offer:
         "Dieses Konto hat Guthaben an einer Adresse erhalten, die eine andere Wallet erstellt hat. Die Suche kann einige Minuten dauern.",
-      notFound:
-        "Die Suche hat die Adresse nicht gefunden. Wenn eine andere Wallet mehr Guthaben anzeigt, sende es von dort an diese Wallet.",
+      start: "Adressen durchsuchen",
+      stop: "Suche beenden",
+      incomplete:
+        "Die Suche ist abgeschlossen, und gefundenes Guthaben wird jetzt angezeigt. Mindestens eine Adresse ist weiterhin unbekannt. Wenn eine andere Wallet mehr Guthaben anzeigt, sende es von dort an diese Wallet.",
     },
     scan: {
       title: "Guthabensuche",

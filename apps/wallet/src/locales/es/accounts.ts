@@ -98,8 +98,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     subaddressSearch: {
       offer:
         "Esta cuenta recibió fondos en una dirección creada por otra billetera. La búsqueda puede tardar unos minutos.",
-      notFound:
-        "La búsqueda no encontró la dirección. Si otra billetera muestra más fondos, envíalos desde allí a esta billetera.",
+      start: "Buscar direcciones",
+      stop: "Detener búsqueda",
+      incomplete:
+        "La búsqueda terminó y tu saldo incluye los fondos encontrados. Al menos una dirección sigue siendo desconocida. Si otra billetera muestra más fondos, envíalos desde allí a esta billetera.",
     },
     scan: {
       title: "Búsqueda de fondos",

@@ -99,8 +99,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     subaddressSearch: {
       offer:
         "Ce compte a reçu des fonds à une adresse créée par un autre portefeuille. La recherche peut prendre quelques minutes.",
-      notFound:
-        "La recherche n’a pas trouvé l’adresse. Si un autre portefeuille affiche davantage de fonds, utilisez-le pour les envoyer à ce portefeuille.",
+      start: "Rechercher les adresses",
+      stop: "Arrêter la recherche",
+      incomplete:
+        "La recherche est terminée et votre solde inclut les fonds trouvés. Au moins une adresse reste inconnue. Si un autre portefeuille affiche davantage de fonds, utilisez-le pour les envoyer à ce portefeuille.",
     },
     scan: {
       title: "Recherche de fonds",

@@ -92,8 +92,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     subaddressSearch: {
       offer:
         "Esta conta recebeu saldo em um endereço criado por outra carteira. A busca pode levar alguns minutos.",
-      notFound:
-        "A busca não encontrou o endereço. Se outra carteira mostrar mais saldo, envie-o de lá para esta carteira.",
+      start: "Buscar endereços",
+      stop: "Parar a busca",
+      incomplete:
+        "A busca terminou e seu saldo inclui os valores encontrados. Pelo menos um endereço continua desconhecido. Se outra carteira mostrar mais saldo, envie-o de lá para esta carteira.",
     },
     scan: {
       title: "Busca de saldo",

@@ -1,6 +1,6 @@
 import type { Balance, EnclaveCheck, Network } from "@mobilecoin-ts/sdk";
 import { mainnet } from "@mobilecoin-ts/sdk";
-import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import type { Vault, VaultAccount } from "../../vault/vault.ts";
 import type { Rate } from "../rate.ts";
@@ -157,6 +157,10 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     ...accounts.value[0]!,
     wallet: only<PageWallet>("wallet", {
       minimumFee: async (tokenId) => (tokenId ? 2_560n : 400_000_000n),
+      snapshot: only<PageSnapshot>("snapshot", {
+        coverage: { kind: "allBlocks" },
+        untrackedSubaddressCount: 0,
+      }),
       ...options.wallet,
     }),
     code: SAMPLE_CODE,

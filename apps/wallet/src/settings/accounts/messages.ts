@@ -98,8 +98,10 @@ export const messages = defineMessages("settings/accounts", {
   subaddressSearch: {
     offer:
       "This account received funds at an address that another wallet created. Searching for it can take a few minutes.",
-    notFound:
-      "The search didn’t find the address. If another wallet shows more funds, send them from there to this wallet.",
+    start: "Search addresses",
+    stop: "Stop search",
+    incomplete:
+      "The search is complete, and your balance includes any funds that it found. At least one address is still unknown. If another wallet shows more funds, send them from there to this wallet.",
   },
   scan: {
     title: "Recovery scan",

@@ -50,12 +50,13 @@ export function ScanOffer() {
   return null;
 }
 
-/** Offers the search for an unknown subaddress. Any sender can cause this offer, so it can be dismissed. */
+/** Offers the search for an unknown subaddress. Any sender can cause this offer, so it can be dismissed until there is another. */
 export function SubaddressOffer() {
   const { id } = useAccount();
-  if (!useCoverage().hasUnknownSubaddresses) return null;
+  const count = useCoverage().untrackedSubaddressCount;
+  if (count === 0) return null;
   return (
-    <Offer id={`unknown subaddress ${id}`} title={messages.scan.missingTitle}>
+    <Offer id={`${id} ${count} subaddresses`} title={messages.scan.missingTitle}>
       {messages.subaddressSearch.offer}
     </Offer>
   );

@@ -10,7 +10,6 @@ import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
-import { type OpenedChange, readChangeIndex, selectMacKey } from "../sync/change-index.ts";
 import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
@@ -130,12 +129,9 @@ export class PaymentKeys {
   }
 
   /** Reads the `Stamp` from an unused memo or a destination memo. Returns undefined if there is none. */
-  readStamp(lock: OpenedChange): Stamp | undefined {
-    const memo = lock.memoPayload;
+  readStamp(memo: Uint8Array): Stamp | undefined {
     if (memo.subarray(TERMS_AT).every((byte) => byte === 0)) return undefined;
-    const hasMac =
-      equalBytes(memo.subarray(MAC_AT), this.#mac(memo.subarray(0, MAC_AT))) ||
-      readChangeIndex(this.#account, lock, [selectMacKey(this.#account)]) !== undefined;
+    const hasMac = equalBytes(memo.subarray(MAC_AT), this.#mac(memo.subarray(0, MAC_AT)));
     return {
       hasSameTerms: equalBytes(memo.subarray(TERMS_AT, VARIANT_AT), this.#termsTag),
       variant: memo.slice(VARIANT_AT, MAC_AT),
@@ -149,7 +145,8 @@ export class PaymentKeys {
    * message, but the bytes are still pseudorandom.
    */
   #mac(message: Uint8Array): Uint8Array {
-    const key = selectMacKey(this.#account);
+    const account = this.#account;
+    const key = account instanceof AccountKey ? account.spendPrivateKey : account.viewPrivateKey;
     const info = concat(utf8("mac"), message, utf8(this.#id));
     return hkdfSha512({ salt: DOMAIN, key: key.toBytes(), info, length: TAG_LENGTH });
   }

@@ -156,20 +156,17 @@ export function payIntent(
     sender,
     series,
     authorize: options.authorize,
-    memoBuilder: () =>
-      withChangeIndex(memosOf(account, options, paymentRequestId), account, changeSubaddress),
+    memoBuilder: () => withChangeIndex(memosOf(account, options, paymentRequestId), changeSubaddress),
   };
 }
 
 /** Returns a memo builder that also records the change's subaddress index. */
-function withChangeIndex(memos: MemoBuilder, account: AccountKeys, index: bigint | undefined): MemoBuilder {
+function withChangeIndex(memos: MemoBuilder, index: bigint | undefined): MemoBuilder {
   return {
     setFee: (amount) => memos.setFee(amount),
     memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
-    memoForChange(amount, addresses, context) {
-      const memoPayload = memos.memoForChange(amount, addresses, context);
-      return writeChangeIndex({ memoPayload, publicKey: context.txPublicKey }, index, account.viewPrivateKey);
-    },
+    memoForChange: (amount, addresses, context) =>
+      writeChangeIndex(memos.memoForChange(amount, addresses, context), index),
   };
 }
 

@@ -1,17 +1,17 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, encryptFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
-import { PaymentKeys } from "../payments/lock.ts";
 import type { PayOptions } from "../payments/payee.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MOB, QUICKLY } from "../testing/people.ts";
-import { openWallet } from "../wallet/open-wallet.ts";
-import { writeChangeIndex } from "./change-index.ts";
+import { type OpenWalletOptions, openWallet } from "../wallet/open-wallet.ts";
+import type { OpenWallet } from "../wallet/opened-wallet.ts";
+import { WalletState } from "./wallet-state.ts";
 
 const bob = AccountKey.fromRootEntropy(new Uint8Array(32).fill(4));
 const payee = { to: bob.defaultSubaddress, amount: 1n };
-const FAR = (1n << 63n) + 5n;
+const FAR = 2n ** 40n;
 
 let network: MemoryFogNetwork;
 let account: AccountKey;
@@ -51,14 +51,14 @@ test.each(["Fog", "ledger"] as const)(
     ]);
     await using wallet = await open(source);
     const snapshot = await wallet.sync();
-    expect([snapshot.balance().total, snapshot.hasUnknownSubaddresses]).toEqual([3n * MOB, true]);
+    expect(snapshot.balance().total).toBe(3n * MOB);
   },
 );
 
 test.each<[string, PayOptions]>([
   ["a random key", { changeTo: FAR }],
   ["an explicit key", { changeTo: FAR, idempotencyKey: "order-1" }],
-  ["a payment intent id", { changeTo: FAR, memos: { paymentIntentId: 2n ** 64n - 1n } }],
+  ["a payment intent id", { changeTo: 2n ** 63n + 5n, memos: { paymentIntentId: 2n ** 64n - 1n } }],
   ["no memos", { changeTo: FAR, memos: "none" }],
   ["no memos and an explicit key", { changeTo: 100n, memos: "none", idempotencyKey: "order-1" }],
 ])("a restored wallet finds change at any index after a payment with %s", async (_, options) => {
@@ -71,38 +71,43 @@ test.each<[string, PayOptions]>([
     const store = memoryStore();
     for (let opened = 0; opened < 2; opened++) {
       await using restored = await open(source, store);
-      const snapshot = await restored.sync();
-      expect([snapshot.balance(), snapshot.hasUnknownSubaddresses]).toEqual([expected, false]);
+      expect((await restored.sync()).balance()).toEqual(expected);
     }
   }
+  await using watcher = await openWallet({ account: account.viewAccountKey(), network });
+  expect((await watcher.sync()).balance().unverified).toBe(5n * MOB + expected.total);
 });
 
-test("change reveals the other funds at the subaddress that a payment was made from", async () => {
+test("change leads to the other funds at the subaddress that a payment was made from", async () => {
   network.fund(account.subaddress(FAR), [2n * MOB, 3n * MOB]);
   await using wallet = await open("ledger");
   await wallet.pay(Array(15).fill(payee), { ...QUICKLY, from: FAR, idempotencyKey: "batch" });
-  await using restored = await open("ledger");
-  expect((await restored.sync()).balance()).toEqual((await wallet.sync()).balance());
-  await using exact = await openWallet({ account, network, gapLimit: 0n });
-  expect((await exact.sync()).balance().total).toBe(0n);
+  const { total } = (await wallet.sync()).balance();
+  const summarize = async (
+    options: Partial<OpenWalletOptions>,
+    act?: (restored: OpenWallet) => Promise<unknown>,
+  ) => {
+    await using restored = await openWallet({ account, network: network.fog, ...options });
+    await act?.(restored);
+    const snapshot = await restored.sync();
+    return [snapshot.balance().total === total, snapshot.untrackedSubaddressCount];
+  };
+  expect(await summarize({ network })).toEqual([true, 0]);
+  expect(await summarize({ network, gapLimit: 0n })).toEqual([false, 1]);
+  expect(await summarize({ gapLimit: 2n })).toEqual([true, 0]);
+  // Querying Fog for the subaddress would reveal that the account uses one.
+  expect(await summarize({})).toEqual([false, 1]);
+  expect(await summarize({}, (restored) => restored.searchSubaddresses())).toEqual([true, 0]);
+  expect(await summarize({}, (restored) => restored.recover())).toEqual([true, 0]);
 });
 
-test("the index authenticates a lock only if the spend key masked it", async () => {
-  network.fund(account.defaultSubaddress, [5n * MOB]);
-  await using wallet = await open("ledger");
-  const { id } = await wallet.pay(payee, { ...QUICKLY, changeTo: FAR });
-  const { txOut, memoPayload } = (await wallet.sync()).unspent[0]!;
-  const terms = { purpose: "pay", tokenId: 0n, amount: 1n, recipients: [payee.to], detail: "" } as const;
-  const lock = {
-    memoPayload,
-    publicKey: txOut.publicKey,
-    spendPublicKey: account.subaddress(FAR).spendPublicKey,
-  };
-  const keys = new PaymentKeys(account, { id, terms });
-  expect(keys.readStamp(lock)).toMatchObject({ hasSameTerms: true, isAuthentic: true });
-  const forged = writeChangeIndex(lock, FAR, account.viewPrivateKey);
-  for (const other of [forged, memoPayload.with(40, 1)])
-    expect(keys.readStamp({ ...lock, memoPayload: other })?.isAuthentic).toBe(false);
+test("a stored state is searched for change that it has not identified", () => {
+  const state = new WalletState(account, [], 0n);
+  const outputs = [createOldChange(5_000n, new Uint8Array(66).with(0, 2))];
+  state.apply({ index: 0n, firstTxOutIndex: 0n, outputs, keyImages: [], signedAt: undefined });
+  expect(new WalletState(account, [], undefined, state.store()).unspent()).toMatchObject([
+    { subaddressIndex: 5_000n },
+  ]);
 });
 
 test.each(["Fog", "ledger"] as const)(
@@ -112,20 +117,17 @@ test.each(["Fog", "ledger"] as const)(
     const store = memoryStore();
     {
       await using wallet = await open(source, store);
-      const snapshot = await wallet.sync();
-      expect([snapshot.hasUnknownSubaddresses, snapshot.at(1n).hasUnknownSubaddresses]).toEqual([
-        true,
-        false,
-      ]);
+      expect((await wallet.sync()).untrackedSubaddressCount).toBe(2);
+      await expect(wallet.searchSubaddresses({ count: -1n })).rejects.toThrow(RangeError);
       await expect(wallet.searchSubaddresses({ signal: AbortSignal.abort("stop") })).rejects.toBe("stop");
       expect(await wallet.searchSubaddresses({ count: 12_345n })).toEqual([500n]);
-      expect(wallet.snapshot.hasUnknownSubaddresses).toBe(true);
+      expect(wallet.snapshot.untrackedSubaddressCount).toBe(1);
       const onProgress = vi.fn();
       expect(await wallet.searchSubaddresses({ onProgress })).toEqual([12_345n]);
       expect(onProgress).toHaveBeenLastCalledWith({ subaddresses: 13_312n, of: 1_000_000n });
     }
     await using reopened = await open(source, store);
     const snapshot = await reopened.sync();
-    expect([snapshot.balance().total, snapshot.hasUnknownSubaddresses]).toEqual([2n * MOB, false]);
+    expect([snapshot.balance().total, snapshot.untrackedSubaddressCount]).toEqual([2n * MOB, 0]);
   },
 );

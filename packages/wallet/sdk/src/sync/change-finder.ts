@@ -1,5 +1,5 @@
-import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
-import { type OpenedChange, readChangeIndex } from "./change-index.ts";
+import type { ViewAccountKey } from "@mobilecoin-ts/account";
+import { readChangeIndex } from "./change-index.ts";
 import { hasPaymentTag, isUnusedMemo } from "./lock-output.ts";
 import { SubaddressBook } from "./subaddress-book.ts";
 import { isDestinationMemo } from "./wallet-tx-out.ts";
@@ -9,22 +9,21 @@ const SEARCH_LIMIT = 10_000n;
 
 /** Finds the subaddress of change that the wallet does not track, because change can skip the gap limit. */
 export class ChangeFinder {
-  readonly #account: AccountKeys;
+  readonly #view: ViewAccountKey;
   readonly #isEnabled: boolean;
   #candidates: SubaddressBook | undefined;
 
   /** @param gapLimit The wallet's gap limit. With 0, the wallet tracks only the subaddresses that its caller specifies. */
-  constructor(account: AccountKeys, gapLimit: bigint | undefined) {
-    this.#account = account;
+  constructor(view: ViewAccountKey, gapLimit: bigint | undefined) {
+    this.#view = view;
     this.#isEnabled = gapLimit !== 0n;
   }
 
   /** Returns the index that an output's memo records. Older change records none, so it is searched for. */
-  find(output: OpenedChange): bigint | undefined {
-    const { memoPayload, spendPublicKey } = output;
+  find(memoPayload: Uint8Array, spendPublicKey: Uint8Array): bigint | undefined {
     const isChange = isUnusedMemo(memoPayload) ? hasPaymentTag(memoPayload) : isDestinationMemo(memoPayload);
     if (!this.#isEnabled || !isChange) return undefined;
-    this.#candidates ??= new SubaddressBook(viewKeyOf(this.#account), SEARCH_LIMIT);
-    return readChangeIndex(this.#account, output) ?? this.#candidates.find(spendPublicKey);
+    this.#candidates ??= new SubaddressBook(this.#view, SEARCH_LIMIT);
+    return readChangeIndex(this.#view, memoPayload, spendPublicKey) ?? this.#candidates.find(spendPublicKey);
   }
 }

@@ -21,6 +21,7 @@ export class FogOutputs extends OwnedOutputs {
   #blockCount: BlockCount;
   #recoveredBlockCount: BlockCount;
   #recordGaps: FogSnapshot["recordGaps"] = [];
+  #unqueried: readonly bigint[] = [];
   /** The key images, in hex, of outputs that were spent after the synced `blockCount`. */
   #spentSince: ReadonlySet<string> = new Set();
 
@@ -71,6 +72,15 @@ export class FogOutputs extends OwnedOutputs {
     const { hasMissingRecords } = this.coverage;
     this.#recordGaps = recordGaps;
     if (this.coverage.hasMissingRecords !== hasMissingRecords) this.revise();
+  }
+
+  override get unqueried(): readonly bigint[] {
+    return this.#unqueried;
+  }
+
+  takeUnqueried(indices: readonly bigint[]): void {
+    if (indices.length !== this.#unqueried.length) this.revise();
+    this.#unqueried = indices;
   }
 
   takeLocks(locks: readonly Lock[]): void {

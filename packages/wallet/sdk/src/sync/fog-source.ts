@@ -35,6 +35,11 @@ const MAX_SUBADDRESSES = 1000n;
  */
 const MAX_RECOVERY_LAG = 10n;
 
+/** Returns whether others can pay a subaddress that Fog is not queried for by default. Index 1 is early wallets' change. */
+function isIssuable(index: bigint): boolean {
+  return index > 1n && index < FIRST_RESERVED_SUBADDRESS;
+}
+
 export interface FogSourceServices extends Pick<FogAccountOptions, "queryView" | "onProblem"> {
   readonly fogLedger: FogAccountOptions["ledger"];
   /** Opens the session for key image queries. */
@@ -70,6 +75,8 @@ export class FogSource implements AccountSource {
    */
   #scan: WalletState | undefined;
   #isScanComplete = false;
+  /** The subaddresses that have received an output, as of the last sync. */
+  #paid: ReadonlySet<bigint> = new Set();
   /** Undefined after the first sync has used it. */
   #attestLedger: FogSourceServices["attestLedger"];
   /** The attestation and the ledger check that run concurrently with the current sync's first Fog view query. */
@@ -98,12 +105,11 @@ export class FogSource implements AccountSource {
     if (known.recovery.length > 0) this.#scan = this.#openScan(joinPieces(known.recovery));
     // Fog delivers change for untracked subaddresses too. Recognize those that a ledger wallet would find.
     const untracked = new SubaddressBook(this.#view, options.gapLimit);
-    const change = new ChangeFinder(account, options.gapLimit);
+    const change = new ChangeFinder(this.#view, options.gapLimit);
     this.#fog = new FogAccount({
       account,
-      findSubaddress: (spendPublicKey, { publicKey, eMemo, sharedSecret }) =>
-        untracked.find(spendPublicKey) ??
-        change.find({ memoPayload: decryptMemo(eMemo, sharedSecret), publicKey, spendPublicKey }),
+      findSubaddress: (key, { eMemo, sharedSecret }) =>
+        untracked.find(key) ?? change.find(decryptMemo(eMemo, sharedSecret), key),
       // The first query of a sync has no search keys, and nothing else happens until it returns.
       queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
       ledger: fogLedger,
@@ -113,6 +119,7 @@ export class FogSource implements AccountSource {
       // If Fog delivers an archived output again, `FogOutputs.take` recognizes it.
       isPruned: (publicKey) => this.outputs.hasInMemory(publicKey),
       onPaid: (indices) => {
+        this.#paid = indices;
         for (const index of indices) untracked.noteUse(index);
         return this.#extendGapLimit(indices);
       },
@@ -152,6 +159,9 @@ export class FogSource implements AccountSource {
     }
     await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
     this.outputs.takeRecordGaps(this.#fog.snapshot);
+    this.outputs.takeUnqueried(
+      [...this.#paid].filter((index) => isIssuable(index) && !this.#subaddresses.has(index)),
+    );
     if (!this.#takeSnapshot() || this.#fog.snapshot.isIncomplete) {
       throw new SdkError(
         "FogUnavailable",
@@ -245,8 +255,8 @@ export class FogSource implements AccountSource {
   }
 
   /**
-   * Starts tracking the subaddresses that follow each one in `paid`, up to the gap limit. Returns whether any were
-   * added.
+   * Starts tracking each subaddress in `paid` and those that follow it, if the wallet has a gap limit. Returns whether
+   * any were added.
    */
   #extendGapLimit(paid: ReadonlySet<bigint>): boolean {
     const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;

@@ -246,6 +246,11 @@ export abstract class OwnedOutputs {
     return [...this.#unclaimed.values()].filter(({ amount }) => amount.value > 0n);
   }
 
+  /** @internal The subaddresses that have received change, but that Fog is not queried for. */
+  get unqueried(): readonly bigint[] {
+    return [];
+  }
+
   /** @internal Works like `has` for owned, unclaimed and lock outputs, but ignores the archived part of the history. */
   hasInMemory(publicKey: Uint8Array): boolean {
     const known = this.findUnspentByPublicKey(publicKey) ?? this.#unclaimed.get(bytesToHex(publicKey));

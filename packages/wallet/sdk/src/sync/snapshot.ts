@@ -1,11 +1,12 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
 import { type Coverage, limitCoverage } from "./coverage.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
-import type { UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
 const LAG_LIMIT = 2n;
@@ -41,7 +42,7 @@ interface SnapshotOptions {
   readonly blockCount: BlockCount;
   readonly coverage: Coverage;
   readonly revision: number;
-  readonly unclaimed: readonly UnclaimedTxOut[];
+  readonly untrackedSubaddressCount: number;
   /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
   readonly isPaged: boolean;
@@ -72,10 +73,10 @@ export class Snapshot {
    */
   readonly coverage: Coverage;
   /**
-   * Whether the wallet has found funds for a subaddress whose index it does not know, so that the balance may be too
-   * low. Offer the user `OpenWallet.searchSubaddresses`. Any sender can also create an output that has no subaddress.
+   * The number of subaddresses that the wallet has seen in use but does not track. If it is not 0, the balance may be too
+   * low, so offer the user `OpenWallet.searchSubaddresses`. Any sender can raise it with an output that has no subaddress.
    */
-  readonly hasUnknownSubaddresses: boolean;
+  readonly untrackedSubaddressCount: number;
   /** The received outputs that may or may not be spent, oldest first. See `Balance.unverified`. */
   readonly unverified: readonly UnverifiedTxOut[];
   /** The balances by token id. */
@@ -87,7 +88,7 @@ export class Snapshot {
     this.#options = options;
     this.blockCount = blockCount;
     this.coverage = limitCoverage(coverage, blockCount);
-    this.hasUnknownSubaddresses = options.unclaimed.some(({ blockIndex }) => blockIndex < blockCount);
+    this.untrackedSubaddressCount = options.untrackedSubaddressCount;
     this.unverified = unverified;
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
     this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };
@@ -245,9 +246,12 @@ export function takeSnapshot(
   consensusHeight = 0n,
 ): Snapshot {
   const { blockCount, coverage, revision, tokenIds, unverified } = source.outputs;
+  const unknown = new Set(
+    source.outputs.listUnclaimed().map(({ spendPublicKey }) => bytesToHex(spendPublicKey)),
+  );
   return new Snapshot({
     ...{ blockCount, coverage, revision, tokenIds, unverified },
-    unclaimed: source.outputs.listUnclaimed(),
+    untrackedSubaddressCount: unknown.size + source.outputs.unqueried.length,
     heights:
       source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
     outputs: source.outputs.captureOutputs(),

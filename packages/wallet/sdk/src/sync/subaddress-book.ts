@@ -96,12 +96,12 @@ export class SubaddressBook {
   }
 
   /**
-   * Records that a subaddress received a payment, and tracks the following subaddresses up to the gap limit. Returns
-   * whether any of them were new.
+   * Records that a subaddress received a payment, and tracks it and the following ones up to the gap limit. Returns
+   * whether any of them were new. A gap limit of 0 tracks none.
    */
   noteUse(index: bigint): boolean {
-    if (index >= FIRST_RESERVED_SUBADDRESS) return false;
-    return this.extend({ from: index + 1n, to: index + 1n + this.#gapLimit });
+    if (index >= FIRST_RESERVED_SUBADDRESS || this.#gapLimit === 0n) return false;
+    return this.extend({ from: index, to: index + 1n + this.#gapLimit });
   }
 
   /** Adds a previously validated range without applying the size limit. Returns whether any index was new. */
@@ -113,6 +113,10 @@ export class SubaddressBook {
       else this.#underived.push({ from, to });
     }
     return added.length > 0;
+  }
+
+  has(index: bigint): boolean {
+    return this.ranges.some(({ from, to }) => from <= index && index < to);
   }
 
   /** Returns the index of the tracked subaddress with this spend public key (32 bytes), if there is one. */

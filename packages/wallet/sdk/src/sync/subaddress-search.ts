@@ -18,6 +18,8 @@ export async function* findSubaddresses(
   spendPublicKeys: readonly Uint8Array[],
   { count = DEFAULT_COUNT, signal, onProgress }: SubaddressSearchOptions,
 ): AsyncGenerator<bigint> {
+  if (typeof count !== "bigint" || count < 0n)
+    throw new RangeError(`expected a count of 0n or more, got ${count}`);
   const missing = new Set(spendPublicKeys.map((key) => bytesToHex(key)));
   for (let index = 0n; index < count && missing.size > 0; ) {
     await sleep(0, signal);

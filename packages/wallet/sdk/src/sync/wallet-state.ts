@@ -100,7 +100,7 @@ export class WalletState extends OwnedOutputs {
     this.#view = view;
     this.#encoder = new StateEncoder(view, known);
     this.#subaddresses = new SubaddressBook(view, gapLimit, known.subaddresses);
-    this.#change = new ChangeFinder(account, gapLimit);
+    this.#change = new ChangeFinder(view, gapLimit);
     this.#keyImages = new KeyImageLog(known.keyImages);
     this.#firstUnlogged = known.firstUnlogged ?? inferFirstUnlogged(known);
     this.#blockCount = known.blockCount;
@@ -116,6 +116,8 @@ export class WalletState extends OwnedOutputs {
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
     for (const one of subaddresses) this.lookAt(one);
+    // Releases before 0.4 did not search for the subaddress of change.
+    for (const output of this.listUnclaimed()) this.#trackIfChange(output, output.spendPublicKey);
   }
 
   /** The number of blocks applied. The state reflects the ledger through block `blockCount - 1`. */
@@ -285,8 +287,7 @@ export class WalletState extends OwnedOutputs {
 
   /** Tracks and returns an output's subaddress, if the output is change whose index can be found. */
   #trackIfChange({ txOut, sharedSecret }: FoundTxOut, spendPublicKey: Uint8Array): bigint | undefined {
-    const memoPayload = decryptMemo(txOut.eMemo, sharedSecret);
-    const index = this.#change.find({ memoPayload, publicKey: txOut.publicKey, spendPublicKey });
+    const index = this.#change.find(decryptMemo(txOut.eMemo, sharedSecret), spendPublicKey);
     if (index !== undefined) this.track([rangeOf(index)]);
     return index;
   }

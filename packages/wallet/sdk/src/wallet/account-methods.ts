@@ -148,13 +148,14 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Searches for the subaddresses that `Snapshot.hasUnknownSubaddresses` reports, tracks those that it finds, and syncs.
-   * Returns their indexes. Over Fog, call `recover` first to include payments that others made to those subaddresses.
+   * Searches for the subaddresses that `Snapshot.untrackedSubaddressCount` reports, tracks those that it finds, and syncs.
+   * Returns their indexes. Over Fog, a subaddress that has received no change is seen only after `recover`.
    *
+   * @throws RangeError if `count` is invalid.
    * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
    * @example
    * ```ts
-   * if ((await wallet.sync()).hasUnknownSubaddresses) await wallet.searchSubaddresses({ count: 100_000n });
+   * if ((await wallet.sync()).untrackedSubaddressCount > 0) await wallet.searchSubaddresses({ count: 100_000n });
    * ```
    */
   async searchSubaddresses(options: SubaddressSearchOptions = {}): Promise<readonly bigint[]> {
@@ -163,7 +164,8 @@ export abstract class AccountMethods {
     const signal = AbortSignal.any([closing, options.signal ?? closing]);
     await this.catchUp({ signal });
     const keys = source.outputs.listUnclaimed().map(({ spendPublicKey }) => spendPublicKey);
-    const found: bigint[] = [];
+    const found = [...source.outputs.unqueried];
+    for (const index of found) this.trackSubaddresses(index);
     for await (const index of findSubaddresses(viewKeyOf(account), keys, { ...options, signal })) {
       this.trackSubaddresses(index);
       found.push(index);

@@ -98,6 +98,17 @@ test("a forged lock blocks a key only until a recovery scan shows that the accou
   expect((await wallet.payment("order-1"))?.status).toEqual({ state: "paid", blockIndex: 3n });
 });
 
+test.each([
+  ["its MAC", 7n],
+  ["a subaddress index", 50_000n],
+])("a key is not paid again if Fog shows only its lock, which is change with %s", async (_, changeTo) => {
+  const options = { ...QUICKLY, idempotencyKey: createIdempotencyKey(), changeTo };
+  await using first = await openOverFog();
+  network.append((await transactionOf(first, (await first.prepare(invoice, options)).id)).outputs("change"));
+  await using wallet = await openOverFog();
+  await expect(wallet.pay(invoice, options)).rejects.toMatchObject({ code: "IdempotencyKeyContested" });
+});
+
 test("a replica that is behind does not make a claim void after its tombstone block", async () => {
   await using giver = await openOverFog();
   const { code } = await giver.gifts.create(MOB, QUICKLY);

@@ -14,7 +14,8 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import { isLegacyProceeds, legacyLockOf, listLegacyLocks } from "../../compat/legacy-lock.ts";
-import type { AccountKeys } from "../../signing/account-keys.ts";
+import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
+import { readChangeIndex } from "../../sync/change-index.ts";
 import { coversAllBlocksThrough } from "../../sync/coverage.ts";
 import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
@@ -155,14 +156,7 @@ export class KeyEvidence {
     const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
     const memo = readMemo(payload, CHANGE_SUBADDRESS);
     const hasRoomForStamp = memo?.kind === "unused" || (memo !== undefined && "recipientHash" in memo);
-    // A forged output can have an invalid target key, which belongs to no subaddress.
-    const targetKey = Point.tryDecode(txOut.targetKey);
-    const spendPublicKey = targetKey
-      ? recoverSubaddressSpendKey(opened.sharedSecret, targetKey).encode()
-      : new Uint8Array(0);
-    const stamp = hasRoomForStamp
-      ? this.#keys.readStamp({ memoPayload: payload, publicKey, spendPublicKey })
-      : undefined;
+    const stamp = hasRoomForStamp ? this.#keys.readStamp(payload) : undefined;
     const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
 
     const outputs = await this.#paidLegs(occupant);
@@ -176,11 +170,20 @@ export class KeyEvidence {
     if (stamp?.hasSameTerms) {
       // A Fog operator could hide the legs and inputs of a genuine payment, which would make its lock look like a
       // replay.
-      return owned.maySpendIn(blockIndex) || (isRemote && stamp.isAuthentic) ? "contested" : thirdParty;
+      const mayBeGenuine = stamp.isAuthentic || this.#recordsIndex(txOut, opened.sharedSecret, payload);
+      return owned.maySpendIn(blockIndex) || (isRemote && mayBeGenuine) ? "contested" : thirdParty;
     }
     if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
     // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
     return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? thirdParty : "contested";
+  }
+
+  /** Returns whether a lock is change whose subaddress index has replaced its MAC. */
+  #recordsIndex(txOut: TxOut, sharedSecret: Uint8Array, memoPayload: Uint8Array): boolean {
+    const targetKey = Point.tryDecode(txOut.targetKey);
+    if (targetKey === undefined) return false;
+    const spendPublicKey = recoverSubaddressSpendKey(sharedSecret, targetKey).encode();
+    return readChangeIndex(viewKeyOf(this.#account), memoPayload, spendPublicKey) !== undefined;
   }
 
   /**

@@ -6,7 +6,7 @@ import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { legacyLockOf } from "../../compat/legacy-lock.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { TransactionSigner } from "../../signing/transaction-signer.ts";
-import { selectMacKey, writeChangeIndex } from "../../sync/change-index.ts";
+import { writeChangeIndex } from "../../sync/change-index.ts";
 import { type LockKeyPair, PaymentKeys, TAG_LENGTH } from "../lock.ts";
 import { isRandomKey } from "../random-key.ts";
 import { canonicalLeg, type Leg } from "../terms.ts";
@@ -94,8 +94,7 @@ export function lockLayoutOf(
           return keys.lockMemo(variant, fee);
         const memo = memos.memoForChange(amount, addresses, context);
         if (!hasKey(publicKey) || !hasStamp) return memo;
-        const lock = { memoPayload: keys.stamp(memo, variant), publicKey };
-        return writeChangeIndex(lock, intent.terms.changeSubaddress, selectMacKey(payer.account));
+        return writeChangeIndex(keys.stamp(memo, variant), intent.terms.changeSubaddress);
       },
     },
   };
