@@ -11,7 +11,7 @@ export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint |
 
 /** Prints a warning if the account has funds at a subaddress whose index the wallet does not know. */
 export function reportUnknownSubaddresses({ snapshot }: OpenWallet, name: string, { err }: Terminal): void {
-  if (snapshot.untrackedSubaddressCount === 0) return;
+  if (snapshot.untrackedSubaddresses.length === 0) return;
   err.write(
     "warning: the account was paid at an unknown subaddress, so the balance may be too low; " +
       `to search the first million, use "mobilecoin account balance ${name} --search-subaddresses 1000000"\n`,

@@ -17,7 +17,7 @@ export async function searchSubaddresses(
     });
     for (const index of found) accounts.subaddressesOf(name).note(index);
   }
-  if (wallet.snapshot.untrackedSubaddressCount === 0) return;
+  if (wallet.snapshot.untrackedSubaddresses.length === 0) return;
   terminal.err.write(
     `warning: the account was paid at a subaddress that is not among the first ${count}, so the balance may be too low; ` +
       "search more, or pass its index to --subaddress\n",

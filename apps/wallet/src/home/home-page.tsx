@@ -54,8 +54,8 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
         )}
         <UnverifiedFunds />
         <DueGifts />
-        {view.blockIndex !== undefined && <ScanOffer />}
         {view.blockIndex !== undefined && <SubaddressOffer />}
+        {view.blockIndex !== undefined && <ScanOffer />}
         {hasHistory && <BackupReminder />}
       </NoticeStack>
       <Outbox view={view} />

@@ -1,5 +1,4 @@
 import type { LedgerStatus } from "@mobilecoin-ts/sdk/ledger-device";
-import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
 import { Page } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { Home } from "../home/home-page.tsx";
@@ -93,7 +92,6 @@ export const stories = {
     </Page>
   ),
   "ledger-device/unverified": story(<Home />, {
-    wallet: { snapshot: { coverage: { kind: "allBlocks" }, untrackedSubaddressCount: 0 } as PageSnapshot },
     view: {
       balances: new Map([
         [0n, { total: 5n * MOB, spendable: 5n * MOB, unverified: 123_456_789_012_345_678n }],

@@ -109,6 +109,7 @@ export type {
   SyncOptions,
 } from "./sync/account-source.ts";
 export { type ActivityEntry, activityOf, type Counterparty, returnMemoOf } from "./sync/activity.ts";
+export { withChangeIndex } from "./sync/change-index.ts";
 export type { Coverage } from "./sync/coverage.ts";
 export type { IndexRange } from "./sync/index-ranges.ts";
 export type { AccountOutput } from "./sync/owned-outputs.ts";

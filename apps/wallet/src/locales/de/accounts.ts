@@ -102,6 +102,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Dieses Konto hat Guthaben an einer Adresse erhalten, die eine andere Wallet erstellt hat. Die Suche kann einige Minuten dauern.",
       start: "Adressen durchsuchen",
       stop: "Suche beenden",
+      complete: "Adresssuche abgeschlossen",
       incomplete:
         "Die Suche ist abgeschlossen, und gefundenes Guthaben wird jetzt angezeigt. Mindestens eine Adresse ist weiterhin unbekannt. Wenn eine andere Wallet mehr Guthaben anzeigt, sende es von dort an diese Wallet.",
     },

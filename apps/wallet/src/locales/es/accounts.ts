@@ -100,6 +100,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Esta cuenta recibió fondos en una dirección creada por otra billetera. La búsqueda puede tardar unos minutos.",
       start: "Buscar direcciones",
       stop: "Detener búsqueda",
+      complete: "Búsqueda de direcciones completada",
       incomplete:
         "La búsqueda terminó y tu saldo incluye los fondos encontrados. Al menos una dirección sigue siendo desconocida. Si otra billetera muestra más fondos, envíalos desde allí a esta billetera.",
     },

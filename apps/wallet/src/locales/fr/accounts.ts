@@ -101,6 +101,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Ce compte a reçu des fonds à une adresse créée par un autre portefeuille. La recherche peut prendre quelques minutes.",
       start: "Rechercher les adresses",
       stop: "Arrêter la recherche",
+      complete: "Recherche d’adresses terminée",
       incomplete:
         "La recherche est terminée et votre solde inclut les fonds trouvés. Au moins une adresse reste inconnue. Si un autre portefeuille affiche davantage de fonds, utilisez-le pour les envoyer à ce portefeuille.",
     },

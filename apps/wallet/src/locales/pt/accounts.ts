@@ -94,6 +94,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Esta conta recebeu saldo em um endereço criado por outra carteira. A busca pode levar alguns minutos.",
       start: "Buscar endereços",
       stop: "Parar a busca",
+      complete: "Busca de endereços concluída",
       incomplete:
         "A busca terminou e seu saldo inclui os valores encontrados. Pelo menos um endereço continua desconhecido. Se outra carteira mostrar mais saldo, envie-o de lá para esta carteira.",
     },

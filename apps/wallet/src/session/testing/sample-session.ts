@@ -159,7 +159,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
       minimumFee: async (tokenId) => (tokenId ? 2_560n : 400_000_000n),
       snapshot: only<PageSnapshot>("snapshot", {
         coverage: { kind: "allBlocks" },
-        untrackedSubaddressCount: 0,
+        untrackedSubaddresses: [],
       }),
       ...options.wallet,
     }),

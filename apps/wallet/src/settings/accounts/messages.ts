@@ -100,6 +100,7 @@ export const messages = defineMessages("settings/accounts", {
       "This account received funds at an address that another wallet created. Searching for it can take a few minutes.",
     start: "Search addresses",
     stop: "Stop search",
+    complete: "Address search complete",
     incomplete:
       "The search is complete, and your balance includes any funds that it found. At least one address is still unknown. If another wallet shows more funds, send them from there to this wallet.",
   },

@@ -42,7 +42,7 @@ export function ScanOffer() {
   if (reason && coverage.kind === "fogOnly") {
     const isRestored = reason.kind === "restored";
     return (
-      <Offer id={reason.key} title={isRestored ? text.offerTitle : text.providerTitle}>
+      <Offer ids={[reason.key]} title={isRestored ? text.offerTitle : text.providerTitle}>
         {isRestored ? text.offerText : text.providerText}
       </Offer>
     );
@@ -52,28 +52,27 @@ export function ScanOffer() {
 
 /** Offers the search for an unknown subaddress. Any sender can cause this offer, so it can be dismissed until there is another. */
 export function SubaddressOffer() {
-  const { id } = useAccount();
-  const count = useCoverage().untrackedSubaddressCount;
-  if (count === 0) return null;
+  const { untrackedSubaddresses } = useCoverage();
   return (
-    <Offer id={`${id} ${count} subaddresses`} title={messages.scan.missingTitle}>
+    <Offer ids={untrackedSubaddresses} title={messages.scan.missingTitle}>
       {messages.subaddressSearch.offer}
     </Offer>
   );
 }
 
+/** Renders an offer unless all of its ids have been dismissed. */
 function Offer({
-  id: key,
+  ids,
   title,
   children,
 }: {
-  readonly id: string;
+  readonly ids: readonly string[];
   readonly title: string;
   readonly children: string;
 }) {
   const dismissed = useDismissed();
   const { run, error } = useTask();
-  if (dismissed === undefined || dismissed.value.value.includes(key)) return null;
+  if (dismissed === undefined || ids.every((id) => dismissed.value.value.includes(id))) return null;
   const text = messages.scan;
   return (
     <Notice
@@ -81,7 +80,10 @@ function Offer({
       action={
         <div class="button-row">
           <LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>
-          <Button kind="quiet" onClick={() => void run(() => dismissed.change((keys) => [...keys, key]))}>
+          <Button
+            kind="quiet"
+            onClick={() => void run(() => dismissed.change((keys) => [...new Set([...keys, ...ids])]))}
+          >
             {text.dismiss}
           </Button>
         </div>

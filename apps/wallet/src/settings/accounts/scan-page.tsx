@@ -23,8 +23,8 @@ export function ScanPage() {
       back={accountPath(id)}
     >
       <p class="quiet">{messages.accountLabel(name)}</p>
-      {coverage.untrackedSubaddressCount > 0 && <SubaddressSearch key={id} />}
-      {coverage.kind === "allBlocks" && coverage.untrackedSubaddressCount === 0 && (
+      <SubaddressSearch key={id} />
+      {coverage.kind === "allBlocks" && coverage.untrackedSubaddresses.length === 0 && (
         <Notice title={text.notNeeded}>{text.notNeededText}</Notice>
       )}
       {coverage.kind === "fromBlock" && (

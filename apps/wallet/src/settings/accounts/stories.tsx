@@ -33,7 +33,7 @@ function story(
       wallet: {
         snapshot: {
           coverage,
-          untrackedSubaddressCount: 0,
+          untrackedSubaddresses: [],
           unspent: Promise.resolve(new Array(recovered).fill(output)),
         } as Partial<PageSnapshot> as PageSnapshot,
         openPayments: [],
@@ -70,7 +70,7 @@ function missingAfterSync() {
 
 /** Renders an account with funds at an unknown subaddress, which the search does not find. */
 function withUnknownSubaddress(children: ComponentChildren) {
-  const snapshot: Partial<PageSnapshot> = { coverage: { kind: "allBlocks" }, untrackedSubaddressCount: 1 };
+  const snapshot: Partial<PageSnapshot> = { coverage: { kind: "allBlocks" }, untrackedSubaddresses: ["ab"] };
   return () => {
     const wallet = { snapshot: snapshot as PageSnapshot, searchSubaddresses: async () => [] };
     const session = sampleSession({ wallet, vault: { read: async () => undefined } });

@@ -3,13 +3,16 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { useAccount } from "../../session/index.ts";
 import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
+import { useCoverage } from "./use-coverage.ts";
 
 /** Searches for funds at subaddresses that the wallet does not track. Leaving the page stops the search. */
 export function SubaddressSearch() {
   const { wallet, refresh } = useAccount();
   const { run, isBusy, error } = useTask();
+  const { untrackedSubaddresses } = useCoverage();
   const [percent, setPercent] = useState(0);
-  const [isComplete, setComplete] = useState(false);
+  /** The subaddresses that the last complete search looked for. */
+  const [searched, setSearched] = useState<readonly string[]>();
   const running = useRef<AbortController | undefined>(undefined);
   const stop = () => running.current?.abort();
   useEffect(() => stop, []);
@@ -22,19 +25,22 @@ export function SubaddressSearch() {
         signal,
         onProgress: ({ subaddresses, of }) => setPercent(Number((100n * subaddresses) / of)),
       });
-      setComplete(true);
+      setSearched(untrackedSubaddresses);
     } catch (failure) {
       if (!signal.aborted) throw failure;
     }
     await refresh();
   };
   const text = messages.subaddressSearch;
+  const isComplete = searched !== undefined && untrackedSubaddresses.every((key) => searched.includes(key));
+  if (untrackedSubaddresses.length === 0 && !isBusy)
+    return isComplete ? <Notice tone="good" title={text.complete} /> : null;
   const action = (
     <Button onClick={isBusy ? stop : () => void run(search)}>{isBusy ? text.stop : text.start}</Button>
   );
   return (
     <Notice tone="warning" title={messages.scan.missingTitle} action={isComplete ? undefined : action}>
-      {isComplete ? text.incomplete : text.offer}
+      <p>{isComplete ? text.incomplete : text.offer}</p>
       {isBusy && (
         <div class="recovery-scan">
           <progress value={percent} max={100} aria-label={text.start} />

@@ -200,6 +200,11 @@ export class FogAccount {
     return this.#search.state.subaddresses.filter((index) => index !== CHANGE_SUBADDRESS);
   }
 
+  /** The indices of all subaddresses that have ever received an output. */
+  get paidSubaddresses(): ReadonlySet<bigint> {
+    return new Set([...this.#paid, ...this.#txOuts.paidSubaddresses]);
+  }
+
   /**
    * Also searches for payments to this subaddress, starting with the next `sync`. Initially only the default and change
    * subaddresses are searched. Each subaddress costs two search keys whenever there are new blocks.
@@ -284,17 +289,13 @@ export class FogAccount {
     // Blocks are requested outside the enclave, so this step must not repeat when the account is paid.
     await this.#readMissedBlocks(options);
     do {
-      while (this.#options.onPaid?.(this.#listPaid()) === true) await this.#fetchRecords(options);
+      while (this.#options.onPaid?.(this.paidSubaddresses) === true) await this.#fetchRecords(options);
       // `findSubaddress` may know more subaddresses after `onPaid`.
     } while (this.#txOuts.claim());
     const searched = this.#search.blockCount;
     await this.#checkKeyImages(searched > searchedBefore ? searched : 0n, options);
     this.#settle(this.#keyImages.checkedBlockCount);
     return this.#snapshot;
-  }
-
-  #listPaid(): ReadonlySet<bigint> {
-    return new Set([...this.#paid, ...this.#txOuts.paidSubaddresses]);
   }
 
   async #fetchRecords(options: CallOptions): Promise<void> {
@@ -316,7 +317,7 @@ export class FogAccount {
     const stored = {
       search: this.#search.state,
       txOuts: this.#txOuts.records,
-      paid: [...this.#listPaid()],
+      paid: [...this.paidSubaddresses],
       recoveredBlockCount: this.#recoveredBlockCount,
       sizeClass: this.#keyImages.sizeClass,
       blockCount: this.#upgradeBlockCount === undefined ? blockCount : undefined,

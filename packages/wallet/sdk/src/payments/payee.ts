@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import { writeChangeIndex } from "../sync/change-index.ts";
+import { withChangeIndex } from "../sync/change-index.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
@@ -157,16 +157,6 @@ export function payIntent(
     series,
     authorize: options.authorize,
     memoBuilder: () => withChangeIndex(memosOf(account, options, paymentRequestId), changeSubaddress),
-  };
-}
-
-/** Returns a memo builder that also records the change's subaddress index. */
-function withChangeIndex(memos: MemoBuilder, index: bigint | undefined): MemoBuilder {
-  return {
-    setFee: (amount) => memos.setFee(amount),
-    memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
-    memoForChange: (amount, addresses, context) =>
-      writeChangeIndex(memos.memoForChange(amount, addresses, context), index),
   };
 }
 

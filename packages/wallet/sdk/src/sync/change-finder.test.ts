@@ -1,4 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { blockVersion, createTxOut, encryptFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
 import type { PayOptions } from "../payments/payee.ts";
@@ -90,13 +91,19 @@ test("change leads to the other funds at the subaddress that a payment was made 
     await using restored = await openWallet({ account, network: network.fog, ...options });
     await act?.(restored);
     const snapshot = await restored.sync();
-    return [snapshot.balance().total === total, snapshot.untrackedSubaddressCount];
+    return [snapshot.balance().total === total, snapshot.untrackedSubaddresses.length];
   };
   expect(await summarize({ network })).toEqual([true, 0]);
   expect(await summarize({ network, gapLimit: 0n })).toEqual([false, 1]);
   expect(await summarize({ gapLimit: 2n })).toEqual([true, 0]);
   // Querying Fog for the subaddress would reveal that the account uses one.
   expect(await summarize({})).toEqual([false, 1]);
+  const store = memoryStore();
+  await summarize({ store });
+  await using reopened = await open("Fog", store);
+  expect(reopened.snapshot.untrackedSubaddresses).toEqual([
+    bytesToHex(account.subaddress(FAR).spendPublicKey),
+  ]);
   expect(await summarize({}, (restored) => restored.searchSubaddresses())).toEqual([true, 0]);
   expect(await summarize({}, (restored) => restored.recover())).toEqual([true, 0]);
 });
@@ -117,17 +124,17 @@ test.each(["Fog", "ledger"] as const)(
     const store = memoryStore();
     {
       await using wallet = await open(source, store);
-      expect((await wallet.sync()).untrackedSubaddressCount).toBe(2);
+      expect((await wallet.sync()).untrackedSubaddresses.length).toBe(2);
       await expect(wallet.searchSubaddresses({ count: -1n })).rejects.toThrow(RangeError);
       await expect(wallet.searchSubaddresses({ signal: AbortSignal.abort("stop") })).rejects.toBe("stop");
       expect(await wallet.searchSubaddresses({ count: 12_345n })).toEqual([500n]);
-      expect(wallet.snapshot.untrackedSubaddressCount).toBe(1);
+      expect(wallet.snapshot.untrackedSubaddresses.length).toBe(1);
       const onProgress = vi.fn();
       expect(await wallet.searchSubaddresses({ onProgress })).toEqual([12_345n]);
       expect(onProgress).toHaveBeenLastCalledWith({ subaddresses: 13_312n, of: 1_000_000n });
     }
     await using reopened = await open(source, store);
     const snapshot = await reopened.sync();
-    expect([snapshot.balance().total, snapshot.untrackedSubaddressCount]).toEqual([2n * MOB, 0]);
+    expect([snapshot.balance().total, snapshot.untrackedSubaddresses.length]).toEqual([2n * MOB, 0]);
   },
 );

@@ -4,6 +4,7 @@
  */
 import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { concat, equalBytes, readU64le, u64le } from "@mobilecoin-ts/crypto";
+import type { MemoBuilder } from "@mobilecoin-ts/transaction";
 import { GAP_LIMIT } from "./subaddress-book.ts";
 
 const INDEX_AT = 58;
@@ -12,6 +13,19 @@ const INDEX_AT = 58;
 export function writeChangeIndex(memoPayload: Uint8Array, index = CHANGE_SUBADDRESS): Uint8Array {
   if (index < GAP_LIMIT || index === CHANGE_SUBADDRESS) return memoPayload;
   return concat(memoPayload.subarray(0, INDEX_AT), u64le(index));
+}
+
+/**
+ * Returns a memo builder that also records the change's subaddress index, so that a restored wallet finds the change.
+ * `OpenWallet` does this automatically. Use it if you build a transaction with `TransactionBuilder`.
+ */
+export function withChangeIndex(memos: MemoBuilder, index: bigint | undefined): MemoBuilder {
+  return {
+    setFee: (amount) => memos.setFee(amount),
+    memoForOutput: (amount, recipient, context) => memos.memoForOutput(amount, recipient, context),
+    memoForChange: (amount, addresses, context) =>
+      writeChangeIndex(memos.memoForChange(amount, addresses, context), index),
+  };
 }
 
 /** Returns the index that a memo records, if it is that of the subaddress with this 32-byte spend public key. */

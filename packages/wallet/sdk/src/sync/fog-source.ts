@@ -75,8 +75,6 @@ export class FogSource implements AccountSource {
    */
   #scan: WalletState | undefined;
   #isScanComplete = false;
-  /** The subaddresses that have received an output, as of the last sync. */
-  #paid: ReadonlySet<bigint> = new Set();
   /** Undefined after the first sync has used it. */
   #attestLedger: FogSourceServices["attestLedger"];
   /** The attestation and the ledger check that run concurrently with the current sync's first Fog view query. */
@@ -119,7 +117,6 @@ export class FogSource implements AccountSource {
       // If Fog delivers an archived output again, `FogOutputs.take` recognizes it.
       isPruned: (publicKey) => this.outputs.hasInMemory(publicKey),
       onPaid: (indices) => {
-        this.#paid = indices;
         for (const index of indices) untracked.noteUse(index);
         return this.#extendGapLimit(indices);
       },
@@ -134,7 +131,7 @@ export class FogSource implements AccountSource {
     }
     for (const one of subaddresses) this.lookAt(one);
     this.#trackWithinLimit(this.#issuedOverLedger);
-    this.outputs.takeRecordGaps(this.#fog.snapshot);
+    this.#takeOmissions();
     // Outputs that may be archived cannot be checked without reading the store, so they wait for the first sync.
     if (this.outputs.listUnknownKeys(this.#fog.snapshot).length === 0) this.#takeSnapshot();
   }
@@ -158,10 +155,7 @@ export class FogSource implements AccountSource {
       throw fogUnavailable(error);
     }
     await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
-    this.outputs.takeRecordGaps(this.#fog.snapshot);
-    this.outputs.takeUnqueried(
-      [...this.#paid].filter((index) => isIssuable(index) && !this.#subaddresses.has(index)),
-    );
+    this.#takeOmissions();
     if (!this.#takeSnapshot() || this.#fog.snapshot.isIncomplete) {
       throw new SdkError(
         "FogUnavailable",
@@ -246,6 +240,13 @@ export class FogSource implements AccountSource {
     const isTaken = this.outputs.take(this.#fog.snapshot);
     if (isTaken) this.#fog.prune();
     return isTaken;
+  }
+
+  /** Records the reasons why Fog may not have delivered all of the account's outputs. */
+  #takeOmissions(): void {
+    this.outputs.takeRecordGaps(this.#fog.snapshot);
+    const paid = [...this.#fog.paidSubaddresses];
+    this.outputs.takeUnqueried(paid.filter((index) => isIssuable(index) && !this.#subaddresses.has(index)));
   }
 
   #searchForAll(): void {

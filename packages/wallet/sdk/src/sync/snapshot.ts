@@ -1,7 +1,7 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
-import type { AccountKeys } from "../signing/account-keys.ts";
+import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
 import { type Coverage, limitCoverage } from "./coverage.ts";
@@ -42,7 +42,7 @@ interface SnapshotOptions {
   readonly blockCount: BlockCount;
   readonly coverage: Coverage;
   readonly revision: number;
-  readonly untrackedSubaddressCount: number;
+  readonly untrackedSubaddresses: readonly string[];
   /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
   readonly isPaged: boolean;
@@ -73,10 +73,10 @@ export class Snapshot {
    */
   readonly coverage: Coverage;
   /**
-   * The number of subaddresses that the wallet has seen in use but does not track. If it is not 0, the balance may be too
-   * low, so offer the user `OpenWallet.searchSubaddresses`. Any sender can raise it with an output that has no subaddress.
+   * The subaddresses that the wallet has seen in use but does not track, as hex spend public keys. If there are any, the
+   * balance may be too low, so offer the user `OpenWallet.searchSubaddresses`. Any sender can add a key to this list.
    */
-  readonly untrackedSubaddressCount: number;
+  readonly untrackedSubaddresses: readonly string[];
   /** The received outputs that may or may not be spent, oldest first. See `Balance.unverified`. */
   readonly unverified: readonly UnverifiedTxOut[];
   /** The balances by token id. */
@@ -88,7 +88,7 @@ export class Snapshot {
     this.#options = options;
     this.blockCount = blockCount;
     this.coverage = limitCoverage(coverage, blockCount);
-    this.untrackedSubaddressCount = options.untrackedSubaddressCount;
+    this.untrackedSubaddresses = options.untrackedSubaddresses;
     this.unverified = unverified;
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
     this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };
@@ -246,12 +246,13 @@ export function takeSnapshot(
   consensusHeight = 0n,
 ): Snapshot {
   const { blockCount, coverage, revision, tokenIds, unverified } = source.outputs;
-  const unknown = new Set(
-    source.outputs.listUnclaimed().map(({ spendPublicKey }) => bytesToHex(spendPublicKey)),
-  );
+  const untracked = [
+    ...source.outputs.listUnclaimed().map(({ spendPublicKey }) => spendPublicKey),
+    ...source.outputs.unqueried.map((index) => viewKeyOf(account).subaddressSpendPublicKey(index).encode()),
+  ];
   return new Snapshot({
     ...{ blockCount, coverage, revision, tokenIds, unverified },
-    untrackedSubaddressCount: unknown.size + source.outputs.unqueried.length,
+    untrackedSubaddresses: [...new Set(untracked.map((key) => bytesToHex(key)))],
     heights:
       source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
     outputs: source.outputs.captureOutputs(),

@@ -148,14 +148,14 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Searches for the subaddresses that `Snapshot.untrackedSubaddressCount` reports, tracks those that it finds, and syncs.
+   * Searches for the subaddresses that `Snapshot.untrackedSubaddresses` reports, tracks those that it finds, and syncs.
    * Returns their indexes. Over Fog, a subaddress that has received no change is seen only after `recover`.
    *
    * @throws RangeError if `count` is invalid.
    * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
    * @example
    * ```ts
-   * if ((await wallet.sync()).untrackedSubaddressCount > 0) await wallet.searchSubaddresses({ count: 100_000n });
+   * if ((await wallet.sync()).untrackedSubaddresses.length > 0) await wallet.searchSubaddresses({ count: 100_000n });
    * ```
    */
   async searchSubaddresses(options: SubaddressSearchOptions = {}): Promise<readonly bigint[]> {

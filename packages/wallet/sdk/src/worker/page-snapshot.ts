@@ -12,7 +12,7 @@ export class PageSnapshot {
   readonly blockCount: Snapshot["blockCount"];
   readonly freshness: Freshness;
   readonly coverage: Snapshot["coverage"];
-  readonly untrackedSubaddressCount: number;
+  readonly untrackedSubaddresses: Snapshot["untrackedSubaddresses"];
   readonly balances: Snapshot["balances"];
   readonly #remote: ReceivedSnapshot;
 
@@ -20,7 +20,7 @@ export class PageSnapshot {
     this.blockCount = received.blockCount;
     this.freshness = received.freshness;
     this.coverage = received.coverage;
-    this.untrackedSubaddressCount = received.untrackedSubaddressCount;
+    this.untrackedSubaddresses = received.untrackedSubaddresses;
     this.balances = received.balances;
     this.#remote = received;
   }

@@ -10,7 +10,7 @@ export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
 export interface SentSnapshot
   extends Pick<
     Snapshot,
-    "blockCount" | "freshness" | "coverage" | "untrackedSubaddressCount" | "revision" | "balances"
+    "blockCount" | "freshness" | "coverage" | "untrackedSubaddresses" | "revision" | "balances"
   > {
   readonly outputs: () => readonly PageTxOut[];
   readonly unspent: () => readonly PageTxOut[];

@@ -156,9 +156,9 @@ function omitBlinding({ amount: { value, tokenId }, ...output }: PageTxOut): Pag
 }
 
 function sentSnapshot(snapshot: Snapshot): SentSnapshot {
-  const { blockCount, freshness, coverage, untrackedSubaddressCount, revision, balances } = snapshot;
+  const { blockCount, freshness, coverage, untrackedSubaddresses, revision, balances } = snapshot;
   return {
-    ...{ blockCount, freshness, coverage, untrackedSubaddressCount, revision, balances },
+    ...{ blockCount, freshness, coverage, untrackedSubaddresses, revision, balances },
     outputs: () => snapshot.outputs.map(omitBlinding),
     unspent: () => snapshot.unspent.map(omitBlinding),
     balancesBySubaddress: () => snapshot.balancesBySubaddress(),

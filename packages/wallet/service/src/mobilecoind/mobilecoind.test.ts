@@ -7,6 +7,7 @@ import {
   shortAddressHash,
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import {
   grpcTransport,
@@ -320,6 +321,38 @@ test("each monitor has its own range of subaddresses", async () => {
   await client.removeMonitor({ monitorId: other });
   expect((await client.getMonitorList({})).monitorIdList).toHaveLength(2);
   await expect(client.removeMonitor({ monitorId: other })).rejects.toThrow("MonitorIdNotFound");
+});
+
+test("a restored wallet finds the change and the proceeds of a swap at any subaddress", async () => {
+  const [maker, taker] = [AccountKey.random(), AccountKey.random()];
+  const first = 2n ** 40n;
+  ledger.fund(maker.subaddress(first), [1_000_000n], 1n);
+  ledger.fund(taker.subaddress(first), Array<bigint>(20).fill(MOB));
+  const [makerId, takerId] = [await addMonitor(maker, first, 2n), await addMonitor(taker, first, 2n)];
+  await eventually(async () =>
+    expect([await balanceOf(makerId, first, 1n), await balanceOf(takerId, first)]).not.toContain(0n),
+  );
+  const changeSubaddress = first + 1n;
+  const [input] = await utxosOf(makerId, first, 1n);
+  const { sci } = await client.generateSwap({
+    senderMonitorId: makerId,
+    input: input!,
+    changeSubaddress,
+    counterValue: MOB / 2n,
+  });
+  const { txProposal } = await client.generateMixedTx({
+    senderMonitorId: takerId,
+    changeSubaddress,
+    inputList: await utxosOf(takerId, first),
+    scis: [{ sci: sci! }],
+  });
+  await client.submitTx({ txProposal: txProposal! });
+  const restore = async (account: AccountKey) => {
+    await using wallet = await openWallet({ account, network: ledger });
+    return (await wallet.sync()).balancesBySubaddress().get(changeSubaddress)?.get(0n)?.total;
+  };
+  expect([await restore(maker), await restore(taker)]).toEqual([MOB / 2n, MOB / 2n - FEE]);
+  for (const monitorId of [makerId, takerId]) await client.removeMonitor({ monitorId });
 });
 
 test("reports the sender and recipient of each payment to T3, retrying until it is accepted", async () => {

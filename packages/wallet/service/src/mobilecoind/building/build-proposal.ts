@@ -1,9 +1,11 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { withChangeIndex } from "@mobilecoin-ts/sdk";
 import { threadSigner } from "@mobilecoin-ts/sdk/files";
 import {
   type Amount,
   blockVersion,
+  EmptyMemoBuilder,
   feeMapDigest,
   MAX_INPUTS,
   needsOwnHint,
@@ -92,7 +94,7 @@ export async function buildProposal(
   const builder = new TransactionBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),
     fee,
-    memoBuilder,
+    memoBuilder: withChangeIndex(memoBuilder ?? new EmptyMemoBuilder(), changeSubaddress),
     fogResolver: await fogResolverFor(engine, terms, addresses),
   });
   const { rings, offerProofs } = await ringsOf(engine, inputs, offers);

@@ -1,5 +1,11 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
-import { type Amount, blockVersion, reservedSubaddresses } from "@mobilecoin-ts/transaction";
+import { withChangeIndex } from "@mobilecoin-ts/sdk";
+import {
+  type Amount,
+  blockVersion,
+  EmptyMemoBuilder,
+  reservedSubaddresses,
+} from "@mobilecoin-ts/transaction";
 import { LocalRingSigner } from "@mobilecoin-ts/transaction/offline";
 import { type SignedContingentInput, SignedContingentInputBuilder } from "@mobilecoin-ts/transaction/swaps";
 import type { WalletEngine } from "../../engine/engine.ts";
@@ -29,10 +35,16 @@ export async function buildSwap(engine: WalletEngine, order: SwapOrder): Promise
   const { changeSubaddress: receiver } = reserved;
   const fogResolver = await fogResolverFor(engine, terms, [reserved.primaryAddress]);
   const { rings } = await ringsOf(engine, [input], []);
+  const memos = withChangeIndex(new EmptyMemoBuilder(), changeSubaddress);
   const builder = new SignedContingentInputBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),
     credentials: credentialsOf(account, input, rings[0]!),
     fogResolver,
+    // The requested amount also goes to the change subaddress.
+    memoBuilder: {
+      ...memos,
+      memoForOutput: (amount, _, context) => memos.memoForChange(amount, reserved, context),
+    },
   });
   if (minPartialFill === undefined) builder.addRequiredOutput(asked, receiver, reserved);
   else {
