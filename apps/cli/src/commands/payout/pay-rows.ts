@@ -19,17 +19,6 @@ export const RESUME = "repeat the command with the same run name, which pays no 
 /** The interval at which a row that is not confirmed yet is reported, in milliseconds. */
 const REMINDER_MS = 30_000;
 
-/** The errors with which the SDK reports that a row is not paid, unless its stored payment is still open. */
-const UNPAID_CODES: ReadonlySet<string> = new Set([
-  "DeviceRejected",
-  "FeeTooHigh",
-  "InsufficientFunds",
-  "Rejected",
-  "SpentByAnotherPayment",
-  "TombstonePassed",
-  "WouldNeedDefragmentation",
-]);
-
 /** A payout that the user has confirmed. */
 interface Payout {
   readonly session: WalletSession;
@@ -51,7 +40,6 @@ export async function payRows(payout: Payout): Promise<void> {
   const { wallet, signal } = session;
   const { unknown = [], unpaid = [] } = Object.groupBy(results, ([, { status }]) => status);
   const remaining = [...unknown, ...unpaid];
-  const syncedBlocks = wallet.blockCount;
   using progress = new Progress();
   for (const [index, [row, before]] of remaining.entries()) {
     await setImmediate();
@@ -67,17 +55,32 @@ export async function payRows(payout: Payout): Promise<void> {
     );
     results.set(row, { ...before, status: "unknown" });
     try {
-      const { payment, blockIndex } = await payRow(payout, row);
-      // The ledger can have an earlier payment that the wallet did not find while syncing.
-      results.set(row, { ...(await describeResult(row, payment)), alreadyPaid: blockIndex < syncedBlocks });
+      const payment = await payRow(payout, row);
+      const alreadyPaid = !payment.attempts.some(({ state }) => state === "paid");
+      results.set(row, { ...(await describeResult(row, payment)), alreadyPaid });
     } catch (cause) {
       const conflict = await explainConflict(wallet, payments, row, cause);
       rejectProblems(
         conflict === undefined ? describeRenamed(payments, [row]) : [`row ${row.number}: ${conflict}`],
         RESTORE_ROWS,
       );
-      if (cause instanceof SdkError && UNPAID_CODES.has(cause.code))
-        results.set(row, await describeResult(row, await wallet.payment(row.idempotencyKey)));
+      if (isReverted(cause)) {
+        for (const [one, result] of results)
+          results.set(one, {
+            ...result,
+            status: "unknown",
+            alreadyPaid: false,
+            blockIndex: undefined,
+            receipt: undefined,
+          });
+      } else if (cause instanceof SdkError) {
+        // A payment is stored before it is sent, so the store shows whether the row can still be paid.
+        await wallet
+          .payment(row.idempotencyKey)
+          .then(async (stored) => results.set(row, await describeResult(row, stored)))
+          // If the store cannot be read, the status stays unknown.
+          .catch(() => {});
+      }
       if (cause instanceof CliError) throw cause;
       const outcome =
         results.get(row)?.status === "unpaid" ? "was not paid" : "is not confirmed, and may be paid";
@@ -98,12 +101,19 @@ async function payRow({ session: { wallet, signal }, terminal, payments, totals 
     const { paidCount } = payments;
     try {
       const payment = await wallet.pay({ to, amount }, { ...row.options, maxFee, ...waiting });
-      return { payment, blockIndex: await payment.confirmed(waiting) };
+      await payment.confirmed(waiting);
+      return payment;
     } catch (error) {
       const isRetryable = error instanceof SdkError && error.retryable;
       if (!isRetryable || payments.paidCount === paidCount) throw error;
     }
   }
+}
+
+/** Returns whether an error or one of its causes reports that a devnet has lost blocks that the wallet had synced. */
+function isReverted(error: unknown): boolean {
+  if (!(error instanceof SdkError)) return false;
+  return (error.is("StoredState") && error.data.reason === "reverted") || isReverted(error.cause);
 }
 
 function suggestMerge(error: unknown, options: Payout["options"]): string {

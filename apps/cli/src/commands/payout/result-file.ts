@@ -17,7 +17,7 @@ export interface RowResult {
   readonly amount: bigint;
   readonly tokenId: bigint;
   readonly status: ReturnType<typeof summarizeStatus>;
-  /** Whether the row was paid before this command started. */
+  /** Whether the row was paid before this command started, or by another machine. */
   readonly alreadyPaid: boolean;
   readonly blockIndex: bigint | undefined;
   /** The receipt of a paid row, in hex. */

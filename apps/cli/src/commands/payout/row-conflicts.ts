@@ -1,19 +1,24 @@
 /** Explains why a row conflicts with the earlier payments of its run. */
 import { formatAmount, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import type { KeyedRow, RunPayments } from "./run-payments.ts";
+import type { KeyedRow, RunPayments, Transfer } from "./run-payments.ts";
 
 export const RESTORE_ROWS =
   "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run";
 
+const DELETE_ROW = "if that payment is confirmed and settles the row, delete the row";
+
 /** Returns a problem for each of these rows that may have been paid under another identity. */
 export function describeRenamed(payments: RunPayments, rows: readonly KeyedRow[]): string[] {
-  return payments
-    .findRenamed(rows)
-    .map(
-      ({ number }) =>
-        `row ${number}: this run has a payment to the same address that matches no row, so the row's id or token may have changed`,
-    );
+  return Array.from(
+    payments.findRenamed(rows),
+    ([{ number }, payment]) =>
+      `row ${number}: this run has a payment to the same address that matches no row (${describeTransfer(payment)}), so the row's id or token may have changed; ${DELETE_ROW}`,
+  );
+}
+
+function describeTransfer({ value, tokenId, blockIndex }: Transfer): string {
+  return `${formatAmount({ value, tokenId })} ${blockIndex === undefined ? "pending" : `in block ${blockIndex}`}`;
 }
 
 /**
@@ -36,8 +41,9 @@ export async function explainConflict(
   const stored = await wallet.payment(row.idempotencyKey);
   if (stored?.status.state === "void") {
     // The stored payment has failed, but another machine may have paid the row since.
-    return payments.hasPaidId(row)
-      ? "this run has already paid the row from another machine; repeat the command there"
+    const paid = payments.findPaid(row);
+    return paid !== undefined
+      ? `the row's payment failed on this machine, and another machine has paid its id (${describeTransfer(paid)}); ${DELETE_ROW}`
       : `the row's earlier payment of ${formatAmount(stored)} failed, and cannot be changed; ` +
           (row.id === undefined
             ? "move the corrected row to another run"

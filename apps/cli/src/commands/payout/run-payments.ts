@@ -7,7 +7,9 @@ import type { PayoutRow } from "./read-list.ts";
 export type KeyedRow = PayoutRow & PayoutKey;
 
 /** A payment or a row, reduced to the fields that a memo records. */
-interface Transfer extends Amount {
+export interface Transfer extends Amount {
+  /** The block of a paid payment. */
+  readonly blockIndex?: bigint;
   readonly paymentIntentId: bigint;
   /** The recipient's address hash, in hex. */
   readonly recipient: string;
@@ -37,7 +39,12 @@ export class RunPayments {
         if (memo?.kind !== "destinationWithPaymentIntentId" || !keys.includes(memo.paymentIntentId)) return;
         const { paymentIntentId, recipientHash, totalOutlay, fee } = memo;
         const amount = { value: totalOutlay - fee, tokenId: output.amount.tokenId };
-        this.#paid.set(paymentIntentId, { ...amount, paymentIntentId, recipient: bytesToHex(recipientHash) });
+        this.#paid.set(paymentIntentId, {
+          ...amount,
+          paymentIntentId,
+          recipient: bytesToHex(recipientHash),
+          blockIndex: output.blockIndex,
+        });
       },
       payment: () => {},
     });
@@ -48,9 +55,9 @@ export class RunPayments {
     return this.#paid.size;
   }
 
-  /** Returns whether the ledger has a payment with the row's id, whatever its address and amount. */
-  hasPaidId({ paymentIntentId }: KeyedRow): boolean {
-    return this.#paid.has(paymentIntentId);
+  /** Returns the ledger's payment with the row's id, whatever its address and amount. */
+  findPaid({ paymentIntentId }: KeyedRow): Transfer | undefined {
+    return this.#paid.get(paymentIntentId);
   }
 
   /** Records that the SDK found the row's payment. Its memo can have another hash, if the address has other Fog details. */
@@ -72,10 +79,15 @@ export class RunPayments {
     });
   }
 
-  /** Returns the rows that may have been paid under another identity, because their address has an unlisted payment. */
-  findRenamed<Row extends KeyedRow>(rows: readonly Row[]): readonly Row[] {
-    const recipients = new Set(this.listUnlisted().map(({ recipient }) => recipient));
-    return rows.filter(({ to }) => recipients.has(hashAddress(to)));
+  /** Returns the rows that may have been paid under another identity, each with an unlisted payment to its address. */
+  findRenamed<Row extends KeyedRow>(rows: readonly Row[]): ReadonlyMap<Row, Transfer> {
+    const unlisted = new Map(this.listUnlisted().map((payment) => [payment.recipient, payment]));
+    return new Map(
+      rows.flatMap((row) => {
+        const payment = unlisted.get(hashAddress(row.to));
+        return payment === undefined ? [] : [[row, payment]];
+      }),
+    );
   }
 }
 

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { SdkError } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -131,7 +132,9 @@ test.each([
     const { outcome } = await startPayout(formatList(["2", "3"]));
     elsewhere.forEach(land);
     ledger.fate = "appended";
-    expect(String(await outcome)).toContain("row 2: this run has a payment to the same address");
+    expect(String(await outcome)).toMatch(
+      /row 2: this run has a payment to the same address .*\([12] MOB in block [23]\)/,
+    );
     expect(readResult()).toMatch(/,unknown,,\r\n.*,unknown,,/);
     expect((await ledger.networkState()).blockCount).toBe(4n);
   },
@@ -149,9 +152,37 @@ test("finishes after it has lost many times to another machine", async () => {
     return propose(tx);
   });
   expect(await payout(["id,address,amount", `last,${ben},1`, ...rows].join("\n"))).toContain(
-    "Paid 14 of 14 rows",
+    "Paid 14 of 14 rows (13 already paid",
   );
   expect((await ledger.networkState()).blockCount).toBe(16n);
+});
+
+test("continues without a row that another machine paid after this machine's payment had failed", async () => {
+  const elsewhere = await payElsewhere(`id,address,amount\na,${ann},1`);
+  const { outcome } = await startPayout(`id,address,amount\na,${ann},2`);
+  elsewhere.forEach(land);
+  await outcome;
+  ledger.fate = "appended";
+  await expect(payout(`id,address,amount\na,${ann},1\nb,${ben},1`)).rejects.toThrow(
+    /\(1 MOB in block 2\); .* delete the row/,
+  );
+  expect(await payout(`id,address,amount\nb,${ben},1`)).toContain("Paid 1 of 1 rows");
+});
+
+test.each([
+  ["a row was never built", new SdkError("FogKeyUnavailable", "no key"), /,paid,2,.*\r\n.*,unpaid,,/],
+  [
+    "the devnet was reverted",
+    new SdkError("StoredState", "reverted", { data: { reason: "reverted" } }),
+    /,unknown,,\r\n.*,unknown,,/,
+  ],
+])("reports true statuses if %s", async (_, error, statuses) => {
+  const readRings = ledger.provenTxOuts.bind(ledger);
+  vi.spyOn(ledger, "provenTxOuts").mockImplementation((indices) =>
+    ledger.proposed.length > 0 && indices.length > 1 ? Promise.reject(error) : readRings(indices),
+  );
+  await expect(payout(`id,address,amount\na,${ann},1\nb,${ben},1`)).rejects.toThrow("the payout stopped");
+  expect(readResult()).toMatch(statuses);
 });
 
 test("keeps the result of each run", async () => {

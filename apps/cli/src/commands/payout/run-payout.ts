@@ -84,7 +84,7 @@ export async function runPayout(
 
 /** Marks the unpaid rows that another machine has paid, or may have paid, since they were planned. */
 function markUncertain({ rows, payments }: PayoutPlan, results: Map<PlannedRow, RowResult>): void {
-  for (const row of [...rows.filter((one) => payments.hasPaidId(one)), ...payments.findRenamed(rows)]) {
+  for (const row of [...rows.filter((one) => payments.findPaid(one)), ...payments.findRenamed(rows).keys()]) {
     const result = results.get(row);
     if (result?.status === "unpaid") results.set(row, { ...result, status: "unknown" });
   }
