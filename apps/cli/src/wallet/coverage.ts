@@ -1,6 +1,8 @@
 import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { type FogAccess, type LedgerAccess, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
+import type { WalletOptions } from "../options/wallet-options.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { formatWalletFlags } from "./suggested-flags.ts";
 
 const NODE_TIMEOUT_MS = 10_000;
 
@@ -10,11 +12,15 @@ export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint |
 }
 
 /** Prints a warning if the account has funds at a subaddress whose index the wallet does not know. */
-export function reportUnknownSubaddresses({ snapshot }: OpenWallet, name: string, { err }: Terminal): void {
+export function reportUnknownSubaddresses(
+  { snapshot }: OpenWallet,
+  options: WalletOptions & { readonly account: string },
+  { err }: Terminal,
+): void {
   if (snapshot.untrackedSubaddresses.length === 0) return;
   err.write(
     "warning: the account was paid at an unknown subaddress, so the balance may be too low; " +
-      `to search the first million, use "mobilecoin account balance ${name} --search-subaddresses 1000000"\n`,
+      `to search the first million, use "mobilecoin account balance ${options.account} --search-subaddresses 1000000${formatWalletFlags(options)}"\n`,
   );
 }
 

@@ -17,6 +17,10 @@ export async function searchSubaddresses(
     });
     for (const index of found) accounts.subaddressesOf(name).note(index);
   }
+  if (wallet.coverage.kind === "fogOnly")
+    terminal.err.write(
+      "note: over Fog, the search covers only subaddresses that have received change; to cover all, use --ledger-db\n",
+    );
   if (wallet.snapshot.untrackedSubaddresses.length === 0) return;
   terminal.err.write(
     `warning: the account was paid at a subaddress that is not among the first ${count}, so the balance may be too low; ` +

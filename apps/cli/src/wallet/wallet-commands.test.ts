@@ -83,6 +83,9 @@ describe("accounts", () => {
       output.err,
     ];
     expect(await balance()).toEqual(["0 MOB\n", expect.stringContaining("--search-subaddresses 1000000")]);
+    const [json = "", warning] = await balance("--json", "--no-fog");
+    expect(JSON.parse(json).untrackedSubaddresses).toHaveLength(1);
+    expect(warning).toContain('1000000 --no-fog"');
     expect(await balance("--search-subaddresses", "12345")).toEqual([
       "0 MOB\n",
       expect.stringContaining("not among the first 12345"),

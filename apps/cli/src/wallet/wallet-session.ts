@@ -177,7 +177,7 @@ export async function withWallet<T>(
       throw await explainStop(wallet, error);
     } finally {
       // The command itself can track a subaddress, so this comes last.
-      if (options.searchSubaddresses === undefined) reportUnknownSubaddresses(wallet, account.name, terminal);
+      if (options.searchSubaddresses === undefined) reportUnknownSubaddresses(wallet, options, terminal);
     }
   });
 }

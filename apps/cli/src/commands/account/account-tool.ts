@@ -205,6 +205,7 @@ export class AccountTool {
         await syncWallet(wallet, { signal });
       }
       const { snapshot, blockCount } = wallet;
+      const { untrackedSubaddresses } = snapshot;
       const balances = unspent(snapshot, index);
       const unverified = totals(snapshot.unverified, index);
       const result = {
@@ -214,6 +215,7 @@ export class AccountTool {
         blockCount,
         balances: jsonOf(balances),
         ...(unverified.size > 0 && { unverified: jsonOf(unverified) }),
+        ...(untrackedSubaddresses.length > 0 && { untrackedSubaddresses }),
       };
       this.#show(options, result, () => {
         if (balances.size === 0) this.#print(formatTokenAmount(0n));

@@ -4,7 +4,7 @@ import { CliError } from "../../core/cli-error.ts";
 import type { KeyedRow, RunPayments, Transfer } from "./run-payments.ts";
 
 export const RESTORE_ROWS =
-  "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction as an additional row or in another run";
+  "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction from a separate file under another run name";
 
 const DELETE_ROW = "if that payment is confirmed and settles the row, delete the row";
 
@@ -43,7 +43,7 @@ export async function explainConflict(
     // The stored payment has failed, but another machine may have paid the row since.
     const paid = payments.findPaid(row);
     return paid !== undefined
-      ? `the row's payment failed on this machine, and another machine has paid its id (${describeTransfer(paid)}); ${DELETE_ROW}`
+      ? `the row's payment failed on this machine, and another machine has paid the row (${describeTransfer(paid)}); ${DELETE_ROW}`
       : `the row's earlier payment of ${formatAmount(stored)} failed, and cannot be changed; ` +
           (row.id === undefined
             ? "move the corrected row to another run"

@@ -97,7 +97,8 @@ function Recovery() {
             title={text.complete}
             action={<Button onClick={() => start(chosen)}>{text.scanAgain}</Button>}
           >
-            {text.completeText(number(coverage.blockCount - coverage.firstBlock))}
+            {coverage.untrackedSubaddresses.length === 0 &&
+              text.completeText(number(coverage.blockCount - coverage.firstBlock))}
           </Notice>
         )}
         <MoveFunds scannedCount={coverage.blockCount} />

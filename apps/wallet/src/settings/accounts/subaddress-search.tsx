@@ -41,11 +41,7 @@ export function SubaddressSearch() {
   return (
     <Notice tone="warning" title={messages.scan.missingTitle} action={isComplete ? undefined : action}>
       <p>{isComplete ? text.incomplete : text.offer}</p>
-      {isBusy && (
-        <div class="recovery-scan">
-          <progress value={percent} max={100} aria-label={text.start} />
-        </div>
-      )}
+      {isBusy && <progress class="subaddress-search" value={percent} max={100} aria-label={text.start} />}
       {error !== undefined && <p role="alert">{error}</p>}
     </Notice>
   );

@@ -246,7 +246,7 @@ export class Pipeline {
   /**
    * Waits until a payment is paid or can never be paid, regardless of which process submits it.
    *
-   * @throws SdkError `UnknownPayment`, or `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if
+   * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if
    * the signal aborts.
    */
   async ended(id: string, { signal, pollInterval }: WaitOptions): Promise<PaymentRecord> {
@@ -262,13 +262,16 @@ export class Pipeline {
     const wake = AbortSignal.any([done.signal, closing, ...(signal === undefined ? [] : [signal])]);
     try {
       while (ended === undefined) {
-        const isTracked = this.tracker.find(id) !== undefined;
+        const submission = this.tracker.find(id);
+        const isTracked = submission !== undefined;
         const record = isTracked ? undefined : await this.journal.read(id);
         if (record !== undefined && hasOutcome(record)) return record;
         signal?.throwIfAborted();
         if (closing.aborted) throw outcomeUnknown("the wallet was closed");
         if (record?.state.kind === "pending") this.tracker.resume();
         else if (!isTracked) await abortable(this.sync(), signal);
+        // Background tracking ignores errors, but the wait can never end if the store's blocks are gone.
+        else if (submission.state.unreadableSince !== undefined) await sync.checkLedger(signal);
         await pause(clock, pollInterval ?? sync.source.pollInterval, wake);
       }
       return ended;

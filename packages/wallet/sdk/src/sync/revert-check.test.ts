@@ -1,8 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import { MOB, QUICKLY } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 
 describe.each(["Fog", "a ledger"])("a store that has synced block 2 of a devnet over %s", (mode) => {
@@ -61,4 +62,19 @@ describe.each(["Fog", "a ledger"])("a store that has synced block 2 of a devnet 
       expect((await sync(original, 4n)).blockCount).toBe(4n);
     },
   );
+});
+
+test("a wait for a payment ends if the devnet is reverted", async () => {
+  const network = await MemoryFogNetwork.create();
+  const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://127.0.0.1:4"));
+  network.fund(account.defaultSubaddress, Array<bigint>(12).fill(MOB));
+  network.fate = "forgotten";
+  const access = Object.assign(network.fog, { revertibleBlockCount: async () => 0n });
+  await using wallet = await openWallet({ account, network: access });
+  const payment = await wallet.pay({ to: AccountKey.random().defaultSubaddress, amount: 1n }, QUICKLY);
+  vi.spyOn(network.ledgerService.client, "blocks").mockResolvedValue([]);
+  await expect(payment.confirmed(QUICKLY)).rejects.toMatchObject({
+    code: "StoredState",
+    data: { reason: "reverted" },
+  });
 });
