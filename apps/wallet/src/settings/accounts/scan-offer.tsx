@@ -50,7 +50,7 @@ export function ScanOffer() {
   return null;
 }
 
-/** Offers the search for an unknown subaddress. Any sender can cause this offer, so it can be dismissed until there is another. */
+/** Offers the search for an unknown subaddress. Any sender can cause this offer, so it can be dismissed. */
 export function SubaddressOffer() {
   const { untrackedSubaddresses } = useCoverage();
   return (

@@ -246,8 +246,8 @@ export class Pipeline {
   /**
    * Waits until a payment is paid or can never be paid, regardless of which process submits it.
    *
-   * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if
-   * the signal aborts.
+   * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first. Throws the
+   * signal's reason if the signal aborts.
    */
   async ended(id: string, { signal, pollInterval }: WaitOptions): Promise<PaymentRecord> {
     const { clock, sync } = this.#options;
