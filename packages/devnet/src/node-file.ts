@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { sleep } from "@mobilecoin-ts/runtime";
 import { DevnetError } from "./error.ts";
 
 /**
@@ -21,6 +22,9 @@ function path(dataDir: string): string {
 
 /** How long a node may take to respond before it is considered busy, in milliseconds. */
 const PROBE_TIMEOUT_MS = 10_000;
+
+/** How long a process may take to fill the node file that it has created, in milliseconds. */
+const WRITE_TIMEOUT_MS = 1000;
 
 /** Locks a data directory by creating its node file. Returns false if the file already exists. */
 export function takeNodeFile(dataDir: string, file: NodeFile): boolean {
@@ -49,6 +53,8 @@ export async function findNode(dataDir: string): Promise<NodeFile | undefined> {
  * @throws DevnetError `LedgerInUse`, or `ForeignFolder` if an unrelated `node.json` is in the way.
  */
 export async function requireFree(dataDir: string): Promise<void> {
+  const before = readText(dataDir);
+  if (before === "") await sleep(WRITE_TIMEOUT_MS);
   const running = await findNode(dataDir);
   if (running !== undefined) {
     throw new DevnetError(
@@ -62,7 +68,19 @@ export async function requireFree(dataDir: string): Promise<void> {
       `${path(dataDir)} is an unrelated file, but the local network needs to use that path; move the file, or choose another directory with --data-dir`,
     );
   }
+  const after = readText(dataDir);
+  if (after === undefined) return;
+  // Only the file that was checked is stale. Removing a newer one would let two networks use the directory.
+  if (after !== before) throw justStarted(dataDir);
   removeNodeFile(dataDir);
+}
+
+export function justStarted(dataDir: string): DevnetError {
+  return new DevnetError("LedgerInUse", `another network has just been started in ${dataDir}`);
+}
+
+function readText(dataDir: string): string | undefined {
+  return existsSync(path(dataDir)) ? readFileSync(path(dataDir), "utf8") : undefined;
 }
 
 /**
@@ -85,15 +103,13 @@ async function isResponding({ port, token }: NodeFile): Promise<boolean> {
 
 /** Returns whether the directory has a `node.json` written by a local network, running or not. */
 export function isNodeFile(dataDir: string): boolean {
-  if (!existsSync(path(dataDir))) return false;
-  const text = readFileSync(path(dataDir), "utf8");
+  const text = readText(dataDir);
   // A power failure can leave the file empty.
-  return text === "" || parseNodeFile(text) !== undefined;
+  return text === "" || parseNodeFile(text ?? "") !== undefined;
 }
 
 function readNodeFile(dataDir: string): NodeFile | undefined {
-  if (!existsSync(path(dataDir))) return undefined;
-  const file = parseNodeFile(readFileSync(path(dataDir), "utf8"));
+  const file = parseNodeFile(readText(dataDir) ?? "");
   return file !== undefined && isAlive(file.pid) ? file : undefined;
 }
 
