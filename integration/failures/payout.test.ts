@@ -84,7 +84,6 @@ test("a run that was paid without Fog does not continue over Fog", async () => {
   const run = async (...words: readonly string[]) => {
     const result = await mobilecoinHere([...words, ...machine]);
     expect(result.status, result.err).toBe(0);
-    return result.out;
   };
   const phrase = join(directory, "phrase.txt");
   writeFileSync(phrase, `${"abandon ".repeat(11)}about`);

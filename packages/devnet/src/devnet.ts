@@ -29,7 +29,7 @@ import {
 import { DEVNET_CHAIN_ID, hasNetworkPlan, readNetworkPlan } from "./network-file.ts";
 import { peerResponderId, settleNetworkPlan, withServices } from "./network-plan.ts";
 import type { NodeFaults } from "./node-faults.ts";
-import { justStarted, removeNodeFile, requireFree, takeNodeFile } from "./node-file.ts";
+import { createStartRaceError, removeNodeFile, requireFree, takeNodeFile } from "./node-file.ts";
 import { type NodeStatus, stoppedStatus } from "./node-host.ts";
 import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { isPortTaken } from "./ports.ts";
@@ -134,7 +134,7 @@ export class Devnet implements AsyncDisposable {
     parts.defer(() => control.close());
     if (!takeNodeFile(dataDir, { pid: process.pid, port: control.port, token: control.token })) {
       await requireFree(dataDir);
-      throw justStarted(dataDir);
+      throw createStartRaceError(dataDir);
     }
     parts.defer(() => removeNodeFile(dataDir));
     const nodes = new RunningNodes({

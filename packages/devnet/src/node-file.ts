@@ -71,11 +71,11 @@ export async function requireFree(dataDir: string): Promise<void> {
   const after = readText(dataDir);
   if (after === undefined) return;
   // Only the file that was checked is stale. Removing a newer one would let two networks use the directory.
-  if (after !== before) throw justStarted(dataDir);
+  if (after !== before) throw createStartRaceError(dataDir);
   removeNodeFile(dataDir);
 }
 
-export function justStarted(dataDir: string): DevnetError {
+export function createStartRaceError(dataDir: string): DevnetError {
   return new DevnetError("LedgerInUse", `another network has just been started in ${dataDir}`);
 }
 

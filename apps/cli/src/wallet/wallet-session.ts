@@ -28,6 +28,7 @@ import {
   reportUnknownSubaddresses,
 } from "./coverage.ts";
 import { isPayoutKey } from "./payout-keys.ts";
+import { isReverted } from "./reverted.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
 import { searchSubaddresses } from "./subaddress-search.ts";
 import { idempotencyKeyFlag } from "./suggested-flags.ts";
@@ -58,7 +59,7 @@ export interface WalletSession {
 interface WalletSessionOptions extends WalletOptions {
   readonly account: string;
   /** The number of subaddresses to search for funds whose subaddress is unknown. By default, none are searched. */
-  readonly searchSubaddresses?: bigint | undefined;
+  readonly searchSubaddresses?: number | undefined;
   /**
    * The details of a command that pays. It has an `idempotencyKey` if it makes a single payment. If undefined, the
    * session never submits a transaction.
@@ -148,7 +149,7 @@ export async function withWallet<T>(
         await sync(wallet, terminal, signal);
         const count = options.searchSubaddresses;
         if (count !== undefined)
-          await searchSubaddresses(scope, wallet, { name: account.name, count, signal });
+          await searchSubaddresses(scope, wallet, { name: account.name, count: BigInt(count), signal });
         reportSkippedBlocks(wallet, terminal);
         if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
       } catch (error) {
@@ -159,7 +160,7 @@ export async function withWallet<T>(
       return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve };
     };
     const session = await open(access).catch((error: unknown) => {
-      if (error instanceof SdkError && error.is("StoredState") && error.data.reason === "reverted") {
+      if (error instanceof SdkError && isReverted(error)) {
         throw new CliError(error.message, { advice: `delete ${storeDirectory}, and run the command again` });
       }
       if (fallback === undefined || !isNotRunning(error)) throw error;

@@ -43,7 +43,7 @@ export interface SubaddressOptions extends WalletOptions {
   /** A subaddress index, or the name of an existing subaddress. */
   readonly subaddress?: string;
   readonly verify?: boolean;
-  readonly searchSubaddresses?: bigint;
+  readonly searchSubaddresses?: number;
 }
 
 /** Implements the `mobilecoin account` subcommands. */

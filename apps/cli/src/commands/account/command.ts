@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
-import { addJsonOption, examples } from "../../options/shared-options.ts";
+import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import {
   type AccountOptions,
   addAccountOptions,
@@ -91,7 +91,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .option(
       "--search-subaddresses <count>",
       "search this many subaddresses if the account was paid at an unknown one",
-      parseCount,
+      parseWholeNumber(0, Number.MAX_SAFE_INTEGER),
     )
     .addHelpText(
       "after",
@@ -126,9 +126,4 @@ function parseAccountIndex(text: string): number {
     throw new InvalidArgumentError("Expected a whole number. Most accounts use index 0.");
   }
   return Number(text);
-}
-
-function parseCount(text: string): bigint {
-  if (!/^\d{1,18}$/.test(text)) throw new InvalidArgumentError("expected a whole number, such as 1000000");
-  return BigInt(text);
 }

@@ -5,6 +5,7 @@ import type { WalletOptions } from "../../options/wallet-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
+import { isReverted } from "../../wallet/reverted.ts";
 import { formatWalletFlags } from "../../wallet/suggested-flags.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PlannedRow } from "./plan-payout.ts";
@@ -36,14 +37,13 @@ interface Payout {
  * @throws CliError at the first row that is not confirmed.
  */
 export async function payRows(payout: Payout): Promise<void> {
-  const { session, payments, results, options } = payout;
-  const { wallet, signal } = session;
+  const { session, results, options } = payout;
   const { unknown = [], unpaid = [] } = Object.groupBy(results, ([, { status }]) => status);
   const remaining = [...unknown, ...unpaid];
   using progress = new Progress();
   for (const [index, [row, before]] of remaining.entries()) {
     await setImmediate();
-    signal.throwIfAborted();
+    session.signal.throwIfAborted();
     const step = `row ${row.number} (${index + 1} of ${remaining.length})`;
     progress.show(`paying ${step}`);
     using _reminder = setInterval(
@@ -59,28 +59,7 @@ export async function payRows(payout: Payout): Promise<void> {
       const alreadyPaid = !payment.attempts.some(({ state }) => state === "paid");
       results.set(row, { ...(await describeResult(row, payment)), alreadyPaid });
     } catch (cause) {
-      const conflict = await explainConflict(wallet, payments, row, cause);
-      rejectProblems(
-        conflict === undefined ? describeRenamed(payments, [row]) : [`row ${row.number}: ${conflict}`],
-        RESTORE_ROWS,
-      );
-      if (isReverted(cause)) {
-        for (const [one, result] of results)
-          results.set(one, {
-            ...result,
-            status: "unknown",
-            alreadyPaid: false,
-            blockIndex: undefined,
-            receipt: undefined,
-          });
-      } else if (cause instanceof SdkError) {
-        // A payment is stored before it is sent, so the store shows whether the row can still be paid.
-        await wallet
-          .payment(row.idempotencyKey)
-          .then(async (stored) => results.set(row, await describeResult(row, stored)))
-          // If the store cannot be read, the status stays unknown.
-          .catch(() => {});
-      }
+      await recordFailure(payout, row, cause);
       if (cause instanceof CliError) throw cause;
       const outcome =
         results.get(row)?.status === "unpaid" ? "was not paid" : "is not confirmed, and may be paid";
@@ -110,10 +89,29 @@ async function payRow({ session: { wallet, signal }, terminal, payments, totals 
   }
 }
 
-/** Returns whether an error or one of its causes reports that a devnet has lost blocks that the wallet had synced. */
-function isReverted(error: unknown): boolean {
-  if (!(error instanceof SdkError)) return false;
-  return (error.is("StoredState") && error.data.reason === "reverted") || isReverted(error.cause);
+/** Updates the results after a row has failed. @throws CliError if the row conflicts with the run's other payments. */
+async function recordFailure(
+  { session: { wallet }, payments, results }: Payout,
+  row: PlannedRow,
+  error: unknown,
+): Promise<void> {
+  const conflict = await explainConflict(wallet, payments, row, error);
+  rejectProblems(
+    conflict === undefined ? describeRenamed(payments, [row]) : [`row ${row.number}: ${conflict}`],
+    RESTORE_ROWS,
+  );
+  if (isReverted(error)) {
+    for (const one of results.keys())
+      results.set(one, { ...(await describeResult(one, undefined)), status: "unknown", alreadyPaid: false });
+    return;
+  }
+  if (!(error instanceof SdkError)) return;
+  try {
+    // A payment is stored before it is sent, so the store shows whether the row can still be paid.
+    results.set(row, await describeResult(row, await wallet.payment(row.idempotencyKey)));
+  } catch {
+    // If the store cannot be read, the status stays unknown.
+  }
 }
 
 function suggestMerge(error: unknown, options: Payout["options"]): string {

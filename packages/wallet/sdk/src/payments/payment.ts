@@ -184,7 +184,8 @@ export class Payment implements PaymentTerms {
    * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void
    * and can be retried. `UnknownPayment` is not retryable if the payment was discarded while it was waiting for change.
    * `IdempotencyKeyReused` or `IdempotencyKeyContested` if there is a conflict over its key.
-   * `StoredState` if a devnet is reverted. `OutcomeUnknown` if the wallet is closed first. Throws the signal's reason if the signal aborts.
+   * `StoredState` if a devnet is reverted. `OutcomeUnknown` if the wallet is closed first. Throws the signal's
+   * reason if the signal aborts.
    * @example
    * ```ts
    * // A timeout stops the wait, but not the payment.

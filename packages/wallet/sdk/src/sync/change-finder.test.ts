@@ -131,7 +131,7 @@ test.each(["Fog", "ledger"] as const)(
       expect(wallet.snapshot.untrackedSubaddresses.length).toBe(1);
       const onProgress = vi.fn();
       expect(await wallet.searchSubaddresses({ onProgress })).toEqual([12_345n]);
-      expect(onProgress).toHaveBeenLastCalledWith({ subaddresses: 13_312n, of: 1_000_000n });
+      expect(onProgress).toHaveBeenLastCalledWith({ subaddresses: 13n * 1024n, of: 1_000_000n });
     }
     await using reopened = await open(source, store);
     const snapshot = await reopened.sync();

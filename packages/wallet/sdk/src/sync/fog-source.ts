@@ -35,8 +35,11 @@ const MAX_SUBADDRESSES = 1000n;
  */
 const MAX_RECOVERY_LAG = 10n;
 
-/** Returns whether others can pay a subaddress that Fog is not queried for by default. Index 1 is early wallets' change. */
-function isIssuable(index: bigint): boolean {
+/**
+ * Returns whether Fog delivers payments to a subaddress only if the wallet tracks it. Index 1 is excluded, because early
+ * wallets used it for change.
+ */
+function needsSeparateQuery(index: bigint): boolean {
   return index > 1n && index < FIRST_RESERVED_SUBADDRESS;
 }
 
@@ -131,7 +134,7 @@ export class FogSource implements AccountSource {
     }
     for (const one of subaddresses) this.lookAt(one);
     this.#trackWithinLimit(this.#issuedOverLedger);
-    this.#takeOmissions();
+    this.#updateCoverage();
     // Outputs that may be archived cannot be checked without reading the store, so they wait for the first sync.
     if (this.outputs.listUnknownKeys(this.#fog.snapshot).length === 0) this.#takeSnapshot();
   }
@@ -155,7 +158,7 @@ export class FogSource implements AccountSource {
       throw fogUnavailable(error);
     }
     await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
-    this.#takeOmissions();
+    this.#updateCoverage();
     if (!this.#takeSnapshot() || this.#fog.snapshot.isIncomplete) {
       throw new SdkError(
         "FogUnavailable",
@@ -243,10 +246,12 @@ export class FogSource implements AccountSource {
   }
 
   /** Records the reasons why Fog may not have delivered all of the account's outputs. */
-  #takeOmissions(): void {
+  #updateCoverage(): void {
     this.outputs.takeRecordGaps(this.#fog.snapshot);
     const paid = [...this.#fog.paidSubaddresses];
-    this.outputs.takeUnqueried(paid.filter((index) => isIssuable(index) && !this.#subaddresses.has(index)));
+    this.outputs.takeUnqueried(
+      paid.filter((index) => needsSeparateQuery(index) && !this.#subaddresses.has(index)),
+    );
   }
 
   #searchForAll(): void {

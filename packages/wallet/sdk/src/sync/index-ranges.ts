@@ -13,6 +13,11 @@ export class IndexRanges {
     return this.#ranges;
   }
 
+  has(index: bigint): boolean {
+    const range = this.#ranges[this.#findFirst(({ to }) => to > index)];
+    return range !== undefined && range.from <= index;
+  }
+
   /** Adds a range to the set. Returns the subranges that were not already in the set, in order. */
   add({ from, to }: IndexRange): IndexRange[] {
     if (from >= to) return [];

@@ -116,7 +116,7 @@ export class SubaddressBook {
   }
 
   has(index: bigint): boolean {
-    return this.ranges.some(({ from, to }) => from <= index && index < to);
+    return this.#known.has(index);
   }
 
   /** Returns the index of the tracked subaddress with this spend public key (32 bytes), if there is one. */

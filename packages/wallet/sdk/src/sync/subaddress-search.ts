@@ -6,7 +6,7 @@ import { deriveFirstBatch } from "./subaddress-book.ts";
 const DEFAULT_COUNT = 1_000_000n;
 
 export interface SubaddressSearchOptions {
-  /** The number of subaddresses to search, from index 0. Defaults to 1,000,000. Each takes about 20 microseconds. */
+  /** The number of subaddresses to search, from index 0. Defaults to 1,000,000. */
   readonly count?: bigint | undefined;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly subaddresses: bigint; readonly of: bigint }) => void;

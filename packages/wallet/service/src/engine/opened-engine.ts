@@ -213,7 +213,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     try {
       await engine.#context.finality.load();
       await engine.#balanceChecks.load();
-      await engine.invoices.load(engine.#context.finality.isMarkedRestored);
+      await engine.invoices.load();
       for await (const record of stream(
         connection,
         tables.accounts.list(

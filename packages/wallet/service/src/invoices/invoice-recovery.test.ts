@@ -303,6 +303,21 @@ test("a cursor from a store that lacked an invoice does not skip its expiry", as
   expect((await shop.call(path)).body.invoice_events).toEqual([]);
 });
 
+test("a cursor from an unmarked copy of the store does not skip an expiry in the original", async () => {
+  await using shop = await TestShop.open();
+  const copy = await shop.copyStore();
+  await shop.create("only in the original");
+  const original = await shop.switchStore(copy);
+  await shop.create("interim", { expires_at: String(EXPIRY + 1) });
+  shop.now = EXPIRY + 1;
+  await expect.poll(followExpiries(shop)).toEqual(["interim"]);
+  const path = `/invoices/events?after=${(await shop.call("/invoices/events")).body.cursor}`;
+  await shop.restart();
+  expect((await shop.call(path)).status).toBe(200);
+  await shop.switchStore(original);
+  expect((await shop.call(path)).body.error).toMatchObject({ code: "UnknownCursor", recovery: "redeliver" });
+});
+
 test("a paid invoice does not appear unpaid while the ledger does not match the store", async () => {
   await using shop = await TestShop.open();
   const invoice = await shop.create("a");

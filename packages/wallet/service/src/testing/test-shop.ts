@@ -1,4 +1,4 @@
-import { mkdtempDisposableSync } from "node:fs";
+import { cpSync, mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
@@ -89,6 +89,23 @@ export class TestShop implements AsyncDisposable {
   async restart(): Promise<void> {
     await this.#parts.disposeAsync();
     await this.#start();
+  }
+
+  /** Copies the store's directory, without marking the copy as restored. */
+  async copyStore(): Promise<string> {
+    const copy = this.#createPath();
+    await this.#parts.disposeAsync();
+    cpSync(this.#store, copy, { recursive: true });
+    await this.#start();
+    return copy;
+  }
+
+  /** Restarts the service on another store, and returns the previous one. */
+  async switchStore(store: string): Promise<string> {
+    const previous = this.#store;
+    this.#store = store;
+    await this.restart();
+    return previous;
   }
 
   async restore(file: string): Promise<void> {

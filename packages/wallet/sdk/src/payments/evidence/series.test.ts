@@ -1,5 +1,6 @@
-import { AccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { hkdfSync } from "node:crypto";
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, createTxOut, encryptFogHint } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
@@ -56,8 +57,11 @@ test("a payment is authorized again if another payment takes its position", asyn
 });
 
 test("derives locks that never change", () => {
-  expect(bytesToHex(deriveSeriesLock(plain, "wages", 7).publicKey)).toBe(
-    "b0837ea1ea0dda700debcfa85afbbbf49aedf65706c1de88e8a9635e83a63a15",
+  const [salt, info] = ["mobilecoin-ts payment lock", '["series",7,"wages"]'];
+  const bytes = new Uint8Array(hkdfSync("sha512", plain.viewPrivateKey.toBytes(), salt, info, 64));
+  const spendKey = Point.decode(plain.subaddress(CHANGE_SUBADDRESS).spendPublicKey);
+  expect(deriveSeriesLock(plain, "wages", 7).publicKey).toEqual(
+    spendKey.multiply(Scalar.fromBytesWide(bytes)).encode(),
   );
 });
 

@@ -29,13 +29,11 @@ export class ExpiryOrder {
     this.#tables = tables;
   }
 
-  /** Reads the stored clock, and starts a branch if the store is new or was restored. */
-  async load(isRestored: boolean): Promise<void> {
+  /** Reads the stored clock, and starts a new branch, because any start may be that of a copy of the store. */
+  async load(): Promise<void> {
     const [row] = await read(this.#connection, this.#tables.invoiceClock.find({}));
-    this.#clock = row?.value ?? this.#clock;
-    const { branches } = this.#clock;
-    if (isRestored || branches.length === 0)
-      await this.#save({ ...this.#clock, branches: [...branches, randomInt(2 ** 32)] });
+    const clock = row?.value ?? this.#clock;
+    await this.#save({ ...clock, branches: [...clock.branches, randomInt(2 ** 32)] });
   }
 
   /** Returns the position that follows all invoices that have expired. */

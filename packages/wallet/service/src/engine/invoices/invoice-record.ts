@@ -80,7 +80,7 @@ export interface LogicalClock {
   readonly offset: number;
   /** The latest logical time that a position depends on. The logical clock never goes back past it. */
   readonly horizon: number;
-  /** A random id for the store's creation, and one for each restore since then. */
+  /** A random id for each time that a service has opened the store. */
   readonly branches: readonly number[];
 }
 

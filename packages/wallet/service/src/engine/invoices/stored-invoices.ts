@@ -57,8 +57,8 @@ export class StoredInvoices implements InvoiceBook {
     this.#order = new ExpiryOrder(context.connection, context.tables);
   }
 
-  load(isRestored: boolean): Promise<void> {
-    return this.#order.load(isRestored);
+  load(): Promise<void> {
+    return this.#order.load();
   }
 
   create(terms: InvoiceTerms, now: number): Promise<Invoice> {

@@ -77,11 +77,6 @@ export class FailureFinality {
     this.#start = new Map(await this.#storedStart.get());
   }
 
-  /** Whether the store was restored, and has not been synced since. */
-  get isMarkedRestored(): boolean {
-    return this.#markedLifetime !== undefined;
-  }
-
   /** Whether the horizon may be based on a lagging node. If so, call `correctHorizon` before settling a block. */
   get isProvisional(): boolean {
     return this.#start.size > 0;

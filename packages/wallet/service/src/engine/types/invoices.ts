@@ -40,7 +40,7 @@ export interface ExpiryPosition {
   readonly seq: number;
   /** The number of seconds by which the store's clock had been set back in total when the position was issued. */
   readonly offset: number;
-  /** Identifies the store that issued the position. A restore starts a new branch. */
+  /** Identifies the run of the service that issued the position. */
   readonly branch: number;
 }
 
