@@ -7,8 +7,8 @@ import { buildProgram } from "../apps/cli/src/program.ts";
 import { openApiDocument } from "../packages/node/explorer-api/src/http/openapi.ts";
 import { readWorkspace } from "./package/workspace.ts";
 
-/** Wildcards, and entry points that need a test runner, a worker or an enclave. */
-const UNRECORDED_ENTRY = /\*|\/testing$|^\.\/worker|^\.\/enclave$/;
+/** Wildcards, and entry points that need a test runner or an enclave. */
+const UNRECORDED_ENTRY = /\*|\/testing$|^\.\/enclave$/;
 
 const [directory] = process.argv.slice(2);
 if (directory === undefined || directory.startsWith("-") || existsSync(directory)) {

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { expect, test } from "vitest";
+import { readSourceLock } from "../../apps/cli/src/commands/enclave/lock-files.ts";
 import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { otherCommit } from "../../scripts/other-commit.ts";
 import { RELEASES } from "../../scripts/release/releases.ts";
@@ -23,7 +24,8 @@ import { Deployment } from "./deployment.ts";
 import { Traffic, WALLET_PORTS } from "./traffic.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const { version, commit } = RELEASES.at(-1)!;
+// The procedure replaces the enclaves, so it does not apply to a release that has the current ones.
+const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave(release.version))!;
 
 test(`an upgrade from release ${version} loses and repeats no payment`, { timeout: 1_800_000 }, async ({
   skip,
@@ -83,6 +85,11 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   );
   expect(JSON.parse(readFileSync(join(directory, "missed.json"), "utf8"))).toEqual([]);
 });
+
+function hasOtherIngestEnclave(release: string): boolean {
+  const lock = readFileSync(join(root, "integration/releases", release, "enclaves.lock.json"), "utf8");
+  return JSON.parse(lock).bundles["fog-ingest"].sha256 !== readSourceLock().bundles["fog-ingest"]?.sha256;
+}
 
 /** Follows a release's first hour, but replaces its wallets with a service and a standby on PostgreSQL. */
 async function bringUp(deployment: Deployment, release: Release): Promise<void> {

@@ -229,7 +229,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -337,7 +337,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -395,7 +395,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -492,7 +492,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -559,7 +559,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -588,7 +588,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -690,7 +690,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -764,7 +764,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -793,7 +793,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -895,7 +895,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -969,7 +969,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -998,7 +998,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1128,7 +1128,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1154,7 +1154,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1186,7 +1186,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1242,7 +1242,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1332,7 +1332,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1361,7 +1361,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1482,7 +1482,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1508,7 +1508,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1540,7 +1540,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1596,7 +1596,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1669,7 +1669,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1698,7 +1698,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1819,7 +1819,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1845,7 +1845,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1877,7 +1877,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1933,7 +1933,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2010,7 +2010,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2039,7 +2039,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2160,7 +2160,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2186,7 +2186,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2218,7 +2218,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -2274,7 +2274,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2351,7 +2351,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2380,7 +2380,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.4.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.5.0-sgx
           resources:
             requests:
               cpu: 50m

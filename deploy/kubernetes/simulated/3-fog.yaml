@@ -229,7 +229,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -337,7 +337,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -395,7 +395,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -484,7 +484,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -511,7 +511,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -572,7 +572,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -663,7 +663,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -690,7 +690,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -758,7 +758,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -849,7 +849,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -876,7 +876,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -944,7 +944,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1063,7 +1063,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1089,7 +1089,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1115,7 +1115,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -1147,7 +1147,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 100m
@@ -1203,7 +1203,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -1287,7 +1287,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1397,7 +1397,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1423,7 +1423,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1449,7 +1449,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -1481,7 +1481,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 100m
@@ -1537,7 +1537,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -1604,7 +1604,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1714,7 +1714,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1740,7 +1740,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -1766,7 +1766,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -1798,7 +1798,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 100m
@@ -1854,7 +1854,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -1925,7 +1925,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -2035,7 +2035,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -2061,7 +2061,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -2087,7 +2087,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -2119,7 +2119,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 100m
@@ -2175,7 +2175,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
@@ -2246,7 +2246,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m

@@ -106,7 +106,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: gateway
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -243,7 +243,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -269,7 +269,7 @@ spec:
             - /blocks/ledger
             - /origin
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 250m
@@ -301,7 +301,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 100m
@@ -357,7 +357,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: explorer
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 500m
@@ -502,7 +502,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: check-secrets
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -526,7 +526,7 @@ spec:
             - secretRef:
                 name: wallet-service
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: 50m
@@ -553,7 +553,7 @@ spec:
             - /origin
       containers:
         - name: wallet-service
-          image: registry.example.com/mobilecoin-ts:0.4.0
+          image: registry.example.com/mobilecoin-ts:0.5.0
           resources:
             requests:
               cpu: "1"
