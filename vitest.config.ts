@@ -118,6 +118,7 @@ export default defineConfig({
             "simulations/**/*.test.ts",
             "conformance/**/*.test.ts",
             "integration/**/*.test.ts",
+            "testkit/**/*.test.ts",
           ],
           exclude: [...SLOW, ...END_TO_END, ...LONG, ...FRESH_MODULES],
           provide: { isFullSize: false },

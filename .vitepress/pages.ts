@@ -5,7 +5,7 @@ export const root = fileURLToPath(new URL("..", import.meta.url));
 
 /** The site's Markdown files, relative to the repository root. */
 export const PAGES = globSync(
-  ["*.md", "{apps,bench,conformance,deploy,docs,examples,packages,simulations}/**/*.md"],
+  ["*.md", "{apps,bench,conformance,deploy,docs,examples,packages,simulations,testkit}/**/*.md"],
   { cwd: root, exclude: ["**/node_modules"] },
 )
   .map((page) => page.replaceAll("\\", "/"))

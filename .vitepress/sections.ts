@@ -126,6 +126,7 @@ export const SECTIONS: readonly Section[] = [
       "docs/byzantine-peers.md",
       "docs/stored-data.md",
       "bench/**",
+      "testkit/**",
       {
         title: "Protocol",
         entries: [["docs/protocol/README.md", "Conventions and versions"], "docs/protocol/**/*.md"],

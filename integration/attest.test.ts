@@ -13,7 +13,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type RunningServer, startServer } from "@mobilecoin-ts/service";
 import { AttestedApi } from "@mobilecoin-ts/wire/gen/attest_pb";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { mobilecoin } from "./mobilecoin.ts";
+import { mobilecoin } from "../testkit/cli/mobilecoin.ts";
 
 const RESPONDER_ID = "node.test:443";
 

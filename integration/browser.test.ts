@@ -11,8 +11,9 @@ import { build } from "esbuild";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../packages/wallet/sdk/src/testing/memory-server.ts";
+import { findChromium } from "../scripts/find-program.ts";
 import { pageFile, workerInside } from "../scripts/package/browser.ts";
-import { findChromium, Pages } from "./browser/pages.ts";
+import { Pages } from "../testkit/browser/pages.ts";
 import { makePayment } from "./browser/payment.ts";
 
 const ENTRY = fileURLToPath(new URL("browser/wallet-side.ts", import.meta.url));

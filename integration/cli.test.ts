@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { mobilecoin, mobilecoinHere, startMobilecoin, startNpm } from "./mobilecoin.ts";
+import { mobilecoin, mobilecoinHere, startMobilecoin, startNpm } from "../testkit/cli/mobilecoin.ts";
 
 let directory: string;
 const dataDir = () => ["--data-dir", join(directory, "net")];

@@ -9,8 +9,8 @@ import { EXAMPLES } from "../deploy/chart.ts";
 import { deploymentFiles, GENERATED } from "../deploy/files.ts";
 import { ANSWERS, type SettingKind } from "../deploy/reference/equivalents.ts";
 import { SERVERS } from "../deploy/servers.ts";
-import { readExample, templateOf } from "../simulations/deployment/kubernetes/manifests.ts";
-import { mobilecoinHere } from "./mobilecoin.ts";
+import { mobilecoinHere } from "../testkit/cli/mobilecoin.ts";
+import { readExample, templateOf } from "../testkit/kubernetes/manifests.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 /** The settings in the reference's deployment files, and the files that contain them. */

@@ -15,7 +15,7 @@ import { verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, expect, test } from "vitest";
 import { splitWords } from "../apps/cli/src/commands/devnet/split-words.ts";
-import { mobilecoinHere } from "./mobilecoin.ts";
+import { mobilecoinHere } from "../testkit/cli/mobilecoin.ts";
 
 const guide = readFileSync(new URL("../docs/devnet-controls.md", import.meta.url), "utf8");
 const findExample = (language: string) => guide.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;

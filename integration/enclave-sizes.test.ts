@@ -5,7 +5,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { viewProgram } from "@mobilecoin-ts/fog-view";
 import { parse } from "smol-toml";
 import { afterAll, expect, test } from "vitest";
-import { mobilecoinHere } from "./mobilecoin.ts";
+import { mobilecoinHere } from "../testkit/cli/mobilecoin.ts";
 
 const directory = mkdtempDisposableSync(join(tmpdir(), "enclave-sizes-"));
 afterAll(() => directory.remove());

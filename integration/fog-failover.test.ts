@@ -8,11 +8,11 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { grpcTransport, MetricsRegistry, silentLogger, startAdminServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
-import { hasPostgres, temporaryPostgres } from "../bench/fog/temporary-postgres.ts";
 import { StateFile } from "../packages/fog/ingest/src/server/state-file.ts";
 import { FogUser } from "../packages/fog/ingest/src/testing/fog-user.ts";
 import { makePeers, TestCluster } from "../packages/fog/ingest/src/testing/test-cluster.ts";
 import { TEST_AUTHORITY, testSite } from "../packages/fog/view/src/testing/test-site.ts";
+import { hasPostgres, temporaryPostgres } from "../testkit/postgres/temporary-postgres.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "./failures/observer.ts";
 
 const VERSION = 2;

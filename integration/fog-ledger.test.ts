@@ -9,7 +9,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, expect, test } from "vitest";
 import { LedgerWallet } from "../packages/fog/ledger/src/testing/ledger-wallet.ts";
 import { TestLedger } from "../packages/fog/ledger/src/testing/test-ledger.ts";
-import { startMobilecoin } from "./mobilecoin.ts";
+import { startMobilecoin } from "../testkit/cli/mobilecoin.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "fog-ledger-command-"));
 afterAll(() => rmSync(directory, { recursive: true }));

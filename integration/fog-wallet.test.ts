@@ -13,8 +13,8 @@ import {
 import { httpTransport, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runWords } from "../apps/cli/src/program.ts";
+import { startMobilecoin } from "../testkit/cli/mobilecoin.ts";
 import { RoundTripCounter } from "./fog/round-trip-counter.ts";
-import { startMobilecoin } from "./mobilecoin.ts";
 import { ScrapedMetrics } from "./operators/scraped-metrics.ts";
 
 const BALANCE = ["account", "balance", "fog-0"];

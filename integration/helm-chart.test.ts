@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { z } from "zod";
 import { hasHelm, RENDERED, renderChart, renderedFiles } from "../deploy/chart.ts";
-import { podTemplate } from "../simulations/deployment/kubernetes/pod-schema.ts";
+import { podTemplate } from "../testkit/kubernetes/pod-schema.ts";
 
 const root = join(import.meta.dirname, "..");
 const isHelmMissing = !hasHelm();

@@ -11,9 +11,10 @@ import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { build as buildWithEsbuild } from "esbuild";
 import { build as buildWithVite, preview } from "vite";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { findChromium } from "../scripts/find-program.ts";
 import { oldestBrowsers, readManifest } from "../scripts/package/workspace.ts";
-import { findChromium, Pages } from "./browser/pages.ts";
-import { makePayment } from "./browser/payment.ts";
+import { Pages } from "../testkit/browser/pages.ts";
+import { startShell } from "../testkit/cli/mobilecoin.ts";
 import {
   buildPackages,
   type InstalledNetwork,
@@ -23,8 +24,8 @@ import {
   onNode,
   payOver,
   startNetwork,
-} from "./installed-package.ts";
-import { startShell } from "./mobilecoin.ts";
+} from "../testkit/package/installed-package.ts";
+import { makePayment } from "./browser/payment.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const run = promisify(execFile);

@@ -18,7 +18,7 @@ import { Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { describeFailure } from "../apps/cli/src/core/describe-failure.ts";
 import { runWords } from "../apps/cli/src/program.ts";
-import { startMobilecoin } from "./mobilecoin.ts";
+import { startMobilecoin } from "../testkit/cli/mobilecoin.ts";
 
 let directory: string;
 let devnet: Devnet;

@@ -4,11 +4,11 @@
  */
 import { parseArgs } from "node:util";
 import { setEnvironmentData } from "node:worker_threads";
+import { runSeeds, type SeedRun } from "../testkit/runs/run-seeds.ts";
 import type { ExchangeDay } from "./exchange/exchange-day.ts";
 import { MUTATIONS } from "./exchange/mutations.ts";
 import { POSTGRES_SERVER, type Setup, selectSetup, setupChoice } from "./exchange/setup.ts";
 import { checkMutations } from "./mutations/check-mutations.ts";
-import { runSeeds, type SeedRun } from "./run-seeds.ts";
 
 const USAGE = `usage: npm run -s exchange-test [-- --customers N] [--deposits N] [--withdrawals N] [--kills N] [--seed N] [--json]
        npm run -s exchange-test -- --seeds N [--from SEED] [--workers N] [--json]

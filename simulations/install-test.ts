@@ -17,9 +17,9 @@ import {
   onNode,
   payOver,
   startNetwork,
-} from "../integration/installed-package.ts";
-import { followQuickStart } from "../integration/quick-start.ts";
-import { payOnRuntime, RUNTIMES } from "../integration/runtimes/runtimes.ts";
+} from "../testkit/package/installed-package.ts";
+import { followQuickStart } from "../testkit/package/quick-start.ts";
+import { payOnRuntime, RUNTIMES } from "../testkit/package/runtimes.ts";
 
 const USAGE = `usage: npm run -s install-test [-- --only FORM]
 

@@ -2,14 +2,12 @@
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { startChromium } from "../integration/apps/drivers/chromium.ts";
-import { findProgram } from "../integration/apps/drivers/driver.ts";
-import { startWebKit } from "../integration/apps/drivers/webkit.ts";
-import { findChromium } from "../integration/browser/pages.ts";
-import { buildPackages } from "../integration/installed-package.ts";
-import { firstPayment, INTERRUPTIONS } from "./react-native/example-scenarios.ts";
-import { DEVNET_URLS, Phone, type PhoneOptions } from "./react-native/phone.ts";
-import { startPhoneDevnet } from "./react-native/phone-devnet.ts";
+import { findChromium, findProgram } from "../scripts/find-program.ts";
+import { startChromium } from "../testkit/browser/chromium.ts";
+import { startWebKit } from "../testkit/browser/webkit.ts";
+import { buildPackages } from "../testkit/package/installed-package.ts";
+import { DEVNET_URLS, Phone, type PhoneOptions } from "../testkit/react-native/phone.ts";
+import { startPhoneDevnet } from "../testkit/react-native/phone-devnet.ts";
 import {
   bundleWithExpo,
   bundleWithoutExpo,
@@ -18,10 +16,11 @@ import {
   installProject,
   SCREENSHOTS,
   typeCheck,
-} from "./react-native/project.ts";
-import { runStep, STEPS_APP } from "./react-native/run-step.ts";
+} from "../testkit/react-native/project.ts";
+import { runStep, STEPS_APP } from "../testkit/react-native/run-step.ts";
+import { Browser } from "../testkit/react-native/web-views.ts";
+import { firstPayment, INTERRUPTIONS } from "./react-native/example-scenarios.ts";
 import { inWebPreview } from "./react-native/web-preview.ts";
-import { Browser } from "./react-native/web-views.ts";
 
 const USAGE = `usage: npm run -s react-native-test [-- --only PATTERN] [--package FILE]
 

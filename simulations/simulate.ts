@@ -1,6 +1,6 @@
 /** `npm run -s simulate -- --seeds N`: simulates one consensus network per seed. See `run-seeds.ts` for the options. */
 import type { SimulationResult } from "../packages/protocol/scp/src/simulator/simulation.ts";
-import { runSeeds, type SeedRun } from "./run-seeds.ts";
+import { runSeeds, type SeedRun } from "../testkit/runs/run-seeds.ts";
 
 runSeeds<SimulationResult & SeedRun>({
   command: "simulate",

@@ -6,8 +6,8 @@
  * - `npm run -s wallet-test -- --mutations [NAME...]` reintroduces known bugs and checks that the simulation finds each one.
  */
 
+import { runSeeds, type SeedRun } from "../testkit/runs/run-seeds.ts";
 import { checkMutations } from "./mutations/check-mutations.ts";
-import { runSeeds, type SeedRun } from "./run-seeds.ts";
 import { describeRun } from "./wallet/describe-run.ts";
 import { MUTATIONS } from "./wallet/mutations.ts";
 import type { WalletSimulation } from "./wallet/simulate-wallet.ts";

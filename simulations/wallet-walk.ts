@@ -1,7 +1,7 @@
 /** `npm run wallet-walk`: drives the web wallet with seeded random actions, and checks its screens against the ledger. */
 // Build the apps once, before the workers start.
 import "../scripts/apps/make-pages.ts";
-import { runSeeds } from "./run-seeds.ts";
+import { runSeeds } from "../testkit/runs/run-seeds.ts";
 import type { WalkResult } from "./wallet-ui/run-walk.ts";
 
 runSeeds<WalkResult>({

@@ -1,13 +1,13 @@
 /** `npm run bench:apps`: measures the web wallet on a local network with Fog, scaled to a slow CPU. */
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
-import { chromiumDriver } from "../../integration/apps/drivers/chromium.ts";
-import { RunningApps } from "../../integration/apps/running-apps.ts";
-import { WalletPage } from "../../integration/apps/wallet-page.ts";
-import { findChromium } from "../../integration/browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { median } from "../../testkit/runs/median.ts";
 import { measure, type StepTimes } from "../browser/measured-page.ts";
 import type { Figure } from "../fog/figure.ts";
-import { median } from "../median.ts";
 import { prepareUnlock } from "./long-history.ts";
 
 const USAGE = `usage: npm run -s bench:apps -- [--runs N] [--unlock-only] [--json]

@@ -6,10 +6,11 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { Devnet } from "@mobilecoin-ts/devnet";
-import { findChromium, Pages } from "../../integration/browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
+import { Pages } from "../../testkit/browser/pages.ts";
+import { median } from "../../testkit/runs/median.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
-import { median } from "../median.ts";
 import { measureStep, runStep, type StepTimes } from "./measured-page.ts";
 
 const USAGE = `usage: npm run -s bench:browser -- [--runs N] [--json]

@@ -17,8 +17,8 @@ import {
   keyImageOf,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
+import { temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import type { Figure } from "./figure.ts";
-import { temporaryPostgres } from "./temporary-postgres.ts";
 
 /** The newest version whose blocks need no metadata. */
 const VERSION = blockVersion(2);

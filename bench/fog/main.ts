@@ -2,7 +2,7 @@
 import { fork } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { otherCommit } from "../../scripts/other-commit.ts";
+import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { type Figure, printFigures } from "./figure.ts";
 

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { growLedger } from "../../testkit/ledger/synthetic-ledger.ts";
 import { measureUse, measureVerifying, type UseFigures } from "./measure-ledger.ts";
-import { growLedger } from "./synthetic-ledger.ts";
 import type { VerifyCost } from "./verify-process.ts";
 
 const USAGE = `usage: npm run -s bench:ledger -- [--outputs LIST] [--steps LIST] [--folder FOLDER | --ledger FOLDER] [--json]

@@ -2,23 +2,23 @@
 import { parseArgs } from "node:util";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
-import { startChromium } from "../../integration/apps/drivers/chromium.ts";
-import { findProgram } from "../../integration/apps/drivers/driver.ts";
-import { findChromium, Pages } from "../../integration/browser/pages.ts";
-import { buildPackages } from "../../integration/installed-package.ts";
+import { findChromium, findProgram } from "../../scripts/find-program.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
-import { DEVNET_URLS, Phone } from "../../simulations/react-native/phone.ts";
+import { startChromium } from "../../testkit/browser/chromium.ts";
+import { Pages } from "../../testkit/browser/pages.ts";
+import { buildPackages } from "../../testkit/package/installed-package.ts";
+import { DEVNET_URLS, Phone } from "../../testkit/react-native/phone.ts";
 import {
   type PhoneDevnet,
   startPhoneDevnet,
   type TestAccount,
-} from "../../simulations/react-native/phone-devnet.ts";
-import { bundleWithExpo, compileNativeSide, installProject } from "../../simulations/react-native/project.ts";
-import { runStep, STEPS_APP } from "../../simulations/react-native/run-step.ts";
-import { Browser } from "../../simulations/react-native/web-views.ts";
+} from "../../testkit/react-native/phone-devnet.ts";
+import { bundleWithExpo, compileNativeSide, installProject } from "../../testkit/react-native/project.ts";
+import { runStep, STEPS_APP } from "../../testkit/react-native/run-step.ts";
+import { Browser } from "../../testkit/react-native/web-views.ts";
+import { median } from "../../testkit/runs/median.ts";
 import { runStep as runPageStep } from "../browser/measured-page.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
-import { median } from "../median.ts";
 
 const USAGE = `usage: npm run -s bench:react-native -- [--runs N] [--json]
 

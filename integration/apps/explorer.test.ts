@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { sampleBlock } from "../../apps/explorer/src/verify/sample-block.ts";
 import { SampleNode } from "../../packages/node/explorer-api/src/testing/sample-chain.ts";
 import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
-import { findChromium } from "../browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 
 const chromiumPath = findChromium();
 

@@ -8,12 +8,12 @@ import { STORAGE_KEYS } from "../../apps/wallet/src/local-storage.ts";
 import { messages as amounts } from "../../apps/wallet/src/pay/amount/messages.ts";
 import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
-import { findChromium } from "../browser/pages.ts";
-import { chromiumDriver } from "./drivers/chromium.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { byRole, containing } from "../../testkit/apps/screen.ts";
+import { PASSWORD, WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { Keyboard } from "./keyboard.ts";
-import { RunningApps } from "./running-apps.ts";
-import { byRole, containing } from "./screen.ts";
-import { PASSWORD, WalletPage } from "./wallet-page.ts";
 
 /** The payment's row in the recipient's activity. */
 const VERIFIED_PAYMENT = byRole("link", new RegExp(`Alice ${home.verifiedSender} .*\\+12\\.5 MOB`));

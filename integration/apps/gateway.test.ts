@@ -16,12 +16,12 @@ import { devnetFogAccount } from "@mobilecoin-ts/devnet";
 import { formatNetwork, localNetwork, type Network, openWallet } from "@mobilecoin-ts/sdk";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { findChromium } from "../browser/pages.ts";
-import { type RunningCommand, startMobilecoin } from "../mobilecoin.ts";
-import { chromiumDriver } from "./drivers/chromium.ts";
-import { RunningApps } from "./running-apps.ts";
-import { byRole, containing } from "./screen.ts";
-import { WalletPage } from "./wallet-page.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { byRole, containing } from "../../testkit/apps/screen.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { type RunningCommand, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 const PREFIX = "/mob";
 const chromiumPath = findChromium();

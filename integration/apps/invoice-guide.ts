@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
 import { z } from "zod";
-import { mobilecoin, startMobilecoin, startShell } from "../mobilecoin.ts";
+import { mobilecoin, startMobilecoin, startShell } from "../../testkit/cli/mobilecoin.ts";
 
 const guide = readFileSync(new URL("../../docs/wallet-service/invoices.md", import.meta.url), "utf8");
 

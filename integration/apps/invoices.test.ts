@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { findChromium } from "../browser/pages.ts";
-import { chromiumDriver, launchChromium } from "./drivers/chromium.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver, launchChromium } from "../../testkit/browser/chromium.ts";
 import { startShop } from "./invoice-guide.ts";
-import { type ServedApps, serveApps } from "./running-apps.ts";
-import { WalletPage } from "./wallet-page.ts";
 
 const chromiumPath = findChromium();
 

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as gifts } from "../../apps/wallet/src/pay/gifts/messages.ts";
-import { findChromium } from "../browser/pages.ts";
-import { startChromium } from "./drivers/chromium.ts";
-import { type Engine, findProgram } from "./drivers/driver.ts";
-import { startFirefox } from "./drivers/firefox.ts";
-import { startWebKit } from "./drivers/webkit.ts";
-import { type ServedApps, serveApps } from "./running-apps.ts";
-import { byRole, withText } from "./screen.ts";
-import { WalletPage } from "./wallet-page.ts";
+import { findChromium, findProgram } from "../../scripts/find-program.ts";
+import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
+import { byRole, withText } from "../../testkit/apps/screen.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { startChromium } from "../../testkit/browser/chromium.ts";
+import type { Engine } from "../../testkit/browser/driver.ts";
+import { startFirefox } from "../../testkit/browser/firefox.ts";
+import { startWebKit } from "../../testkit/browser/webkit.ts";
 
 const chromium = findChromium();
 const firefox = findProgram("FIREFOX_PATH", ["firefox-esr", "firefox"]);

@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import { byRole, type Screen } from "./screen.ts";
+import { byRole, type Screen } from "../../testkit/apps/screen.ts";
 
 /** An upper bound on the number of tab stops on a page. */
 const MAX_TAB_STOPS = 80;

@@ -7,13 +7,13 @@ import { messages as text } from "../../apps/wallet/src/ledger-device/messages.t
 import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
 import { messages as accounts } from "../../apps/wallet/src/settings/accounts/messages.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
-import { findChromium } from "../browser/pages.ts";
-import { chromiumDriver } from "./drivers/chromium.ts";
-import { RunningApps } from "./running-apps.ts";
-import { byRole, withText } from "./screen.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { byRole, withText } from "../../testkit/apps/screen.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { UsbPort } from "./usb-port.ts";
 import { chooseRestoreFile, enterPassword, unlocked } from "./vault-steps.ts";
-import { WalletPage } from "./wallet-page.ts";
 
 const chromiumPath = findChromium();
 const button = (name: string) => byRole("button", name);

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { findChromium } from "../browser/pages.ts";
-import { RunningApps } from "./running-apps.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { button, createWallet, enterPassword, navigate, PASSWORD, unlocked } from "./vault-steps.ts";
 
 const chromiumPath = findChromium();

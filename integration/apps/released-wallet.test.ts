@@ -6,7 +6,7 @@ import { readJson, struct, text } from "@mobilecoin-ts/documents";
 import { staticFiles } from "@mobilecoin-ts/service";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { findChromium } from "../browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 import { describeReleases } from "../released.ts";
 import { button, chooseRestoreFile, enterPassword, navigate, unlocked } from "./vault-steps.ts";
 

@@ -7,7 +7,7 @@ import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { bundleGallery } from "../../scripts/apps/gallery/bundle.ts";
 import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
-import { findChromium } from "../browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 
 const executablePath = findChromium();
 

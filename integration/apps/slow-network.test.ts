@@ -1,9 +1,9 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { findChromium } from "../browser/pages.ts";
-import { chromiumDriver } from "./drivers/chromium.ts";
-import { RunningApps } from "./running-apps.ts";
-import { WalletPage } from "./wallet-page.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 
 const chromiumPath = findChromium();
 

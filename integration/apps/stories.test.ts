@@ -3,7 +3,7 @@ import { ui as german } from "../../apps/ui/src/locales/de.ts";
 import { SAMPLE_CODE } from "../../apps/wallet/src/session/testing/sample-session.ts";
 import { Gallery } from "../../scripts/apps/gallery/gallery.ts";
 import { CHECKS } from "../../scripts/apps/gallery/views.ts";
-import { findChromium } from "../browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 
 const chromium = findChromium();
 

@@ -3,11 +3,11 @@ import { AccountKey, encodePrintable, generateMnemonic, mnemonicFromEntropy } fr
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { findChromium } from "../browser/pages.ts";
-import { chromiumDriver } from "./drivers/chromium.ts";
-import { RunningApps } from "./running-apps.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { button, chooseRestoreFile, createWallet, enterPassword, navigate, unlocked } from "./vault-steps.ts";
-import { WalletPage } from "./wallet-page.ts";
 
 const chromiumPath = findChromium();
 

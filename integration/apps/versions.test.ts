@@ -8,8 +8,8 @@ import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hashOf } from "../../scripts/apps/build-app.ts";
 import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
-import { findChromium } from "../browser/pages.ts";
-import { launchChromium } from "./drivers/chromium.ts";
+import { findChromium } from "../../scripts/find-program.ts";
+import { launchChromium } from "../../testkit/browser/chromium.ts";
 
 const chromiumPath = findChromium();
 

@@ -9,11 +9,11 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { expect, test } from "vitest";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { REPORT_CHAIN_FILE } from "../../packages/devnet/src/fog/fog-info.ts";
 import { loadOrCreateReportSigner } from "../../packages/devnet/src/fog/report-signer-file.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { startMobilecoin } from "../mobilecoin.ts";
+import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { startRelay } from "../postgres/relay.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "./observer.ts";
 

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mergedArchivePath } from "@mobilecoin-ts/ledger";
 import { expect, test } from "vitest";
-import { growLedger } from "../../bench/ledger/synthetic-ledger.ts";
-import { startMobilecoin } from "../mobilecoin.ts";
+import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { growLedger } from "../../testkit/ledger/synthetic-ledger.ts";
 
 /** Buffers do not count toward the heap limit, so the probe measures them as well. */
 const NODE_OPTIONS = `--max-old-space-size=96 --expose-gc --import ${new URL("./memory-probe.ts", import.meta.url)}`;

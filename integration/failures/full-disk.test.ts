@@ -10,8 +10,8 @@ import { numberedBlock } from "@mobilecoin-ts/ledger/testing";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { describe, expect, test } from "vitest";
-import { validatorCommand } from "../../simulations/network/validator-command.ts";
-import { startShell } from "../mobilecoin.ts";
+import { startShell } from "../../testkit/cli/mobilecoin.ts";
+import { validatorCommand } from "../../testkit/cli/validator-command.ts";
 import { hasPromtool } from "./observer.ts";
 import { alertsOf, diagnosisOf, planSingleNode } from "./validator.ts";
 

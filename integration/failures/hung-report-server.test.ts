@@ -9,9 +9,9 @@ import { MemoryReports } from "@mobilecoin-ts/fog/testing";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { expect, test } from "vitest";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { mobilecoinHere, startMobilecoin } from "../mobilecoin.ts";
+import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { AlertObserver, hasPromtool } from "./observer.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;

@@ -7,7 +7,7 @@ import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { fogUrisOf, openFog, readFogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
-import { mobilecoinHere } from "../mobilecoin.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, hasPromtool } from "./observer.ts";
 
 /** One block more than the alert tolerates. */

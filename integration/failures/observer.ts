@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
 import { toYaml } from "../../deploy/yaml.ts";
-import { mobilecoin } from "../mobilecoin.ts";
+import { mobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 const RULES = fileURLToPath(new URL("../../deploy/monitoring/alerts.yaml", import.meta.url));
 const SCRAPE_TIMEOUT_MS = 20_000;

@@ -5,8 +5,8 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { validatorCommand } from "../../simulations/network/validator-command.ts";
-import { startMobilecoin } from "../mobilecoin.ts";
+import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { validatorCommand } from "../../testkit/cli/validator-command.ts";
 import { hasPromtool } from "./observer.ts";
 import { alertsOf, diagnosisOf, healthOf, planSingleNode } from "./validator.ts";
 

@@ -11,7 +11,7 @@ import { connectNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { recoverAmount, recoverSharedSecret, recoverSubaddressSpendKey } from "@mobilecoin-ts/transaction";
 import { afterAll, expect, test } from "vitest";
 import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
-import { mobilecoinHere, startMobilecoin } from "../mobilecoin.ts";
+import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 /** The seed fixes the edits and the choice of machines, but not the exact moment of a kill. */
 const SEED = Number(process.env.PAYOUT_SEED ?? 1);

@@ -9,7 +9,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { startMobilecoin } from "../mobilecoin.ts";
+import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "./observer.ts";
 import { describeDevnet, startWalletServiceProcess } from "./wallet-service-process.ts";
 

@@ -2,9 +2,9 @@ import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { startMobilecoin } from "../mobilecoin.ts";
+import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "./observer.ts";
 
 test("a standby with its own directory takes over, and both services survive a database outage", async ({

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { mobilecoin } from "../mobilecoin.ts";
+import { mobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 export const hasGramine: boolean = spawnSync("gramine-direct", ["--version"]).error === undefined;
 export const NO_GRAMINE = "Gramine is not installed: gramine-direct is not on the PATH";

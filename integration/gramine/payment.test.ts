@@ -7,7 +7,7 @@ import pg from "pg";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { DEFAULT_USER_CAPACITY } from "../../packages/fog/ingest/src/server/ingest-server-options.ts";
-import { installCommand, type Step, stepsOf, Terminal } from "../operators/terminal.ts";
+import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
 import { buildManifest, hasGramine, NO_GRAMINE, WORKERS } from "./installed-gramine.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));

@@ -1,6 +1,6 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { stepsOf } from "./terminal.ts";
+import { stepsOf } from "../../testkit/cli/terminal.ts";
 
 /** Returns whether OpenSSL, as opposed to LibreSSL, is installed. */
 export function hasOpenSsl(): boolean {

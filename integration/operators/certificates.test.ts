@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { healthRoutes, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
-import { mobilecoinHere, startMobilecoin } from "../mobilecoin.ts";
+import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { commandsOf, createPrivateCa, hasOpenSsl, runCommands } from "./certificate-steps.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;

@@ -15,7 +15,7 @@ import {
 import { sleep } from "@mobilecoin-ts/runtime";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { installCommand, type Step, stepsOf, Terminal } from "./terminal.ts";
+import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
 
 const isWanted = process.env.MOBILECOIN_TEST_DEPLOYMENT !== undefined;
 const page = fileURLToPath(new URL("../../docs/operators/deployment-consensus.md", import.meta.url));

@@ -25,8 +25,8 @@ import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEFAULT_FEE_RECIPIENT } from "../../packages/node/consensus/src/enclave/trusted-config.ts";
 import { writeReferenceWatcherDb } from "../../packages/node/ledger-sync/src/testing/reference-watcher-db.ts";
-import { mobilecoinHere, startMobilecoin } from "../mobilecoin.ts";
-import { installCommand, stepsOf, Terminal } from "./terminal.ts";
+import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { installCommand, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
 
 // A devnet that presents the reference's root and enclave identity stands in for a Rust network. It has two nodes, so
 // a block proves that the replaced node has attested its peer and takes part in consensus.

@@ -6,8 +6,14 @@ import { bytesToHex, decodeEd25519PublicDer, decodePem } from "@mobilecoin-ts/cr
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeOldLedger } from "../../packages/node/ledger-store/src/testing/old-ledger.ts";
-import { mobilecoinHere } from "../mobilecoin.ts";
-import { installCommand, listFirstHour, stepsOf, Terminal, UPGRADE_PAGES } from "./terminal.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
+import {
+  installCommand,
+  listFirstHour,
+  stepsOf,
+  Terminal,
+  UPGRADE_PAGES,
+} from "../../testkit/cli/terminal.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;

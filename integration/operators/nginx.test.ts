@@ -32,7 +32,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { FogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { connectPhone, PHONE_PROTOCOLS } from "../../packages/devnet/src/testing/connect-phone.ts";
-import { mobilecoinHere } from "../mobilecoin.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { createPrivateCa, hasOpenSsl } from "./certificate-steps.ts";
 
 const page = readFileSync(new URL("../../docs/operators/load-balancing.md", import.meta.url), "utf8");

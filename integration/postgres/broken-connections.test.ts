@@ -8,12 +8,12 @@ import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { PostgresServer, type PostgresServerOptions } from "@mobilecoin-ts/service/postgres";
 import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { afterAll, beforeAll, describe, test } from "vitest";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
 import {
   hasPostgres,
   type TemporaryPostgres,
   temporaryPostgres,
-} from "../../bench/fog/temporary-postgres.ts";
-import { freePorts } from "../../packages/devnet/src/ports.ts";
+} from "../../testkit/postgres/temporary-postgres.ts";
 import { hasPgBouncer, startPgBouncer } from "./pgbouncer.ts";
 import { startRelay } from "./relay.ts";
 

@@ -1,9 +1,9 @@
 /** Runs doctor's database checks against a real server. */
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { mobilecoinHere } from "../mobilecoin.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;
 

@@ -10,11 +10,11 @@ import { grpcTransport, MetricsRegistry } from "@mobilecoin-ts/service";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { FogUser } from "../../packages/fog/ingest/src/testing/fog-user.ts";
 import { TestCluster } from "../../packages/fog/ingest/src/testing/test-cluster.ts";
 import { TEST_AUTHORITY, testSite } from "../../packages/fog/view/src/testing/test-site.ts";
-import { mobilecoinHere } from "../mobilecoin.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 
 const VIEW = new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/");
 const STORE = new ServiceUri("fogViewStore", "insecure-fog-view-store://127.0.0.1:0/");

@@ -13,8 +13,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { PostgresError, PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { hasPostgres, postgresProgram, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import {
+  hasPostgres,
+  postgresProgram,
+  temporaryPostgres,
+} from "../../testkit/postgres/temporary-postgres.ts";
 import { startRelay } from "./relay.ts";
 
 type Variables = Readonly<Record<string, string>>;

@@ -8,7 +8,6 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { acceptLostWrites, startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import {
   FEE,
@@ -16,7 +15,8 @@ import {
   MOB,
   synced,
 } from "../../packages/wallet/service/src/testing/test-engine.ts";
-import { readLedger } from "../../simulations/exchange/bookkeeper/read-ledger.ts";
+import { readLedger } from "../../testkit/bookkeeper/read-ledger.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { type Relay, startRelay } from "./relay.ts";
 
 /** Withdrawal N loses its service after N writes to the database. */

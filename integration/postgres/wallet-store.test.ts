@@ -17,11 +17,6 @@ import {
   walletServiceExists,
 } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import {
-  hasPostgres,
-  type TemporaryPostgres,
-  temporaryPostgres,
-} from "../../bench/fog/temporary-postgres.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { acquireLease } from "../../packages/wallet/service/src/database/acquire-lease.ts";
 import { LastWrite } from "../../packages/wallet/service/src/database/last-write.ts";
@@ -29,6 +24,11 @@ import { LeasedConnection } from "../../packages/wallet/service/src/database/pos
 import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
 import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
 import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import {
+  hasPostgres,
+  type TemporaryPostgres,
+  temporaryPostgres,
+} from "../../testkit/postgres/temporary-postgres.ts";
 import { extractArchive } from "../released.ts";
 import { startRelay } from "./relay.ts";
 

@@ -14,9 +14,9 @@ import {
   recoverSubaddressSpendKey,
   UNITS_PER_MOB,
 } from "@mobilecoin-ts/transaction";
-import { generateOnce } from "../../bench/fog/startup-cache.ts";
-import { growLedger, nextBlockWith } from "../../bench/ledger/synthetic-ledger.ts";
-import { type ChainShape, contentsOf } from "../../bench/ledger/synthetic-outputs.ts";
+import { generateOnce } from "../../testkit/ledger/generate-once.ts";
+import { growLedger, nextBlockWith } from "../../testkit/ledger/synthetic-ledger.ts";
+import { type ChainShape, contentsOf } from "../../testkit/ledger/synthetic-outputs.ts";
 
 /** The account that owns the only output of the generated chain's last block. */
 export const TREASURY = AccountKey.fromRootEntropy(new Uint8Array(32).fill(9));
@@ -27,8 +27,8 @@ const FIVE_YEARS_IN_SECONDS = 5n * 365n * 86_400n;
 /** A change to any of these files invalidates the cached chains. */
 const SOURCES = [
   "./chain.ts",
-  "../../bench/ledger/synthetic-ledger.ts",
-  "../../bench/ledger/synthetic-outputs.ts",
+  "../../testkit/ledger/synthetic-ledger.ts",
+  "../../testkit/ledger/synthetic-outputs.ts",
 ];
 
 /** Returns the directory of a cached ledger with one payment per block, and generates it on first use. */

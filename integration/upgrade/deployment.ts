@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { installCommand, type Release, type Step, Terminal } from "../operators/terminal.ts";
+import { installCommand, type Release, type Step, Terminal } from "../../testkit/cli/terminal.ts";
 
 /** The manual uses the ports from 4600 to 4799. */
 const MANUAL_PORTS = { first: 4600, count: 200, pattern: /\b4[67]\d\d\b/g };

@@ -9,17 +9,17 @@ import { fileURLToPath } from "node:url";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { expect, test } from "vitest";
 import { readSourceLock } from "../../apps/cli/src/commands/enclave/lock-files.ts";
-import { hasPostgres, temporaryPostgres } from "../../bench/fog/temporary-postgres.ts";
-import { otherCommit } from "../../scripts/other-commit.ts";
 import { RELEASES } from "../../scripts/release/releases.ts";
-import { readLedger } from "../../simulations/exchange/bookkeeper/read-ledger.ts";
+import { readLedger } from "../../testkit/bookkeeper/read-ledger.ts";
 import {
   installCommand,
   listFirstHour,
   type Release,
   stepsOf,
   UPGRADE_PAGES,
-} from "../operators/terminal.ts";
+} from "../../testkit/cli/terminal.ts";
+import { otherCommit } from "../../testkit/commits/other-commit.ts";
+import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { Deployment } from "./deployment.ts";
 import { Traffic, WALLET_PORTS } from "./traffic.ts";
 

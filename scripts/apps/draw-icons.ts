@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
-import { findChromium } from "../../integration/browser/pages.ts";
+import { findChromium } from "../find-program.ts";
 
 const ICONS = [
   { file: "wallet/static/icon-192.png", size: 192 },

@@ -10,7 +10,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseArgs } from "node:util";
 import { LANGUAGES, type Language } from "@mobilecoin-ts/ui/i18n";
-import { findChromium } from "../../integration/browser/pages.ts";
+import { findChromium } from "../find-program.ts";
 import { Gallery } from "./gallery/gallery.ts";
 import { screenshotViews } from "./gallery/views.ts";
 

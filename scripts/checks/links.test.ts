@@ -5,7 +5,14 @@ import { expect, test } from "vitest";
 import { githubSlug } from "../../.vitepress/markdown.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const PAGES = ["*.md", "docs/**/*.md", "apps/*/*.md", "packages/*/*.md", "packages/*/*/*.md", "bench/*.md"];
+const PAGES = [
+  "*.md",
+  "docs/**/*.md",
+  "apps/*/*.md",
+  "packages/*/*.md",
+  "packages/*/*/*.md",
+  "{bench,testkit}/*.md",
+];
 
 /** Returns the anchors of a page's headings. Duplicate headings get a numeric suffix. */
 function anchorsOf(page: string): ReadonlySet<string> {

@@ -14,6 +14,7 @@ const DIRECTORIES = [
   "packages",
   "scripts",
   "simulations",
+  "testkit",
 ];
 const EXCLUDED = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
 

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readManifests } from "./kubernetes/manifests.ts";
+import { readManifests } from "../../testkit/kubernetes/manifests.ts";
 import { ROOT } from "./paths.ts";
 import { readUnit } from "./systemd/unit.ts";
 

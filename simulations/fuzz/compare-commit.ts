@@ -2,7 +2,7 @@ import { pathToFileURL } from "node:url";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { decodePackedTx } from "@mobilecoin-ts/transaction";
 import { testPool } from "../../packages/node/consensus/src/testing/test-program.ts";
-import { otherCommit } from "../../scripts/other-commit.ts";
+import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { generateCase } from "./enclave-cases.ts";
 import { createObserver, type Observation } from "./observe-enclave.ts";
 

@@ -2,8 +2,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Devnet, nodeArchiveFolder, nodeLedgerFolder } from "@mobilecoin-ts/devnet";
 import { doorJobs, type ScrapeJob } from "../../deploy/monitoring/scrape-config.ts";
-import { startMobilecoin } from "../../integration/mobilecoin.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 const portOf = (url: string): number => Number(new URL(url).port);
 

@@ -1,4 +1,4 @@
-import { median } from "../../bench/median.ts";
+import { median } from "../../testkit/runs/median.ts";
 import type { Fixture } from "./fixture.ts";
 import { LoadGenerator, type LoadResult } from "./load-generator.ts";
 import { listProcessTree, readPrivateMemory } from "./process-tree.ts";

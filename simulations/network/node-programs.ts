@@ -1,6 +1,6 @@
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { otherCommit } from "../../scripts/other-commit.ts";
+import { otherCommit } from "../../testkit/commits/other-commit.ts";
 
 /** The files of one node that are not part of the reference's flags. */
 interface NodeFiles {

@@ -1,4 +1,4 @@
-import { median } from "../../bench/median.ts";
+import { median } from "../../testkit/runs/median.ts";
 import type { RunResult } from "./measure-network.ts";
 import { sum } from "./process-tree.ts";
 

@@ -1,8 +1,8 @@
 /** What a user does with examples/expo-wallet, and what goes wrong meanwhile. The ledger confirms each outcome. */
 import assert from "node:assert/strict";
 import { encodePrintable, readPrintable } from "@mobilecoin-ts/account";
-import type { AppUser, Phone } from "./phone.ts";
-import type { PhoneDevnet } from "./phone-devnet.ts";
+import type { AppUser, Phone } from "../../testkit/react-native/phone.ts";
+import type { PhoneDevnet } from "../../testkit/react-native/phone-devnet.ts";
 
 const PHRASE_LENGTH = 24;
 const AMOUNT = "12.5";

@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join, normalize } from "node:path";
-import { launchChromium } from "../../integration/apps/drivers/chromium.ts";
-import { type AppUser, DEVNET_URLS, TIMEOUT_MS } from "./phone.ts";
+import { launchChromium } from "../../testkit/browser/chromium.ts";
+import { type AppUser, DEVNET_URLS, TIMEOUT_MS } from "../../testkit/react-native/phone.ts";
 
 interface WebPreviewOptions {
   readonly chromium: string;

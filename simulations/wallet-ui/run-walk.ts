@@ -1,4 +1,4 @@
-import { RunningApps } from "../../integration/apps/running-apps.ts";
+import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { findViolations } from "./oracle.ts";
 import { readLedger } from "./read-ledger.ts";

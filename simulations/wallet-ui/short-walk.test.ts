@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findChromium } from "../../integration/browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 import { runWalk } from "./run-walk.ts";
 
 const chromiumPath = findChromium();

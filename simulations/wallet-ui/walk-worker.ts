@@ -1,6 +1,6 @@
 /** A worker thread of `npm run wallet-walk`. It receives seeds and responds with their results. */
 import { parentPort } from "node:worker_threads";
-import { findChromium } from "../../integration/browser/pages.ts";
+import { findChromium } from "../../scripts/find-program.ts";
 import { runWalk } from "./run-walk.ts";
 import { ROUND } from "./walker.ts";
 

@@ -1,8 +1,8 @@
 /** Chooses and performs the users' actions. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
-import { byRole, withText } from "../../integration/apps/screen.ts";
-import type { Confirm } from "../../integration/apps/wallet-page.ts";
+import { byRole, withText } from "../../testkit/apps/screen.ts";
+import type { Confirm } from "../../testkit/apps/wallet-page.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
 import type { Actor, Intent } from "./record.ts";
 import type { Tab, World } from "./world.ts";

@@ -5,11 +5,11 @@ import type { BrowserContext } from "playwright-core";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { CONFIRMED_PREFIX } from "../../apps/wallet/src/local-storage.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
-import { chromiumDriver } from "../../integration/apps/drivers/chromium.ts";
-import { WINDOW } from "../../integration/apps/drivers/driver.ts";
-import type { RunningApps } from "../../integration/apps/running-apps.ts";
-import { ALARM_TITLE, WalletPage } from "../../integration/apps/wallet-page.ts";
-import { readWalletView, type WalletView } from "../../integration/apps/wallet-view.ts";
+import type { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { ALARM_TITLE, WalletPage } from "../../testkit/apps/wallet-page.ts";
+import { readWalletView, type WalletView } from "../../testkit/apps/wallet-view.ts";
+import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { WINDOW } from "../../testkit/browser/driver.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
 import type { AccountName, Actor, DeviceName, FinalView, Sighting, WalkEvent } from "./record.ts";
 

@@ -1,8 +1,8 @@
+import { type Manifest, type ManifestOf, ofKind } from "../../../testkit/kubernetes/manifests.ts";
+import type { PodTemplate } from "../../../testkit/kubernetes/pod-schema.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import { IngressController } from "./ingress.ts";
-import { type Manifest, type ManifestOf, ofKind } from "./manifests.ts";
 import { type Kubelet, Pod } from "./pod.ts";
-import type { PodTemplate } from "./pod-schema.ts";
 import { Services } from "./services.ts";
 
 /** The control plane of a cluster with one namespace. It turns manifests into pods, Services and Ingresses. */

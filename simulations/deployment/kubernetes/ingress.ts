@@ -6,6 +6,7 @@ import {
   type IncomingHttpHeaders,
 } from "node:http2";
 import { createServer as createTlsServer } from "node:tls";
+import type { ManifestOf } from "../../../testkit/kubernetes/manifests.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import {
   type Backend,
@@ -15,7 +16,6 @@ import {
   type Route,
   type Target,
 } from "./forward.ts";
-import type { ManifestOf } from "./manifests.ts";
 import type { Endpoint, Services } from "./services.ts";
 import type { Storage } from "./storage.ts";
 

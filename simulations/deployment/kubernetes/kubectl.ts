@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { parseArgs } from "node:util";
+import { readManifests } from "../../../testkit/kubernetes/manifests.ts";
 import type { Cluster } from "./cluster.ts";
-import { readManifests } from "./manifests.ts";
 
 const OPTIONS = {
   filename: { type: "string" },

@@ -1,11 +1,17 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import {
+  type ContainerSpec,
+  containersOf,
+  type Labels,
+  type PodTemplate,
+  type Probe,
+} from "../../../testkit/kubernetes/pod-schema.ts";
 import type { Image } from "../images/image.ts";
 import { Container } from "../sandbox/container.ts";
 import type { Host } from "../sandbox/network.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import { type ContainerSpec, containersOf, type Labels, type PodTemplate, type Probe } from "./pod-schema.ts";
 import { passes } from "./probe.ts";
 import { expand, type Storage } from "./storage.ts";
 

@@ -4,8 +4,8 @@ import { createClient } from "@connectrpc/connect";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus } from "@mobilecoin-ts/wire/gen/health_pb";
+import type { Probe } from "../../../testkit/kubernetes/pod-schema.ts";
 import type { Container } from "../sandbox/container.ts";
-import type { Probe } from "./pod-schema.ts";
 
 /** Runs a probe once, from outside the pod as the kubelet does, and returns whether it succeeded. */
 export function passes(probe: Probe, address: string, container: Container): Promise<boolean> {

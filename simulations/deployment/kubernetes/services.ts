@@ -1,10 +1,10 @@
 import { connect, createServer } from "node:net";
 import { pipeline } from "node:stream";
+import { type Manifest, type ManifestOf, ofKind } from "../../../testkit/kubernetes/manifests.ts";
+import { matches } from "../../../testkit/kubernetes/pod-schema.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import { type Manifest, type ManifestOf, ofKind } from "./manifests.ts";
 import { type Client, isAllowed } from "./network-policy.ts";
 import type { Pod } from "./pod.ts";
-import { matches } from "./pod-schema.ts";
 
 export interface Endpoint {
   readonly host: string;

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { ContainerSpec, Volume } from "../../../testkit/kubernetes/pod-schema.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import type { ContainerSpec, Volume } from "./pod-schema.ts";
 
 export type Entries = ReadonlyMap<string, Buffer>;
 

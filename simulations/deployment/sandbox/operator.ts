@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { stepsOf } from "../../../integration/operators/terminal.ts";
+import { stepsOf } from "../../../testkit/cli/terminal.ts";
 import type { Image, Mount } from "../images/image.ts";
 import { MANUAL } from "../paths.ts";
 import { Container } from "./container.ts";

@@ -1,11 +1,11 @@
-import type { LedgerEntry } from "../world/ledger.ts";
+import type { LedgerEntry } from "../../../testkit/bookkeeper/read-ledger.ts";
+import { readLedger } from "../../../testkit/bookkeeper/read-ledger.ts";
 import { EXCHANGE_ACCOUNTS, HOT, OUTSIDE, type Party, RESTRICTED_KEYS, THIEF } from "../world/parties.ts";
 import type { Records } from "../world/records.ts";
 import type { Violation } from "../world/world.ts";
 import { checkBooks } from "./check-books.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
-import { readLedger } from "./read-ledger.ts";
 
 /**
  * Returns every discrepancy between the ledger and the exchange's records, and every violation of an API key's rules.

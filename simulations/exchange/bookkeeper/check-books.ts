@@ -1,10 +1,10 @@
 /** Derives deposits, payouts and customer balances from the ledger, and compares them with the exchange's records. */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import type { Coin, Transaction } from "../../../testkit/bookkeeper/read-ledger.ts";
 import { COLD, EXCHANGE_ACCOUNTS, HOT, UNIT } from "../world/parties.ts";
 import { Balances, type Order, type Records } from "../world/records.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import type { Violation } from "../world/world.ts";
-import type { Coin, Transaction } from "./read-ledger.ts";
 
 interface Deposit {
   readonly coin: Coin;

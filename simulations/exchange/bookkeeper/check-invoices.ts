@@ -1,7 +1,8 @@
 /** Derives the state of each invoice from the ledger, and compares it with what the service reported. */
+
+import type { Transaction } from "../../../testkit/bookkeeper/read-ledger.ts";
 import { HOT } from "../world/parties.ts";
 import type { Bill, Records } from "../world/records.ts";
-import type { Transaction } from "./read-ledger.ts";
 
 /** Yields a description of every discrepancy. States are checked once the exchange has read them, at the end of a run. */
 export function* checkInvoices(transactions: readonly Transaction[], records: Records): Generator<string> {

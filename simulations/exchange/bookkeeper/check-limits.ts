@@ -1,8 +1,9 @@
 /** Checks that all spending from a restricted API key's account complies with that key's rules. */
+
+import type { Coin, Transaction } from "../../../testkit/bookkeeper/read-ledger.ts";
 import { addressOf, b58, OUTSIDE, type RestrictedKey, TOKENS } from "../world/parties.ts";
 import type { ApprovedPayment } from "../world/records.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
-import type { Coin, Transaction } from "./read-ledger.ts";
 
 /** The default fee cap of a restricted key, which is ten times the network's minimum fee. */
 const DEFAULT_MAX_FEE = 10n * BigInt(HIGHEST_MINIMUM_FEE);

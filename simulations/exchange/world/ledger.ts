@@ -1,13 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import type { Amount, TxOut } from "@mobilecoin-ts/transaction";
-
-/** The public parts of a transaction. Payments from outside the exchange have no key images. */
-export interface LedgerEntry {
-  readonly outputs: readonly TxOut[];
-  readonly keyImages: readonly Uint8Array[];
-  readonly fee?: Amount;
-}
+import type { LedgerEntry } from "../../../testkit/bookkeeper/read-ledger.ts";
 
 /** A ledger that also records which outputs and key images of a block belong to the same transaction. */
 export class Ledger {

@@ -12,9 +12,10 @@ import {
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { fakeFogHint, keyImagesOf, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import type { LedgerEntry } from "../../../testkit/bookkeeper/read-ledger.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { connectToFog, type Step } from "./fog.ts";
-import { Ledger, type LedgerEntry } from "./ledger.ts";
+import { Ledger } from "./ledger.ts";
 import { TOKENS } from "./parties.ts";
 
 const NODES = 3;

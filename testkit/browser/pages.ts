@@ -4,12 +4,6 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type BrowserContext, chromium, type Page } from "playwright-core";
-import { findProgram } from "../apps/drivers/driver.ts";
-
-/** Returns the path of a Chromium executable, or undefined if none is found. */
-export function findChromium(): string | undefined {
-  return findProgram("CHROMIUM_PATH", ["chromium", "chromium-browser", "google-chrome"]);
-}
 
 /** Script contents by import path. */
 export type Scripts = Readonly<Record<string, string | Uint8Array>>;

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/performance/useDomNodeTextContent: tests read the text as it is rendered
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Driver } from "./drivers/driver.ts";
+import type { Driver } from "../browser/driver.ts";
 
 /** The elements that have each ARIA role in the web apps. */
 const ROLES = {

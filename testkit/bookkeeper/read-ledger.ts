@@ -11,7 +11,13 @@ import {
   recoverSubaddressSpendKey,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
-import type { LedgerEntry } from "../world/ledger.ts";
+
+/** The public parts of a transaction. Payments from outside the exchange have no key images. */
+export interface LedgerEntry {
+  readonly outputs: readonly TxOut[];
+  readonly keyImages: readonly Uint8Array[];
+  readonly fee?: Amount;
+}
 
 /** An account, together with the number of ordinary subaddresses that it uses. */
 export interface Holder {

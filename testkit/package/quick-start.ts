@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type RunningCommand, startShell } from "./mobilecoin.ts";
+import { type RunningCommand, startShell } from "../cli/mobilecoin.ts";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Matches the devnet's output once it is ready. */
 export const NETWORK_READY =

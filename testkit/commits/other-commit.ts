@@ -2,9 +2,10 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findRelease, RELEASES } from "./release/releases.ts";
+import { findRelease, RELEASES } from "../../scripts/release/releases.ts";
+import { findTestkitImports } from "./testkit-imports.ts";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /**
  * The directory in the other commit's checkout into which code from this checkout is copied. Imports in the copied code
@@ -22,7 +23,7 @@ export interface OtherCommit {
   readonly node: string;
   /**
    * Copies a file or directory from this checkout into the other commit's checkout, so that the copied code imports
-   * that commit's packages. Returns the path of the copy.
+   * that commit's packages. Also copies the test kit files that the code imports. Returns the path of the copy.
    */
   readonly lend: (path: string, into?: string) => string;
 }
@@ -72,6 +73,7 @@ export function otherCommit(revision: string): OtherCommit {
     lend: (path, into = COPIED_CODE_DIRECTORY) => {
       const target = join(directory, into, basename(path));
       cpSync(join(root, path), target, { recursive: true });
+      for (const file of findTestkitImports(root, path)) cpSync(join(root, file), join(directory, file));
       return target;
     },
   };

@@ -1,6 +1,3 @@
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
-
 /** The operations on one browser tab that the tests need from every engine. Clicks and keys are trusted events. */
 export interface Driver {
   goto(url: string): Promise<void>;
@@ -25,14 +22,4 @@ export const WINDOW = { width: 1280, height: 900 };
 /** Returns the source code of a call to `script`. */
 export function callOf<Arg>(script: (arg: Arg) => unknown, arg: Arg): string {
   return `(${script})(${JSON.stringify(arg)})`;
-}
-
-/** Returns the path in the environment variable `variable`, or else the first of `names` that is in `PATH`. */
-export function findProgram(variable: string, names: readonly string[]): string | undefined {
-  return (
-    process.env[variable] ||
-    ["/usr/bin", ...(process.env.PATH ?? "").split(delimiter)]
-      .flatMap((directory) => names.map((name) => join(directory, name)))
-      .find((path) => existsSync(path))
-  );
 }

@@ -3,7 +3,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { type BlockContents, blockContentsHash } from "@mobilecoin-ts/ledger";
 import { blockVersion, createTxOut, type TxOut, txOutHash } from "@mobilecoin-ts/transaction";
-import { scatteredKey } from "../scattered-key.ts";
+import { scatteredKey } from "./scattered-key.ts";
 
 export interface ChainShape {
   /** The number of outputs in a block, which is also its number of key images. */

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, BrowserContext, BrowserContextOptions } from "playwright-core";
-import { startMobilecoin } from "../mobilecoin.ts";
-import { NETWORK_READY } from "../quick-start.ts";
-import { launchChromium } from "./drivers/chromium.ts";
+import { launchChromium } from "../browser/chromium.ts";
+import { startMobilecoin } from "../cli/mobilecoin.ts";
+import { NETWORK_READY } from "../package/quick-start.ts";
 
 /** A devnet started through the CLI, and the URLs of the web apps that it serves. */
 export interface ServedApps extends AsyncDisposable {

@@ -4,11 +4,11 @@ import { existsSync, globSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { readManifest } from "../scripts/package/workspace.ts";
-import { startNpx } from "./mobilecoin.ts";
+import { readManifest } from "../../scripts/package/workspace.ts";
+import { startNpx } from "../cli/mobilecoin.ts";
 import { NETWORK_READY, programFor } from "./quick-start.ts";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = fileURLToPath(new URL("../..", import.meta.url));
 const run = promisify(execFile);
 
 /** The directories that contain the `node` executables. */

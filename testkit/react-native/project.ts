@@ -35,7 +35,7 @@ export async function installProject(tarball: string): Promise<void> {
   }
   const filter = (path: string) => !path.endsWith("node_modules") && !path.endsWith("package-lock.json");
   cpSync(join(root, "examples/expo-wallet"), PROJECT, { recursive: true, filter });
-  cpSync(join(root, "simulations/react-native/test-apps"), join(PROJECT, "test-apps"), { recursive: true });
+  cpSync(join(root, "testkit/react-native/test-apps"), join(PROJECT, "test-apps"), { recursive: true });
   mkdirSync(OUTPUT, { recursive: true });
   const manifest = JSON.parse(readFileSync(join(PROJECT, "package.json"), "utf8"));
   manifest.dependencies["mobilecoin-ts"] = `file:${tarball}`;
@@ -86,7 +86,7 @@ export async function exportForWeb(): Promise<string> {
 /** Compiles the replacement for React Native's native side, and returns the path of the bytecode. */
 export async function compileNativeSide(): Promise<string> {
   const outfile = join(OUTPUT, "native.js");
-  const entryPoints = [join(root, "simulations/react-native/native/main.ts")];
+  const entryPoints = [join(root, "testkit/react-native/native/main.ts")];
   await build({ entryPoints, outfile, bundle: true, target: "es2020" });
   return compile(outfile, ["-Xes6-block-scoping"]);
 }

@@ -9,7 +9,7 @@ import { messages as receive } from "../../apps/wallet/src/receive/messages.ts";
 import { messages as accounts } from "../../apps/wallet/src/settings/accounts/messages.ts";
 import { messages as shell } from "../../apps/wallet/src/shell/messages.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
-import type { Driver } from "./drivers/driver.ts";
+import type { Driver } from "../browser/driver.ts";
 import { byRole, containing, type Query, Screen, withText } from "./screen.ts";
 import { readWalletView, type WalletView } from "./wallet-view.ts";
 

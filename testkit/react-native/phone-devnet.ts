@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { formatTokenAmount, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
-import { startMobilecoin } from "../../integration/mobilecoin.ts";
+import { startMobilecoin } from "../cli/mobilecoin.ts";
 
 /** An account that the test reads from Node.js, independently of the app. */
 export interface TestAccount {

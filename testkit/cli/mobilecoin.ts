@@ -2,10 +2,10 @@ import { type SpawnOptionsWithoutStdio, spawn } from "node:child_process";
 import { join } from "node:path";
 import { Writable } from "node:stream";
 import { fileURLToPath } from "node:url";
-import { describeFailure, exitCodeOf } from "../apps/cli/src/core/describe-failure.ts";
-import { runWords } from "../apps/cli/src/program.ts";
+import { describeFailure, exitCodeOf } from "../../apps/cli/src/core/describe-failure.ts";
+import { runWords } from "../../apps/cli/src/program.ts";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
+const root = fileURLToPath(new URL("../..", import.meta.url));
 const main = join(root, "apps/cli/src/main.ts");
 
 interface Outcome {

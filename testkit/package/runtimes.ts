@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { build } from "esbuild";
-import { startShell } from "../mobilecoin.ts";
+import { startShell } from "../cli/mobilecoin.ts";
 
 const run = promisify(execFile);
 

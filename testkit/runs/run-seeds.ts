@@ -6,7 +6,7 @@
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
-import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
+import { onStopSignal } from "../../packages/node/service/src/run/stop-signals.ts";
 
 const MAX_SEED = 0xffff_ffff;
 const MAX_WORKERS = 256;

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type WebSocket as Socket, WebSocketServer } from "ws";
-import type { Driver, Engine } from "../../integration/apps/drivers/driver.ts";
+import type { Driver, Engine } from "../browser/driver.ts";
 import type { MountedWebView, Platform, ToApp } from "./protocol.ts";
 
 interface HostedPage {

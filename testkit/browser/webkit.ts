@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Builder, By, type WebDriver } from "selenium-webdriver";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { callOf, type Driver, type Engine, WINDOW } from "./driver.ts";
 
 const START_TIMEOUT_MS = 120_000;
