@@ -4,8 +4,11 @@
  * - `npm run -s wallet-test -- --seeds N` runs a sweep, with the options of `run-seeds.ts`.
  * - `npm run -s wallet-test -- --trace SEED` prints the trace of one run.
  * - `npm run -s wallet-test -- --mutations [NAME...]` reintroduces known bugs and checks that the simulation finds each one.
+ *
+ * With `--real-proofs`, each of these uses real signatures and proofs, and the full consensus validation.
  */
 
+import { setEnvironmentData } from "node:worker_threads";
 import { runSeeds, type SeedRun } from "../testkit/runs/run-seeds.ts";
 import { checkMutations } from "./mutations/check-mutations.ts";
 import { describeRun } from "./wallet/describe-run.ts";
@@ -14,23 +17,29 @@ import type { WalletSimulation } from "./wallet/simulate-wallet.ts";
 
 const WORKER = new URL("./wallet/simulate-wallet-worker.ts", import.meta.url);
 
-const [mode, ...values] = process.argv.slice(2);
+const hasRealProofs = process.argv.includes("--real-proofs");
+setEnvironmentData("hasRealProofs", hasRealProofs);
+const args = process.argv.slice(2).filter((arg) => arg !== "--real-proofs");
+const [mode, ...values] = args;
 
 if (mode === "--mutations") {
+  // Only real proofs reveal an invalid transaction, and they are too slow for the other mutations.
+  const mutations = MUTATIONS.filter(({ violates }) => (violates === "invalidTransaction") === hasRealProofs);
   await checkMutations(
-    { command: "wallet-test", worker: WORKER, mutations: MUTATIONS, maxSeeds: 10_000 },
+    { command: "wallet-test", worker: WORKER, mutations, maxSeeds: hasRealProofs ? 100 : 10_000 },
     values,
   );
 } else if (mode === "--trace") {
   if (!/^\d{1,10}$/.test(values.join(" ")))
     exitWithUsageError("--trace takes one seed, for example --trace 17");
   const { simulateWallet } = await import("./wallet/simulate-wallet.ts");
-  const run = await simulateWallet(Number(values[0]));
+  const run = await simulateWallet(Number(values[0]), { hasRealProofs });
   console.log(`seed ${run.seed} ${describeRun(run)}`);
   process.exitCode = run.violations.length === 0 ? 0 : 1;
 } else {
   runSeeds<WalletSimulation & SeedRun>({
     command: "wallet-test",
+    args,
     worker: WORKER,
     counts: ({ violations, counts }) => ({ failed: Math.min(violations.length, 1), ...counts }),
     describeFailure: (run) => (run.violations.length === 0 ? undefined : describeRun(run)),

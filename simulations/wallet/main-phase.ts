@@ -62,6 +62,10 @@ function operationsOf(cast: Cast): Action[] {
     cast.world.log(device.store.name, "the store is lost");
     device.loseStore();
   };
+  const upgrade = () => {
+    cast.world.log("ledger", "the nodes restart with the next block version");
+    cast.world.ledger.upgrade();
+  };
   const byFeature: Partial<Record<Feature, Action[]>> = {
     prepare: Array.from({ length: 1 + random.below(2) }, () => bySigner(prepare)),
     concurrentCalls: [bySigner(payConcurrently)],
@@ -78,6 +82,7 @@ function operationsOf(cast: Cast): Action[] {
     offline: [() => watcher && run(watcher, payOffline)],
     nonFogFunds: random.once(2) ? [bySigner(recover)] : [],
     storeLoss: [loseStore],
+    upgrade: [upgrade],
   };
   return [
     ...Array.from({ length: 1 + random.below(Math.min(3, 1 + cast.programs.length)) }, () => bySigner(pay)),

@@ -272,4 +272,28 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       },
     ],
   },
+  {
+    // A ring is sorted, but its membership proofs keep their original order.
+    name: "unsorted-proofs",
+    violates: "invalidTransaction",
+    edits: [
+      {
+        file: "packages/protocol/transaction/src/builder/input-credentials.ts",
+        find: "proofs: members.map(([, proof]) => proof),",
+        replace: "proofs,",
+      },
+    ],
+  },
+  {
+    // The ring signatures do not cover the tombstone block.
+    name: "signed-other-prefix",
+    violates: "invalidTransaction",
+    edits: [
+      {
+        file: "packages/protocol/transaction/src/builder/unsigned-tx.ts",
+        find: "prefix: txPrefix,\n      rings,",
+        replace: "prefix: { ...txPrefix, tombstoneBlock: 0n },\n      rings,",
+      },
+    ],
+  },
 ];

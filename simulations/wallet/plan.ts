@@ -44,6 +44,7 @@ const FEATURE_ODDS = {
   paged: 3,
   softReservations: 4,
   spendsUnverified: 3,
+  upgrade: 10,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;
@@ -52,6 +53,8 @@ const FEATURES = Object.keys(FEATURE_ODDS).filter((name): name is Feature => nam
 
 /** The configuration of one run. */
 export interface Plan {
+  /** Whether wallets compute real signatures and proofs, and the ledger verifies them. */
+  readonly hasRealProofs: boolean;
   readonly hasFog: boolean;
   readonly features: ReadonlySet<Feature>;
   readonly faults: readonly Fault[];
@@ -60,10 +63,12 @@ export interface Plan {
   readonly tombstoneDistance: bigint;
 }
 
-export function planOf(seed: number): Plan {
+export function planOf(seed: number, hasRealProofs: boolean): Plan {
   const random = new FuzzRandom(seed, 0);
   const hasFog = random.once(3);
   const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
+  // If every transaction has real proofs, the `Wallet` class has no extra cost.
+  if (hasRealProofs && random.once(4)) features.add("simpleWallet");
   if (!hasFog) features.delete("nonFogFunds");
   if (features.has("oldRelease")) features.delete("randomKeys");
   const faultOdds = random.pick([2, 4, 8]);
@@ -73,6 +78,7 @@ export function planOf(seed: number): Plan {
   if (features.has("secondProcess") && random.once(3)) faults.push("stall", "falseAcceptance");
   const has = (...some: Feature[]) => some.some((feature) => features.has(feature));
   return {
+    hasRealProofs,
     hasFog,
     features,
     faults: [...new Set(faults)],

@@ -1,5 +1,5 @@
 /** A worker thread of `wallet-test.ts`. It receives seeds and responds with their results. */
-import { parentPort, workerData } from "node:worker_threads";
+import { getEnvironmentData, parentPort, workerData } from "node:worker_threads";
 import { applyMutation } from "../mutations/apply-mutation.ts";
 import { MUTATIONS } from "./mutations.ts";
 
@@ -11,10 +11,11 @@ const mutation = MUTATIONS.find(({ name }) => name === workerData);
 if (mutation !== undefined) applyMutation(mutation);
 // The SDK must be loaded after the mutation's hook is registered.
 const { simulateWallet } = await import("./simulate-wallet.ts");
+const hasRealProofs = getEnvironmentData("hasRealProofs") === true;
 
 port.on("message", async (seed: number) => {
   const start = process.hrtime.bigint();
-  const run = await simulateWallet(seed);
+  const run = await simulateWallet(seed, { hasRealProofs });
   const seconds = Number(process.hrtime.bigint() - start) / 1e9;
   port.postMessage({ ...run, trace: run.violations.length > 0 ? run.trace : [], seconds });
 });

@@ -15,6 +15,7 @@ const TIME_LIMIT_MS = 300_000;
 
 export interface WalletSimulation {
   readonly seed: number;
+  readonly hasRealProofs: boolean;
   /** The violations that were found. Empty if the run passed. */
   readonly violations: readonly Violation[];
   readonly trace: readonly string[];
@@ -23,8 +24,11 @@ export interface WalletSimulation {
 }
 
 /** Runs the simulation for `seed`. Runs must not overlap in one thread, because each run replaces the global clocks. */
-export async function simulateWallet(seed: number): Promise<WalletSimulation> {
-  const plan = planOf(seed);
+export async function simulateWallet(
+  seed: number,
+  { hasRealProofs = false } = {},
+): Promise<WalletSimulation> {
+  const plan = planOf(seed, hasRealProofs);
   const clock = new Scheduler();
   using _globals = useDeterministicGlobals(clock, new FuzzRandom(seed, 4));
   const world = new World(seed, plan, clock);
@@ -42,11 +46,13 @@ export async function simulateWallet(seed: number): Promise<WalletSimulation> {
   }
   return {
     seed,
-    violations: findViolations(history, ledger.blocks),
+    hasRealProofs,
+    violations: findViolations(history, ledger),
     trace: [describePlan(plan), ...world.trace],
     counts: {
       built: new Set(history.exposures.map(({ fingerprint }) => fingerprint)).size,
       landed: ledger.blocks.flatMap(({ transactions }) => transactions).length,
+      validated: ledger.proofs?.results.size ?? 0,
       paidReports: history.paid.length,
       voidReports: history.voids.length,
       keyErrors: history.keyErrors.length,

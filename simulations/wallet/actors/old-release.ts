@@ -14,10 +14,8 @@ import {
   reservedSubaddresses,
   TransactionBuilder,
 } from "@mobilecoin-ts/transaction";
-import { bareSigner } from "../bare-signer.ts";
 import { describeIntent, sumOf } from "../oracle/intent.ts";
 import { type Leg, readLedger } from "../oracle/read-ledger.ts";
-import { BLOCK_VERSION } from "../world/fixtures.ts";
 import { FOG_RESOLVER } from "../world/fog-resolver.ts";
 import { ACCOUNT, MAIN, SAVINGS_INDEX } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
@@ -70,7 +68,7 @@ export async function payWithOldRelease(world: World, invoices: Invoices): Promi
     ({ key, terms }) => key === intent.key && terms.legs.length < legs.length,
   );
   const builder = new TransactionBuilder({
-    blockVersion: BLOCK_VERSION,
+    blockVersion: ledger.blockVersion,
     fee: { value: FEE, tokenId },
     memoBuilder:
       random.once(3) && !hasSubset
@@ -110,7 +108,7 @@ export async function payWithOldRelease(world: World, invoices: Invoices): Promi
   builder.setTombstoneBlock(ledger.blockCount + 1n);
   world.history.requests.push({ store: "release 0.2", intent });
   world.log("release 0.2", `pay ${describeIntent(intent)}`);
-  ledger.submit(await bareSigner(account).sign(builder.buildUnsigned()));
+  ledger.submit(await world.createSigner(account).sign(builder.buildUnsigned()));
   world.closeBlock();
   world.settledBlockCount = ledger.blocks.length;
 }

@@ -1,7 +1,7 @@
 import type { Clock, FogAccess, LedgerAccess, TransactionSigner } from "@mobilecoin-ts/sdk";
 import { FogViewAccountKey } from "../../../packages/wallet/sdk/src/signing/account-keys.ts";
 import { markLocal } from "../../../packages/wallet/sdk/src/signing/transaction-signer.ts";
-import { bareSigner, keyImagesFor } from "../bare-signer.ts";
+import { keyImagesFor } from "../bare-signer.ts";
 import { MortalProcess } from "../mortal-process.ts";
 import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
 import { openSimulatedWallet } from "../world/open-wallet.ts";
@@ -111,7 +111,7 @@ export class Program {
     const nodes = connectNodes(world, call, (tx) => world.expose(store.name, tx.prefix, tx));
     const access: LedgerAccess | FogAccess = fog?.connect(nodes, call, clock) ?? nodes;
     const wallet = await openSimulatedWallet(world, {
-      ...keysFor(this.device),
+      ...keysFor(world, this.device),
       access,
       clock,
       records: store.open(storeAccessFrom(world, process)),
@@ -124,12 +124,12 @@ export class Program {
   }
 }
 
-function keysFor({ custody, usesFog }: Device) {
+function keysFor(world: World, { custody, usesFog }: Device) {
   const account = usesFog ? FOG_ACCOUNT : ACCOUNT;
-  if (custody === "spendKey") return { account, signer: markLocal(bareSigner(ACCOUNT)) };
+  if (custody === "spendKey") return { account, signer: markLocal(world.createSigner(ACCOUNT)) };
   const viewKeys = ACCOUNT.viewAccountKey();
   const signer: TransactionSigner = {
-    ...bareSigner(ACCOUNT),
+    ...world.createSigner(ACCOUNT),
     keyImages: async (outputs) => keyImagesFor(ACCOUNT, outputs),
   };
   return {

@@ -52,7 +52,7 @@ export class Purse {
       tombstoneBlock: ledger.blockCount + 1n,
     };
     const tx = withoutProofs(prefix, [bareRingSignature(keyImageOf(onetimeKey))]);
-    if (ledger.submit(tx) !== undefined) return undefined;
+    if (ledger.submitUnproven(tx) !== undefined) return undefined;
     this.#unspent.splice(this.#unspent.indexOf(coin), 1);
     this.#world.log(actor, `submits ${this.#world.nameOf(prefix)}`);
     return tx;

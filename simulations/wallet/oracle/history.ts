@@ -32,6 +32,7 @@ export type Property =
   | "wrongEntry"
   | "wrongLookup"
   | "wrongAttempt"
+  | "invalidTransaction"
   | "unexpectedError";
 
 export interface Violation {

@@ -1,4 +1,4 @@
-import type { Block } from "../world/ledger.ts";
+import type { Ledger } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
 import { checkEntries } from "./check-entries.ts";
 import { checkHints } from "./check-hints.ts";
@@ -6,14 +6,16 @@ import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkLookups } from "./check-lookups.ts";
 import { checkCancelled, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
 import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
+import { checkProofs } from "./check-proofs.ts";
 import { checkSummaries } from "./check-summaries.ts";
 import type { History, Violation } from "./history.ts";
 import { readLedger } from "./read-ledger.ts";
 
 /** Compares the history of a run with its final ledger. Returns the first violation of each property. */
-export function findViolations(history: History, blocks: readonly Block[]): Violation[] {
-  const facts = readLedger(blocks);
+export function findViolations(history: History, ledger: Ledger): Violation[] {
+  const facts = readLedger(ledger.blocks);
   const all = [
+    ...checkProofs(ledger),
     ...checkSpending(history, facts),
     ...checkPaid(history, facts),
     ...checkVoid(history, facts),

@@ -12,20 +12,27 @@ import {
   verifyInputRules,
 } from "@mobilecoin-ts/transaction";
 import { BLOCK_VERSION } from "./fixtures.ts";
+import type { ProofChecker } from "./proof-checker.ts";
 
 /** A block and the transactions that it was built from. Only the oracle sees the transactions; wallets never do. */
 export interface Block extends ScannedBlock {
   readonly transactions: readonly Tx[];
 }
 
-/** A ledger that enforces the consensus rules, except for signatures, range proofs and membership proofs. */
+/** A ledger that enforces the consensus rules. It checks rings, signatures and proofs only if it has a `ProofChecker`. */
 export class Ledger {
   readonly blocks: Block[] = [];
+  readonly proofs: ProofChecker | undefined;
   minimumFees = feesOf(100n);
+  blockVersion = BLOCK_VERSION;
   readonly #outputs: TxOut[] = [];
   readonly #keyImages = new Set<string>();
   readonly #publicKeys = new Set<string>();
   #pool: Tx[] = [];
+
+  constructor(proofs: ProofChecker | undefined) {
+    this.proofs = proofs;
+  }
 
   get blockCount(): bigint {
     return BigInt(this.blocks.length);
@@ -34,16 +41,16 @@ export class Ledger {
   /** Returns the network state that a server would report if it had only the first `blockCount` blocks. */
   stateAt(blockCount: bigint): NetworkState {
     const txOutCount = this.blocks[Number(blockCount)]?.firstTxOutIndex ?? BigInt(this.#outputs.length);
-    return { blockCount, txOutCount, blockVersion: BLOCK_VERSION, minimumFees: this.minimumFees };
+    return { blockCount, txOutCount, blockVersion: this.blockVersion, minimumFees: this.minimumFees };
   }
 
-  /** Returns outputs with placeholder membership proofs. */
+  /** Returns outputs with their membership proofs, which are placeholders if the ledger does not check them. */
   provenTxOuts(indices: readonly bigint[]): ProvenTxOut[] {
     const highestIndex = BigInt(this.#outputs.length - 1);
     return indices.map((index) => {
       const txOut = this.#outputs[Number(index)];
       if (txOut === undefined) throw new RangeError(`the ledger has no output ${index}`);
-      return { index, txOut, proof: { index, highestIndex, elements: [] } };
+      return { index, txOut, proof: this.proofs?.prove(index) ?? { index, highestIndex, elements: [] } };
     });
   }
 
@@ -54,7 +61,28 @@ export class Ledger {
     return rejection;
   }
 
+  /** Works like `submit`, but never checks proofs. Adversaries use it, because their proofs are not under test. */
+  submitUnproven(tx: Tx): string | undefined {
+    const rejection = this.#findBrokenRule(tx);
+    if (rejection === undefined) this.#pool.push(tx);
+    return rejection;
+  }
+
+  /** Restarts the nodes with the newest block version. They lose their queued transactions. */
+  upgrade(): void {
+    this.blockVersion = BLOCK_VERSION;
+    this.#pool = [];
+  }
+
   rejectionOf(tx: Tx): string | undefined {
+    const { blockCount: blockIndex, blockVersion } = this;
+    const minimumFee = this.minimumFees.get(tx.prefix.feeTokenId) ?? 0n;
+    return (
+      this.#findBrokenRule(tx) ?? this.proofs?.findRejection(tx, { blockIndex, blockVersion, minimumFee })
+    );
+  }
+
+  #findBrokenRule(tx: Tx): string | undefined {
     const { inputs, outputs, fee, feeTokenId } = tx.prefix;
     if (tx.feeMapDigest.length > 0 && !equalBytes(tx.feeMapDigest, feeMapDigest(this.minimumFees))) {
       return "FeeMapDigestMismatch";
@@ -102,6 +130,7 @@ export class Ledger {
     };
     this.blocks.push(block);
     this.#outputs.push(...outputs);
+    this.proofs?.append(outputs);
     return block;
   }
 

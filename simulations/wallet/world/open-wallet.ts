@@ -5,7 +5,6 @@ import {
   restoreWallet,
 } from "../../../packages/wallet/sdk/src/wallet/restore-wallet.ts";
 import { EventHub } from "../../../packages/wallet/sdk/src/wallet/wallet-events.ts";
-import { bareSigner } from "../bare-signer.ts";
 import { FOG_RESOLVER } from "./fog-resolver.ts";
 import { PlainRecords } from "./plain-records.ts";
 import type { World } from "./world.ts";
@@ -48,5 +47,11 @@ export function openHelperWallet(world: World, account: AccountKey, parts: Parti
     },
   };
   const records = new PlainRecords("helper").open();
-  return openSimulatedWallet(world, { account, signer: bareSigner(account), access, records, ...parts });
+  return openSimulatedWallet(world, {
+    account,
+    signer: world.createSigner(account),
+    access,
+    records,
+    ...parts,
+  });
 }

@@ -1,8 +1,11 @@
 import type { AccountKey, PublicAddress } from "@mobilecoin-ts/account";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Clock } from "@mobilecoin-ts/runtime";
-import type { Tx, TxOut, TxPrefix } from "@mobilecoin-ts/transaction";
+import type { TransactionSigner } from "@mobilecoin-ts/sdk";
+import { blockVersion, type Tx, type TxOut, type TxPrefix } from "@mobilecoin-ts/transaction";
+import { localSigner } from "../../../packages/wallet/sdk/src/signing/transaction-signer.ts";
 import { FuzzRandom } from "../../fuzz/random.ts";
+import { bareSigner } from "../bare-signer.ts";
 import { History } from "../oracle/history.ts";
 import { describeOutputs, fingerprintOf } from "../oracle/read-ledger.ts";
 import type { Plan } from "../plan.ts";
@@ -11,6 +14,7 @@ import { ADVERSARY_COINS } from "./fixtures.ts";
 import { Fog } from "./fog.ts";
 import { feesOf, Ledger } from "./ledger.ts";
 import { ACCOUNT, FOG_ACCOUNT, type Holder } from "./parties.ts";
+import { ProofChecker } from "./proof-checker.ts";
 
 /** The shared state of one run: time, randomness, the network, and the record of what happened. */
 export class World {
@@ -22,7 +26,7 @@ export class World {
    */
   readonly bytes: RandomBytes;
   readonly clock: Clock;
-  readonly ledger = new Ledger();
+  readonly ledger: Ledger;
   readonly history = new History();
   readonly faults: Faults;
   readonly fog: Fog | undefined;
@@ -46,6 +50,8 @@ export class World {
     this.plan = plan;
     this.random = new FuzzRandom(seed, 1);
     this.bytes = (length) => entropy.bytes(length);
+    this.ledger = new Ledger(plan.hasRealProofs ? new ProofChecker() : undefined);
+    if (plan.features.has("upgrade")) this.ledger.blockVersion = blockVersion(3);
     this.faults = new Faults(plan.faults, new FuzzRandom(seed, 3));
     this.fog = plan.hasFog ? new Fog(this.ledger, this.faults) : undefined;
     this.account = plan.hasFog ? FOG_ACCOUNT : ACCOUNT;
@@ -72,6 +78,11 @@ export class World {
 
   addressOf({ subaddress, address }: Holder): PublicAddress {
     return subaddress === undefined ? address : this.account.subaddress(subaddress);
+  }
+
+  /** Returns a signer that computes proofs only if the ledger checks them. The SDK treats it as an external signer. */
+  createSigner(account: AccountKey): TransactionSigner {
+    return this.plan.hasRealProofs ? { sign: localSigner(account, this.bytes).sign } : bareSigner(account);
   }
 
   /** Waits for a random time of at most `blocks` block intervals. */
