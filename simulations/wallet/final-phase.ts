@@ -3,6 +3,7 @@ import { isGift } from "./actors/invoices.ts";
 import { payAndConfirm } from "./actors/payments.ts";
 import { recordEntries, recordLookups } from "./actors/read-entries.ts";
 import { recover } from "./actors/recovery.ts";
+import { payRow } from "./actors/series.ts";
 import { KEY_ERROR_CODES, type Session } from "./actors/session.ts";
 import type { TransferIntent } from "./oracle/intent.ts";
 import { TOP_UP_COINS } from "./world/fixtures.ts";
@@ -27,9 +28,10 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
   await world.clock.sleep(world.blockMs);
   let isToppedUp = false;
   const payWithRetries = async (session: Session, intent: TransferIntent) => {
+    const pay = invoices.series.includes(intent) ? payRow : payAndConfirm;
     let code: string | undefined;
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      code = await payAndConfirm(session, invoices, intent);
+      code = await pay(session, invoices, intent);
       if (
         (code === "IdempotencyKeyContested" && attempt === 0) ||
         (code === "UnknownOutput" && isGift(intent))
@@ -46,7 +48,7 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
     }
     session.fail("blocked", `"${intent.key}" still fails with ${code} after faults have stopped`);
   };
-  for (const intent of invoices.keyed) {
+  for (const intent of [...invoices.keyed, ...invoices.series]) {
     await (isGift(intent) ? cast.pickSpender() : cast.pickSigner()).run((session) =>
       payWithRetries(session, intent),
     );

@@ -16,6 +16,7 @@ import {
 import type { Program } from "./actors/program.ts";
 import { recordEntries } from "./actors/read-entries.ts";
 import { recover } from "./actors/recovery.ts";
+import { paySeries } from "./actors/series.ts";
 import type { Session } from "./actors/session.ts";
 import { acceptOffer, makeOffer } from "./actors/swaps.ts";
 import { startObserver } from "./adversaries/observer.ts";
@@ -77,6 +78,7 @@ function operationsOf(cast: Cast): Action[] {
     equalAmounts: [() => payEqualAmounts(cast)],
     exactAttempt: [bySigner(submitOneAttempt)],
     waiting: [() => discardWaiting(cast)],
+    series: [() => paySeries(cast)],
     gifts: [() => exchangeGift(cast)],
     swaps: [() => (random.once(3) ? makeOffer(cast) : acceptOffer(cast))],
     offline: [() => watcher && run(watcher, payOffline)],

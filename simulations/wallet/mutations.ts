@@ -273,6 +273,42 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
+    // A Fog wallet skips a position of the series whose payment it cannot see.
+    name: "series-skips-hidden",
+    violates: "brokenSeries",
+    edits: [
+      {
+        file: `${SDK}/payments/evidence/series.ts`,
+        find: "throw seriesUnscanned(blockIndex);",
+        replace: "continue;",
+      },
+    ],
+  },
+  {
+    // The wallet moves to the next position of the series before its transaction has landed.
+    name: "series-advances-early",
+    violates: "brokenSeries",
+    edits: [
+      {
+        file: `${SDK}/payments/evidence/series.ts`,
+        find: "this.#positions.set(name, position);",
+        replace: "this.#positions.set(name, position + 1);",
+      },
+    ],
+  },
+  {
+    // A payment that lost its position is rebuilt without the caller's approval.
+    name: "series-authorizes-once",
+    violates: "brokenSeries",
+    edits: [
+      {
+        file: `${SDK}/payments/plan/drafter.ts`,
+        find: "await intent.authorize?.(payment, outputs);",
+        replace: "if (!record.hasCollided) await intent.authorize?.(payment, outputs);",
+      },
+    ],
+  },
+  {
     // A ring is sorted, but its membership proofs keep their original order.
     name: "unsorted-proofs",
     violates: "invalidTransaction",

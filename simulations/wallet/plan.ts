@@ -45,6 +45,7 @@ const FEATURE_ODDS = {
   softReservations: 4,
   spendsUnverified: 3,
   upgrade: 10,
+  series: 10,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;
@@ -69,6 +70,8 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
   const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
   // If every transaction has real proofs, the `Wallet` class has no extra cost.
   if (hasRealProofs && random.once(4)) features.add("simpleWallet");
+  // A series matters most between devices, in particular if Fog cannot find the payments of one of them.
+  if (features.has("series") && !random.once(4)) features.add("secondDevice").add("nonFogFunds");
   if (!hasFog) features.delete("nonFogFunds");
   if (features.has("oldRelease")) features.delete("randomKeys");
   const faultOdds = random.pick([2, 4, 8]);
@@ -86,7 +89,7 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
       ...(has("nonFogFunds") ? NON_FOG_COINS : []),
       ...MAIN_COINS.slice(
         0,
-        has("merges", "swaps", "equalAmounts") ? 3 : has("waiting") ? 1 : 1 + random.below(3),
+        has("merges", "swaps", "equalAmounts", "series") ? 3 : has("waiting") ? 1 : 1 + random.below(3),
       ),
       ...(has("secondToken", "swaps") ? SECOND_TOKEN_COINS.slice(random.below(2)) : []),
       ...(has("payOptions") && random.once(2) ? SAVINGS_COINS : []),

@@ -61,6 +61,7 @@ export async function simulateWallet(
       entries: history.listings.flatMap(({ entries }) => entries).length,
       lookups: history.lookups.length,
       discardedWaiting: history.cancelled.length,
+      authorizations: history.authorizations.length,
       crashes: history.crashes,
       faults: world.faults.count,
     },

@@ -28,6 +28,8 @@ const MEMOS: readonly NonNullable<PayOptions["memos"]>[] = [
 export class Invoices {
   /** The intents that have idempotency keys. The programs compete to pay these intents. */
   readonly keyed: readonly TransferIntent[];
+  /** The intents that are paid as one series. Empty if the run has no series. */
+  readonly series: readonly TransferIntent[];
   readonly #world: World;
   #count = 0;
 
@@ -38,6 +40,9 @@ export class Invoices {
       const intent = this.create("order", this.#payees());
       return plan.features.has("otherTerms") ? [intent, this.#withOtherTerms(intent)] : [intent];
     });
+    const length = plan.features.has("series") ? 2 + random.below(2) : 0;
+    this.series = Array.from({ length }, () => this.create("row", [random.pick(PAYEES)]));
+    world.history.series.push(...this.series);
   }
 
   pick(): TransferIntent {

@@ -1,17 +1,19 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { fogUserOf } from "../world/fog-hints.ts";
 import { UNTRACKED, VIEW_LOOKALIKE } from "../world/parties.ts";
 import type { Forgery, History, KeyErrorReport, Violation } from "./history.ts";
 import { fulfills } from "./intent.ts";
-import { type LedgerFacts, openOutput } from "./read-ledger.ts";
+import { type LedgerFacts, listOutputKeys, openOutput } from "./read-ledger.ts";
 
 /**
  * Checks that the wallet rejected an idempotency key only for a valid reason: either the key was already used with
- * different terms, or a view-key holder interfered in a way that is an accepted limitation.
+ * different terms, or its series has a payment that the wallet cannot find, or a view-key holder interfered in a way
+ * that is an accepted limitation.
  */
 export function* checkKeyErrors(history: History, facts: LedgerFacts): Iterable<Violation> {
   for (const report of history.keyErrors) {
-    if (isReused(report, history, facts)) continue;
+    if (isReused(report, history, facts) || hasHiddenPredecessor(report, history, facts)) continue;
     const forgeries = history.forgeries.filter(({ key }) => key === report.key);
     if (forgeries.some((forgery) => isAcceptedLimit(forgery, report, facts))) continue;
     yield {
@@ -28,6 +30,23 @@ function isReused(report: KeyErrorReport, history: History, { transactions }: Le
   const others = history.intentsOf(report.key).filter((intent) => intent !== report.intent);
   const landed = transactions.find((one) => others.some(({ terms }) => fulfills(one, terms)));
   return landed !== undefined && (isCertain || isUnscanned(landed.blockIndex, report));
+}
+
+/**
+ * Returns whether a payment of the series was contested because of an output that Fog cannot find, in a block that the
+ * wallet has not scanned. The output is a lock that the account built for the series, or a view-key holder's copy of it.
+ */
+function hasHiddenPredecessor(report: KeyErrorReport, history: History, { coins }: LedgerFacts): boolean {
+  if (report.code !== "IdempotencyKeyContested" || !history.series.some(({ key }) => key === report.key))
+    return false;
+  const built = listOutputKeys(history.authorizations.flatMap(({ prefix }) => prefix.outputs));
+  return coins.some(
+    ({ txOut, value, blockIndex }) =>
+      value === 0n &&
+      fogUserOf(txOut) === undefined &&
+      isUnscanned(blockIndex, report) &&
+      built.includes(bytesToHex(txOut.publicKey)),
+  );
 }
 
 /**

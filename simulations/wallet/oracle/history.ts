@@ -32,6 +32,7 @@ export type Property =
   | "wrongEntry"
   | "wrongLookup"
   | "wrongAttempt"
+  | "brokenSeries"
   | "invalidTransaction"
   | "unexpectedError";
 
@@ -135,6 +136,14 @@ export interface SummaryReport {
   readonly report: TxSummaryReport;
 }
 
+/** A call of the `authorize` callback for a payment of the series. */
+interface Authorization {
+  readonly by: string;
+  readonly prefix: TxPrefix;
+  /** The public keys of the outputs that the wallet had reported by then, in hex. */
+  readonly found: ReadonlySet<string>;
+}
+
 /** A transaction that the view-key holder created to interfere with an idempotency key. */
 export interface Forgery {
   readonly key: string;
@@ -157,6 +166,9 @@ export class History {
   readonly forgeries: Forgery[] = [];
   readonly listings: Listing[] = [];
   readonly lookups: LookupReport[] = [];
+  /** The payments that form the run's series. */
+  readonly series: TransferIntent[] = [];
+  readonly authorizations: Authorization[] = [];
   /** The payments that were discarded while they waited for change, and were not requested again. */
   readonly cancelled: TransferIntent[] = [];
   /** The payments of the `Wallet` class, which does not use its program's store. */

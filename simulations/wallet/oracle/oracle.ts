@@ -7,6 +7,7 @@ import { checkLookups } from "./check-lookups.ts";
 import { checkCancelled, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
 import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
 import { checkProofs } from "./check-proofs.ts";
+import { checkSeries } from "./check-series.ts";
 import { checkSummaries } from "./check-summaries.ts";
 import type { History, Violation } from "./history.ts";
 import { readLedger } from "./read-ledger.ts";
@@ -20,6 +21,7 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
     ...checkPaid(history, facts),
     ...checkVoid(history, facts),
     ...checkCancelled(history),
+    ...checkSeries(history, facts),
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
     ...checkPrivacy(history),
