@@ -1,15 +1,21 @@
 import { expect, test } from "vitest";
 import { describeRun } from "./describe-run.ts";
+import { planOf } from "./plan.ts";
 import { simulateWallet, type WalletSimulation } from "./simulate-wallet.ts";
 
 /** `npm run wallet-test` runs longer sweeps. */
 const SEEDS = 30;
+const REAL_PROOF_SEEDS = 3;
+
+function describeFailures(runs: readonly WalletSimulation[]): string {
+  const failures = runs.filter(({ violations }) => violations.length > 0);
+  return failures.map((run) => `seed ${run.seed} ${describeRun(run)}`).join("\n");
+}
 
 test("a sample of seeds violates no property, and each seed is reproducible", async () => {
   const runs: WalletSimulation[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) runs.push(await simulateWallet(seed));
-  const failures = runs.filter(({ violations }) => violations.length > 0);
-  expect(failures.map((run) => `seed ${run.seed} ${describeRun(run)}`).join("\n")).toBe("");
+  expect(describeFailures(runs)).toBe("");
 
   const missing = [
     "landed",
@@ -20,8 +26,19 @@ test("a sample of seeds violates no property, and each seed is reproducible", as
     "entries",
     "lookups",
     "faults",
+    "authorizations",
   ].filter((name) => runs.every(({ counts }) => !counts[name]));
   expect(missing).toEqual([]);
 
   for (const run of runs.slice(0, 4)) expect(await simulateWallet(run.seed)).toEqual(run);
+}, 120_000);
+
+test("the consensus rules accept the wallets' real signatures and proofs, with and without Fog", async () => {
+  const runs: WalletSimulation[] = [];
+  for (let seed = 1; seed <= REAL_PROOF_SEEDS; seed++)
+    runs.push(await simulateWallet(seed, { hasRealProofs: true }));
+  expect(describeFailures(runs)).toBe("");
+
+  const validated = runs.filter(({ counts }) => (counts.validated ?? 0) > 0);
+  expect(new Set(validated.map(({ seed }) => planOf(seed, true).hasFog))).toEqual(new Set([false, true]));
 }, 120_000);
