@@ -27,7 +27,6 @@ const entries = {
   bench: ["bench/main.ts"],
   fuzz: ["simulations/fuzz/main.ts"],
   "kill-test": ["simulations/kill-test.ts"],
-  "payment-test": ["simulations/payment-test.ts"],
   "fog-test": ["simulations/fog-test.ts"],
   simulate: ["simulations/simulate.ts"],
   "wallet-test": ["simulations/wallet-test.ts"],
