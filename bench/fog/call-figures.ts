@@ -5,9 +5,10 @@ import { join } from "node:path";
 import { createDevelopmentRoot } from "@mobilecoin-ts/attestation";
 import { startFogView } from "@mobilecoin-ts/fog-view";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { MetricsRegistry, silentLogger, sleep } from "@mobilecoin-ts/service";
+import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { TestIngest } from "../../packages/fog/view/src/testing/test-fog.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { CallLoad } from "./call-client.ts";
 import type { Figure } from "./figure.ts";
 import { readUsage } from "./process-usage.ts";
@@ -34,7 +35,7 @@ export async function callFigures(connections: number): Promise<Figure[]> {
       throw error;
     },
   });
-  while (!server.isReady()) await sleep(50);
+  await waitUntil("the server", () => server.isReady());
   using client = fork(new URL("./call-client.ts", import.meta.url), { serialization: "advanced" });
   const address = {
     responderId: server.responderId,

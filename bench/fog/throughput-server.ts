@@ -1,9 +1,9 @@
 /** The Fog view deployment that `throughputFigures` measures. It runs until its parent process disconnects. */
+
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { createDevelopmentRoot } from "@mobilecoin-ts/attestation";
 import type { ShardServer } from "@mobilecoin-ts/fog-shards";
 import { startFogView, startViewRouter, startViewStore } from "@mobilecoin-ts/fog-view";
@@ -11,6 +11,7 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { TestIngest } from "../../packages/fog/view/src/testing/test-fog.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 
 /** The details that a client needs to connect to the deployment. */
 export interface ServerAddress {
@@ -51,7 +52,7 @@ const options = () =>
 
 async function ready(starting: Promise<ShardServer>): Promise<ShardServer> {
   const server = parts.use(await starting);
-  while (!server.isReady() && process.connected) await sleep(50);
+  await waitUntil("the server", () => server.isReady() || !process.connected);
   return server;
 }
 

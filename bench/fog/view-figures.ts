@@ -4,6 +4,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { TestIngest } from "../../packages/fog/view/src/testing/test-fog.ts";
 import { testSite } from "../../packages/fog/view/src/testing/test-site.ts";
 import { ViewWallet } from "../../packages/fog/view/src/testing/view-wallet.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { Figure } from "./figure.ts";
 
 const RECORDS_A_BLOCK = 1000;
@@ -29,7 +30,7 @@ export async function viewFigures(records: number, seconds: number): Promise<Fig
   using site = await testSite();
   const listen = new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/");
   await using view = await startFogView({ ...site, mapCapacity: 2 * records, database, listen });
-  while (!view.isReady()) await new Promise((resolve) => setTimeout(resolve, 20));
+  await waitUntil("the view server", () => view.isReady());
 
   const wallets = await Promise.all(Array.from({ length: WALLETS }, () => ViewWallet.connect(view)));
   const end = performance.now() + seconds * 1000;

@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { sleep } from "@mobilecoin-ts/runtime";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { startWalletService, type WalletEngine, type WalletService } from "@mobilecoin-ts/wallet-service";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { StoredLedger } from "./stored-ledger.ts";
 
 export const MOB = 10n ** 12n;
@@ -36,5 +36,5 @@ export async function waitUntilSynced(
   const { blockCount } = await ledger.networkState();
   const isSynced = ({ isSynced, syncedBlockCount } = engine.syncStatus) =>
     isSynced && syncedBlockCount >= blockCount;
-  while (!isSynced()) await sleep(interval);
+  await waitUntil("the service to sync", isSynced, { intervalMs: interval });
 }

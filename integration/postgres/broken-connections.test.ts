@@ -9,13 +9,13 @@ import { PostgresServer, type PostgresServerOptions } from "@mobilecoin-ts/servi
 import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { afterAll, beforeAll, describe, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { startRelay } from "../../testkit/network/relay.ts";
 import {
   hasPostgres,
   type TemporaryPostgres,
   temporaryPostgres,
 } from "../../testkit/postgres/temporary-postgres.ts";
 import { hasPgBouncer, startPgBouncer } from "./pgbouncer.ts";
-import { startRelay } from "./relay.ts";
 
 const LOST = { code: "ConnectionLost", retryable: true };
 const SILENT = { ...LOST, cause: { message: "the server stopped responding" } };

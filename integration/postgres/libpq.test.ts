@@ -14,12 +14,12 @@ import { promisify } from "node:util";
 import { PostgresError, PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { startRelay } from "../../testkit/network/relay.ts";
 import {
   hasPostgres,
   postgresProgram,
   temporaryPostgres,
 } from "../../testkit/postgres/temporary-postgres.ts";
-import { startRelay } from "./relay.ts";
 
 type Variables = Readonly<Record<string, string>>;
 type Case = readonly [url: string, outcome: string, env?: Variables];

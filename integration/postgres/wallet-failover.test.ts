@@ -16,8 +16,8 @@ import {
   synced,
 } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { readLedger } from "../../testkit/bookkeeper/read-ledger.ts";
+import { type Relay, startRelay } from "../../testkit/network/relay.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
-import { type Relay, startRelay } from "./relay.ts";
 
 /** Withdrawal N loses its service after N writes to the database. */
 const WITHDRAWALS = 6;

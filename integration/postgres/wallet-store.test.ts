@@ -24,13 +24,13 @@ import { LeasedConnection } from "../../packages/wallet/service/src/database/pos
 import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
 import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
 import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { startRelay } from "../../testkit/network/relay.ts";
 import {
   hasPostgres,
   type TemporaryPostgres,
   temporaryPostgres,
 } from "../../testkit/postgres/temporary-postgres.ts";
 import { extractArchive } from "../released.ts";
-import { startRelay } from "./relay.ts";
 
 /** A lease that does not expire or need renewal during a test. */
 const LONG_LEASE_MS = 3_600_000;

@@ -8,12 +8,12 @@ import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
 import { startReportServer } from "@mobilecoin-ts/fog-report";
 import { startFogView } from "@mobilecoin-ts/fog-view";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { sleep } from "@mobilecoin-ts/runtime";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { authorityFolder, sealFolder } from "../../packages/devnet/src/data-directory.ts";
 import { LiveBlocks } from "../../packages/devnet/src/fog/live-blocks.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { Host } from "./haproxy.ts";
 import type { SlowLink } from "./slow-link.ts";
 
@@ -93,7 +93,7 @@ export async function startFogOperator(
     });
     ledgers.push(parts.use(ledger));
   }
-  for (const server of [...views, ...ledgers]) while (!server.isReady()) await sleep(50);
+  for (const server of [...views, ...ledgers]) await waitUntil("a Fog server", () => server.isReady());
 
   const running = parts.move();
   return {

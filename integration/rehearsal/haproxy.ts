@@ -2,11 +2,12 @@
  * HAProxy with the paths, cookies, timeouts and handshake limit of the public services' ingresses. The facts come from
  * the charts in `.internal-ci/helm` of mobilecoinfoundation/mobilecoin.
  */
+
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { sleep } from "@mobilecoin-ts/runtime";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 
 export const hasHaproxy = spawnSync("haproxy", ["-v"]).status === 0;
 
@@ -71,11 +72,11 @@ export async function startHaproxy(directory: string, pem: string, hosts: readon
   });
   closeSync(log);
   const exited = once(child, "exit");
-  while (!hosts.every(({ socketPath }) => existsSync(socketPath))) {
+  await waitUntil("HAProxy's sockets", () => {
     if ((child.exitCode ?? child.signalCode) !== null)
       throw new Error("HAProxy did not start; see its output above");
-    await sleep(20);
-  }
+    return hosts.every(({ socketPath }) => existsSync(socketPath));
+  });
   return {
     readLog: () =>
       Array.from(

@@ -71,7 +71,7 @@ export async function exchangeDay({
     } while (stopsAt === undefined || findViolations(false).every(({ property }) => property !== stopsAt));
     return false;
   };
-  const background = Promise.all([clock.run(stop.signal), network.run(stop.signal)]);
+  const background = Promise.all([clock.runInSteps(stop.signal), network.run(stop.signal)]);
   let isComplete = false;
   try {
     isComplete = await Promise.race([schedule.run().then(() => true), watch()]);

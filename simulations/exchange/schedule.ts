@@ -1,4 +1,5 @@
 /** The phases of a run: opening, a trading day with faults, drills, and closing on a healthy network. */
+import { pause } from "@mobilecoin-ts/runtime";
 import type { FuzzRandom } from "../fuzz/random.ts";
 import { Biller, STORIES } from "./actors/biller.ts";
 import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
@@ -233,7 +234,7 @@ export class Schedule {
   async #every(intervalMs: number, signal: AbortSignal, task: () => Promise<unknown>): Promise<void> {
     while (!signal.aborted) {
       await attempt(task());
-      await this.#world.clock.sleep(intervalMs, signal);
+      await pause(this.#world.clock, intervalMs, signal);
     }
   }
 }

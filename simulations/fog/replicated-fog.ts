@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { type Devnet, type FogConnection, openFog } from "@mobilecoin-ts/devnet";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
@@ -9,6 +8,7 @@ import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { authorityFolder, sealFolder } from "../../packages/devnet/src/data-directory.ts";
 import { readFogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 
 const MAP_CAPACITY = 2 ** 17;
 const POLL_INTERVAL_MS = 50;
@@ -40,11 +40,10 @@ class ReplicaPair implements AsyncDisposable {
   async #startAt(index: number, listen: ServiceUri): Promise<void> {
     const store = await this.#start(listen);
     this.#stores[index] = store;
-    const deadline = performance.now() + READY_TIMEOUT_MS;
-    while (!store.isReady()) {
-      if (performance.now() > deadline) throw new Error(`the store at ${store.uri} did not become ready`);
-      await sleep(POLL_INTERVAL_MS);
-    }
+    await waitUntil(`the store at ${store.uri}`, () => store.isReady(), {
+      intervalMs: POLL_INTERVAL_MS,
+      timeoutMs: READY_TIMEOUT_MS,
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

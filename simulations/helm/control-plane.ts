@@ -2,14 +2,15 @@
  * A temporary Kubernetes control plane on loopback. Its programs get a dedicated home directory and kubeconfig, and inherit
  * only `PATH`, so they cannot reach a cluster that the developer has configured.
  */
+
 import { execFile, spawn } from "node:child_process";
 import { generateKeyPairSync, randomUUID } from "node:crypto";
 import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { fixedDelays, retry } from "@mobilecoin-ts/service";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { eventually } from "../../testkit/time/wait-until.ts";
 import { ROOT } from "../deployment/paths.ts";
 
 export const PROGRAMS = ["helm", "kubectl", "etcd", "kube-apiserver", "kube-controller-manager"];
@@ -84,8 +85,7 @@ export class ControlPlane implements AsyncDisposable {
 
   /** Retries a function until the control plane has caught up. */
   eventually<T>(attempt: () => Promise<T>): Promise<T> {
-    const policy = { delays: fixedDelays(2_000), maxAttempts: 60, jitter: false };
-    return retry(attempt, policy, { signal: this.#signal });
+    return eventually(attempt, { intervalMs: 2_000, timeoutMs: 120_000, signal: this.#signal });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

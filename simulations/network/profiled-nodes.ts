@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 import { temporaryDirectory } from "./cleanup.ts";
 import { type NodeProgram, OUR_PROGRAM } from "./node-programs.ts";
 import { listProcessTree, sum } from "./process-tree.ts";
@@ -126,11 +126,8 @@ export class NodeProfiler implements Disposable {
     const files = this.#processes.map(({ pid }) => this.#path(pid, extension));
     for (const file of files) rmSync(file, { force: true });
     for (const { pid } of this.#processes) process.kill(pid, "SIGUSR2");
-    const deadline = performance.now() + TIMEOUT_MS;
-    while (!files.every((file) => existsSync(file))) {
-      if (performance.now() > deadline) throw new Error("a node did not respond to the profiling signal");
-      await sleep(20);
-    }
+    const haveResponded = () => files.every((file) => existsSync(file));
+    await waitUntil("the nodes to respond to the profiling signal", haveResponded, { timeoutMs: TIMEOUT_MS });
     return files.map((file) => readFileSync(file, "utf8"));
   }
 }

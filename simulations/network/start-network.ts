@@ -5,11 +5,11 @@ import { closeSync, cpSync, mkdirSync, openSync, readFileSync, writeFileSync } f
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { startRelay } from "../../testkit/network/relay.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
 import { cleanUpOnExit, temporaryDirectory } from "./cleanup.ts";
-import { openDelayedLink } from "./delayed-link.ts";
 import { BLOCK_VERSION } from "./fixture.ts";
 import { CHAIN_ID, ENCLAVE_CSS } from "./node-client.ts";
 import type { NodeProgram } from "./node-programs.ts";
@@ -76,7 +76,8 @@ export async function startNetwork(options: NetworkOptions): Promise<RunningNetw
   }));
   const nodes: RunningNode[] = [];
   for (const plan of plans) {
-    if (rttMs > 0) resources.use(await openDelayedLink(plan.publicPort, plan.peerPort, rttMs));
+    if (rttMs > 0)
+      resources.use(await startRelay(plan.peerPort, { port: plan.publicPort, roundTripMs: rttMs }));
     cpSync(ledger, join(plan.directory, "ledger"), { recursive: true });
     writeNetworkFile(
       plan,
@@ -162,17 +163,18 @@ async function startNode(
 }
 
 async function waitUntilListening(node: RunningNode, port: number): Promise<void> {
-  const deadline = performance.now() + START_LIMIT_MS;
-  while (performance.now() < deadline) {
+  const isListening = async (): Promise<boolean> => {
     node.assertRunning();
     const socket = connect(port, HOST);
-    const isListening = await once(socket, "connect").then(
+    const isConnected = await once(socket, "connect").then(
       () => true,
       () => false,
     );
     socket.destroy();
-    if (isListening) return;
-    await sleep(200);
-  }
-  throw new Error(`a node did not listen on ${node.address} within ${START_LIMIT_MS / 1000} seconds`);
+    return isConnected;
+  };
+  await waitUntil(`a node to listen on ${node.address}`, isListening, {
+    intervalMs: 200,
+    timeoutMs: START_LIMIT_MS,
+  });
 }

@@ -1,3 +1,4 @@
+import { VirtualClock } from "../../testkit/time/virtual-clock.ts";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { Cast } from "./actors/cast.ts";
 import { payWithOldRelease } from "./actors/old-release.ts";
@@ -7,7 +8,6 @@ import type { Violation } from "./oracle/history.ts";
 import { findViolations } from "./oracle/oracle.ts";
 import { describePlan, planOf } from "./plan.ts";
 import { useDeterministicGlobals } from "./world/deterministic-globals.ts";
-import { Scheduler } from "./world/scheduler.ts";
 import { World } from "./world/world.ts";
 
 /** The time limit for a run, in virtual time. Exceeding it indicates that a call never returned. */
@@ -29,7 +29,7 @@ export async function simulateWallet(
   { hasRealProofs = false } = {},
 ): Promise<WalletSimulation> {
   const plan = planOf(seed, hasRealProofs);
-  const clock = new Scheduler();
+  const clock = new VirtualClock();
   using _globals = useDeterministicGlobals(clock, new FuzzRandom(seed, 4));
   const world = new World(seed, plan, clock);
   const { history, ledger } = world;

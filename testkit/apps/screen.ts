@@ -1,6 +1,7 @@
 // biome-ignore-all lint/performance/useDomNodeTextContent: tests read the text as it is rendered
-import { setTimeout as sleep } from "node:timers/promises";
+
 import type { Driver } from "../browser/driver.ts";
+import { waitUntil } from "../time/wait-until.ts";
 
 /** The elements that have each ARIA role in the web apps. */
 const ROLES = {
@@ -117,18 +118,21 @@ export class Screen {
    * @throws Error with the page's text if the timeout passes
    */
   async until<T>(what: string, check: () => Promise<T | undefined | false>): Promise<T> {
-    const deadline = performance.now() + TIMEOUT_MS;
     let cause: unknown;
-    while (performance.now() < deadline) {
-      const result = await check().catch((error: unknown) => {
+    const tolerantCheck = () =>
+      check().catch((error: unknown) => {
         cause = error;
         return undefined;
       });
-      if (result !== undefined && result !== false) return result;
-      await sleep(POLL_MS);
+    try {
+      return await waitUntil<T>(what, tolerantCheck, { intervalMs: POLL_MS, timeoutMs: TIMEOUT_MS });
+    } catch {
+      const text = await this.driver.evaluate(
+        () => document.body.innerText.replace(/\s*\n\s*/g, " | "),
+        null,
+      );
+      throw new Error(`timed out waiting for ${what}; the page shows: ${text}`, { cause });
     }
-    const text = await this.driver.evaluate(() => document.body.innerText.replace(/\s*\n\s*/g, " | "), null);
-    throw new Error(`timed out waiting for ${what}; the page shows: ${text}`, { cause });
   }
 
   /** Presses an element. Throws if the press had no effect because the layout shifted, so that it can be retried. */

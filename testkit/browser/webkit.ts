@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { Builder, By, type WebDriver } from "selenium-webdriver";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { waitUntil } from "../time/wait-until.ts";
 import { callOf, type Driver, type Engine, WINDOW } from "./driver.ts";
 
 const START_TIMEOUT_MS = 120_000;
@@ -84,6 +84,6 @@ async function stop(child: ChildProcess): Promise<void> {
 
 async function waitForServer(url: string): Promise<void> {
   const signal = AbortSignal.timeout(START_TIMEOUT_MS);
-  while (!(await fetch(`${url}/status`, { signal }).catch(() => undefined))?.ok)
-    await sleep(50, null, { signal });
+  const isReady = async () => (await fetch(`${url}/status`, { signal }).catch(() => undefined))?.ok;
+  await waitUntil("the WebKit driver", isReady, { intervalMs: 50, signal });
 }

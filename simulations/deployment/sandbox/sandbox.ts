@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { eventually } from "../../../testkit/time/wait-until.ts";
 import { LOGS } from "../paths.ts";
 import { Network } from "./network.ts";
 
@@ -57,18 +57,18 @@ export class Sandbox {
   }
 
   /** Retries a function until it no longer throws, and returns its result. Reports a long wait with its last error. */
-  async eventually<T>(attempt: () => T | Promise<T>): Promise<T> {
+  eventually<T>(attempt: () => T | Promise<T>): Promise<T> {
     const id = Symbol();
-    for (let attempts = 1; ; attempts++) {
+    let failures = 0;
+    const reportedAttempt = async (): Promise<T> => {
       try {
-        const result = await attempt();
-        this.#waiting.delete(id);
-        return result;
+        return await attempt();
       } catch (error) {
         this.#waiting.set(id, reasonOf(error));
-        if (attempts % 120 === 0) this.progress(`still waiting: ${reasonOf(error)}`);
+        if (++failures % 120 === 0) this.progress(`still waiting: ${reasonOf(error)}`);
+        throw error;
       }
-      await sleep(RETRY_MS);
-    }
+    };
+    return eventually(reportedAttempt, { intervalMs: RETRY_MS }).finally(() => this.#waiting.delete(id));
   }
 }

@@ -1,8 +1,8 @@
 import { type Client, ConnectError, createClient } from "@connectrpc/connect";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
+import type { VirtualClock } from "../../../testkit/time/virtual-clock.ts";
 import type { Endpoints, MortalService } from "./mortal-service.ts";
-import type { StepClock } from "./step-clock.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
 /** The error for a failed API request. If the code is `NoResponse`, the request may or may not have taken effect. */
@@ -37,7 +37,7 @@ type Api = "v1" | "v2" | "http" | "grpc" | "gateway";
 interface ClientContext {
   readonly service: MortalService;
   readonly network: UnreliableNetwork;
-  readonly clock: StepClock;
+  readonly clock: VirtualClock;
   count(event: string): void;
 }
 

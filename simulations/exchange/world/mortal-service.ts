@@ -10,11 +10,11 @@ import type { Connection } from "../../../packages/wallet/service/src/database/p
 import { RecordStore } from "../../../packages/wallet/service/src/database/record-store.ts";
 import { openEngineOn } from "../../../packages/wallet/service/src/engine/open-engine.ts";
 import { serveEngine } from "../../../packages/wallet/service/src/run/serve-engine.ts";
+import type { VirtualClock } from "../../../testkit/time/virtual-clock.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { bareSigner } from "../../wallet/bare-signer.ts";
 import { MortalProcess } from "../../wallet/mortal-process.ts";
 import type { Step } from "./fog.ts";
-import type { StepClock } from "./step-clock.ts";
 import { dropDerivedTables, PASSPHRASE, restore, type Storage } from "./storage.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
@@ -43,7 +43,7 @@ export interface Endpoints {
 
 interface Options {
   readonly network: UnreliableNetwork;
-  readonly clock: StepClock;
+  readonly clock: VirtualClock;
   readonly random: FuzzRandom;
   readonly storage: Storage;
   /** The directory that contains the service's lock and backups. A standby instance waits until this lock is released. */
@@ -159,7 +159,7 @@ export class MortalService {
     const clock: Clock = {
       now: () => START_TIME + shared.now(),
       sleep: (ms, abort) =>
-        shared.sleep(ms, abort).then(() => (process.isDead ? new Promise(() => {}) : undefined)),
+        shared.sleep(ms, abort).finally(() => (process.isDead ? new Promise(() => {}) : undefined)),
     };
     resources.adopt(await waitForFolder(directory, { clock }), (lock) => lock.close());
     const connection = makeMortal(await shared.hold(storage.connect(resources)), process, shared);
@@ -186,7 +186,7 @@ export class MortalService {
 }
 
 /** Returns a connection whose process may crash before or after each transaction. Its calls then never return. */
-function makeMortal(connection: Connection, process: MortalProcess, clock: StepClock): Connection {
+function makeMortal(connection: Connection, process: MortalProcess, clock: VirtualClock): Connection {
   const whileAlive = async <T>(start: () => Promise<T>): Promise<T> => {
     const [outcome] = process.isDead ? [] : await Promise.allSettled([clock.hold(start())]);
     if (outcome === undefined || process.isDead) return new Promise(() => {});

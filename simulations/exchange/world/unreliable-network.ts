@@ -1,6 +1,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { pause } from "@mobilecoin-ts/runtime";
 import {
   type Clock,
   type FogAccess,
@@ -99,7 +100,7 @@ export class UnreliableNetwork {
   /** Closes a block every second until `signal` aborts. */
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await this.#clock.sleep(BLOCK_INTERVAL_MS, signal);
+      await pause(this.#clock, BLOCK_INTERVAL_MS, signal);
       this.closeBlock();
     }
   }

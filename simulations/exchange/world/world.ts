@@ -1,11 +1,11 @@
 import type { FogInfo, PublicAddress } from "@mobilecoin-ts/account";
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { VirtualClock } from "../../../testkit/time/virtual-clock.ts";
 import { FuzzRandom } from "../../fuzz/random.ts";
 import { ApiClient, ApiError, attempt } from "./api-client.ts";
 import { MortalService, OPERATOR_KEY } from "./mortal-service.ts";
 import { COLD, EXCHANGE_ACCOUNTS, type Party } from "./parties.ts";
 import { Records } from "./records.ts";
-import { StepClock } from "./step-clock.ts";
 import type { Storage } from "./storage.ts";
 import { UnreliableNetwork } from "./unreliable-network.ts";
 
@@ -52,7 +52,7 @@ export class NotYet {
 
 /** The state that the actors of one run share. */
 export class World {
-  readonly clock = new StepClock();
+  readonly clock = new VirtualClock();
   readonly network: UnreliableNetwork;
   readonly service: MortalService;
   readonly api = new ApiClient(this, OPERATOR_KEY);

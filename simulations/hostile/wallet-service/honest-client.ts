@@ -5,6 +5,7 @@ import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { WebSocket } from "ws";
+import { waitUntil } from "../../../testkit/time/wait-until.ts";
 import type { TargetService } from "./target-service.ts";
 
 const PAUSE_MS = 250;
@@ -50,12 +51,12 @@ export async function useHonestly(
   feed.on("error", () => feed.terminate());
 
   const awaitDeposit = async (text: string): Promise<void> => {
-    const deadline = performance.now() + PAYMENT_TIMEOUT_MS;
-    while (!deposits.includes(text)) {
+    const hasArrived = (): boolean => {
+      if (deposits.includes(text)) return true;
       if (feed.readyState !== WebSocket.OPEN) throw new Error("the WebSocket was closed");
-      if (performance.now() > deadline) throw new Error("a deposit did not arrive on the WebSocket");
-      await sleep(20);
-    }
+      return false;
+    };
+    await waitUntil("a deposit on the WebSocket", hasArrived, { timeoutMs: PAYMENT_TIMEOUT_MS });
   };
   const read = async (): Promise<void> => {
     for (const [name, request] of Object.entries(reads)) {
