@@ -190,7 +190,7 @@ export function checkLayers(root: string): string[] {
   const imports = new Map(packages.map(({ name }) => [name, new Set<string>()]));
   const breaches = packages.flatMap((own) =>
     readdirSync(join(root, own.folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile() && entry.name.endsWith(".ts"))
+      .filter((entry) => entry.isFile() && /\.tsx?$/.test(entry.name))
       .map((entry) => relative(root, join(entry.parentPath, entry.name)).replaceAll("\\", "/"))
       .filter((path) => !path.includes("/node_modules/") && !path.includes("/src/kernel/"))
       .flatMap((path) => {

@@ -1,0 +1,64 @@
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+import { checkDirectories, forbiddenReferencesIn } from "./directories.ts";
+
+const checkImport = (from: string, to: string): string[] =>
+  forbiddenReferencesIn({ path: `${from}/a.ts`, source: `import { b } from "../${to}/b.ts";` });
+
+test.each([
+  ["bench", "bench"],
+  ["bench", "testkit"],
+  ["integration", "deploy"],
+  ["simulations", "conformance"],
+  ["testkit", "scripts"],
+  ["testkit", "packages"],
+  ["scripts", "deploy"],
+  ["packages", "scripts/kernel"],
+])("lets %s import %s", (from, to) => {
+  expect(checkImport(from, to)).toEqual([]);
+});
+
+test.each([
+  ["bench", "integration"],
+  ["integration", "simulations"],
+  ["simulations", "bench"],
+  ["testkit", "simulations"],
+  ["scripts", "testkit"],
+  ["deploy", "scripts"],
+  ["conformance", "testkit"],
+  ["packages", "testkit"],
+  ["packages", "scripts"],
+  ["apps", "testkit"],
+  ["examples", "testkit"],
+])("rejects an import by %s from %s", (from, to) => {
+  expect(checkImport(from, to)).toEqual([
+    `${from}/a.ts refers to ${to}/b.ts, but ${from} may not depend on ${to}`,
+  ]);
+});
+
+const WORKER = "../simulations/worker.ts";
+
+test.each([
+  `await import("${WORKER}")`,
+  `new Worker(new URL("${WORKER}", import.meta.url))`,
+  `new URL(\n  \`${WORKER}\`,\n  import.meta.url,\n)`,
+  `fork(join(import.meta.dirname, "${WORKER}"))`,
+])("rejects the reference in %j", (source) => {
+  expect(forbiddenReferencesIn({ path: "bench/a.ts", source })).toHaveLength(1);
+});
+
+test.each(["a.ts", "a.tsx", "a.mjs"])("checks files like %s", (name) => {
+  using root = mkdtempDisposableSync(join(tmpdir(), "directories-"));
+  mkdirSync(join(root.path, "apps"));
+  writeFileSync(join(root.path, "apps", name), 'import "../testkit/b.ts";');
+  expect(checkDirectories(root.path)).toEqual([
+    expect.stringContaining(`apps/${name} refers to testkit/b.ts`),
+  ]);
+});
+
+test("passes in this repository", () => {
+  expect(checkDirectories(fileURLToPath(new URL("../..", import.meta.url)))).toEqual([]);
+});

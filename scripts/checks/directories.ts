@@ -1,0 +1,56 @@
+/**
+ * Enforces the direction of imports between top-level directories. Product code must not depend on test code, and the
+ * test suites share code only through the test kit. See layers.ts for the rules between packages.
+ */
+import { globSync, readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { importsOf, type SourceFile } from "./layers.ts";
+
+const SHARED = ["testkit", "scripts", "deploy", "conformance"];
+
+/** Maps each directory of tests or tools to the others that it may refer to. All of them may refer to product code. */
+const ALLOWED: ReadonlyMap<string, readonly string[]> = new Map([
+  ["bench", SHARED],
+  ["integration", SHARED],
+  ["simulations", SHARED],
+  ["testkit", ["scripts", "deploy", "conformance"]],
+  ["scripts", ["deploy", "conformance"]],
+  ["deploy", []],
+  ["conformance", []],
+]);
+
+const PRODUCT = ["apps", "bin", "examples", "packages"];
+
+/** Packages build and test their WebAssembly kernels with this tooling. */
+const KERNEL_TOOLS = "scripts/kernel/";
+
+/** Paths that are relative to the module, such as the entry file of a worker. */
+const RELATIVE_PATH =
+  /new URL\(\s*["'`]([^"'`]+)["'`],\s*import\.meta\.url|import\.meta\.dirname,\s*["'`]([^"'`]+)["'`]/g;
+
+/** Returns a message for each import or module-relative path in one file that points in a forbidden direction. */
+export function forbiddenReferencesIn({ path, source }: SourceFile): string[] {
+  const [own = ""] = path.split("/");
+  const references = [
+    ...importsOf(source).filter((specifier) => specifier.startsWith(".")),
+    ...Array.from(source.matchAll(RELATIVE_PATH), (match) => match[1] ?? match[2] ?? ""),
+  ];
+  return references.flatMap((reference) => {
+    const target = posix.join(posix.dirname(path), reference);
+    const [other = ""] = target.split("/");
+    if (other === own || !ALLOWED.has(other) || ALLOWED.get(own)?.includes(other)) return [];
+    if (own === "packages" && target.startsWith(KERNEL_TOOLS)) return [];
+    return [`${path} refers to ${target}, but ${own} may not depend on ${other}`];
+  });
+}
+
+/** Returns every forbidden reference in the repository. */
+export function checkDirectories(root: string): string[] {
+  const pattern = `{${[...ALLOWED.keys(), ...PRODUCT].join(",")}}/**/*.{ts,tsx,js,mjs}`;
+  return globSync(pattern, { cwd: root, exclude: ["**/node_modules", "**/generated"] }).flatMap((file) =>
+    forbiddenReferencesIn({
+      path: file.replaceAll("\\", "/"),
+      source: readFileSync(join(root, file), "utf8"),
+    }),
+  );
+}
