@@ -94,7 +94,10 @@ export function packedRootManifest(root: Manifest): object {
   };
 }
 
-/** Returns a scoped package's manifest with its entry points mapped to built files. */
+/**
+ * Returns a scoped package's manifest with its entry points mapped to built files. Internal entry points remain, because
+ * the other scoped packages import them. Those packages depend on an exact version, so the entry points can still change.
+ */
 export function packedManifest(
   own: WorkspacePackage,
   root: Manifest,

@@ -6,7 +6,7 @@ import { posix } from "node:path";
 import type { Build } from "./build.ts";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 import { withLateBuiltins } from "./node-version.ts";
-import { entriesOf, SCOPE, type WorkspacePackage } from "./workspace.ts";
+import { entriesOf, isInternalEntry, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
 /** A package's files, by path relative to its build directory. */
 export type PackageFiles = ReadonlyMap<string, string | Uint8Array>;
@@ -15,7 +15,10 @@ export type PackageFiles = ReadonlyMap<string, string | Uint8Array>;
 export const BUILT_FOLDER = "lib";
 
 /** The combined package's directory of public entry points, within the built files. */
-const ENTRIES_DIRECTORY = "entries";
+export const ENTRIES_DIRECTORY = "entries";
+
+/** The directory of internal entry points. The manifest does not export it, so users cannot import them. */
+const INTERNAL_ENTRIES_DIRECTORY = "internal-entries";
 
 /**
  * Matches double-quoted import specifiers. The compiler emits double quotes in JavaScript, and declaration files keep
@@ -61,21 +64,25 @@ export function combinedPackageFiles(
   const files = new Map<string, string | Uint8Array>(
     [...modules].map(([path, text]) => {
       const link = (specifier: string): string =>
-        specifier.startsWith(SCOPE)
-          ? pathTo(`${ENTRIES_DIRECTORY}/${specifier.slice(SCOPE.length)}.js`, path)
-          : specifier;
+        specifier.startsWith(SCOPE) ? pathTo(`${locateEntry(specifier)}.js`, path) : specifier;
       return [path, published(path, text, link)];
     }),
   );
   for (const [path, bytes] of verbatim) files.set(path, bytes);
   for (const own of packages) {
     for (const [entry, source] of entriesOf(root, own)) {
-      const path = `${ENTRIES_DIRECTORY}/${posix.join(own.name, entry)}`;
+      const path = locateEntry(posix.join(SCOPE + own.name, entry));
       const text = `export * from "${pathTo(`${own.name}/${builtPath(source)}`, path)}";\n`;
       files.set(`${path}.js`, text).set(`${path}.d.ts`, text);
     }
   }
   return files;
+}
+
+/** Returns an entry point's path within the combined package's built files, without an extension. */
+function locateEntry(specifier: string): string {
+  const directory = isInternalEntry(specifier) ? INTERNAL_ENTRIES_DIRECTORY : ENTRIES_DIRECTORY;
+  return `${directory}/${specifier.slice(SCOPE.length)}`;
 }
 
 /** Returns the files of one scoped package. */

@@ -62,6 +62,14 @@ export function oldestBrowsers({ browserslist = [] }: Manifest): string[] {
   return browserslist.map((browser) => browser.replace(" ", ""));
 }
 
+/**
+ * Returns whether an entry point is only for the workspace's own packages. Pass its subpath, such as `./internal` or
+ * `./internal/files`, or its import specifier.
+ */
+export function isInternalEntry(entry: string): boolean {
+  return /^(?:\.|@[^/]+\/[^/]+)\/internal(?:\/|$)/.test(entry);
+}
+
 /** Maps a package's entry points, such as `.`, `./store` and `./gen/ledger_pb`, to package-relative source paths. */
 export function entriesOf(root: string, { folder, manifest }: WorkspacePackage): ReadonlyMap<string, string> {
   return new Map(
