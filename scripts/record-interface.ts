@@ -1,15 +1,17 @@
-/** Records this checkout's exports, CLI options and API descriptions as release fixtures. See docs/releases.md. */
+/** Records this checkout's exports, declarations, CLI options and API descriptions as release fixtures. See docs/releases.md. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { startJsonRpc } from "@mobilecoin-ts/wallet-service";
 import type { Command } from "commander";
 import { buildProgram } from "../apps/cli/src/program.ts";
 import { openApiDocument } from "../packages/node/explorer-api/src/http/openapi.ts";
-import { readWorkspace } from "./package/workspace.ts";
+import { isInternalEntry, readWorkspace } from "./package/workspace.ts";
+import { archiveDeclarations } from "./release/declarations.ts";
 
 /** Wildcards, and entry points that need a test runner or an enclave. */
 const UNRECORDED_ENTRY = /\*|\/testing$|^\.\/enclave$/;
 
+const root = join(import.meta.dirname, "..");
 const [directory] = process.argv.slice(2);
 if (directory === undefined || directory.startsWith("-") || existsSync(directory)) {
   process.stderr.write(
@@ -18,19 +20,21 @@ if (directory === undefined || directory.startsWith("-") || existsSync(directory
   process.exit(2);
 }
 const files = {
-  "exports.json": JSON.stringify(await listExports(), null, 1),
-  "flags.txt": (await listFlags()).join("\n"),
-  "openrpc.json": await fetchOpenRpc(),
-  "explorer-openapi.json": JSON.stringify(openApiDocument()),
+  "exports.json": `${JSON.stringify(await listExports(), null, 1)}\n`,
+  "declarations.tar.zst": await archiveDeclarations(root),
+  "flags.txt": `${(await listFlags()).join("\n")}\n`,
+  "openrpc.json": `${await fetchOpenRpc()}\n`,
+  "explorer-openapi.json": `${JSON.stringify(openApiDocument())}\n`,
 };
 mkdirSync(directory, { recursive: true });
-for (const [name, content] of Object.entries(files)) writeFileSync(join(directory, name), `${content}\n`);
+for (const [name, content] of Object.entries(files)) writeFileSync(join(directory, name), content);
 process.stdout.write(`Wrote ${Object.keys(files).join(", ")} to ${directory}.\n`);
 
 async function listExports(): Promise<object> {
   const entries: Record<string, object | null> = {};
-  for (const { manifest } of readWorkspace(join(import.meta.dirname, ".."))) {
+  for (const { manifest } of readWorkspace(root)) {
     for (const entry of Object.keys(manifest.exports ?? {})) {
+      if (isInternalEntry(entry)) continue;
       const specifier = manifest.name + entry.slice(1);
       entries[specifier] = UNRECORDED_ENTRY.test(entry) ? null : describeModule(await import(specifier));
     }

@@ -1,0 +1,12 @@
+/** Updates the checked-in list of public names. See docs/releases.md. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { listPublicEntries, listPublicNames, PUBLIC_NAMES_FILE } from "./release/public-names.ts";
+import { openTypeProgram } from "./release/type-program.ts";
+
+const root = join(import.meta.dirname, "..");
+const entries = listPublicEntries(root);
+using program = openTypeProgram(root, [...entries.values()]);
+const names = listPublicNames(program, entries);
+writeFileSync(join(root, PUBLIC_NAMES_FILE), `${names.join("\n")}\n`);
+process.stdout.write(`Wrote ${names.length} names to ${PUBLIC_NAMES_FILE}.\n`);

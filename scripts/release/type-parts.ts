@@ -1,0 +1,134 @@
+/** Lists the parts of a type that a program can depend on: its members, signatures and parameters. */
+import { ModifierFlags, type Node } from "typescript/unstable/ast";
+import { isParameterDeclaration } from "typescript/unstable/ast/is";
+import {
+  type Checker,
+  ElementFlags,
+  type NodeHandle,
+  ObjectFlags,
+  type Signature,
+  type SignatureKind,
+  SymbolFlags,
+  type Type,
+  TypeFlags,
+  type Symbol as TypeSymbol,
+} from "typescript/unstable/sync";
+
+/** A property, parameter or tuple element. */
+export interface Slot {
+  /** The members of its union type, without the `undefined` that only results from being optional. */
+  readonly variants: readonly Type[];
+  readonly isOptional: boolean;
+  readonly isRest?: boolean;
+}
+
+/** Returns the members of a union, or any other type alone. `never` has no members. */
+export function listVariants(type: Type): readonly Type[] {
+  if (type.flags & TypeFlags.Never) return [];
+  return type.isUnionType() ? type.getTypes() : [type];
+}
+
+export function isClass(type: Type): boolean {
+  return ((type.getSymbol()?.flags ?? 0) & SymbolFlags.Class) !== 0;
+}
+
+/** Returns whether a type is a built-in or installed class or interface, which a release shares with the sources. */
+export function isThirdParty(type: Type): boolean {
+  const symbol = type.getSymbol();
+  return (
+    symbol !== undefined &&
+    (symbol.flags & (SymbolFlags.Class | SymbolFlags.Interface)) !== 0 &&
+    isInstalled(symbol)
+  );
+}
+
+/** Returns the name under which the project declares a type, or undefined for an anonymous or third-party type. */
+export function findTypeName(type: Type): string | undefined {
+  const symbol = type.getAliasSymbol() ?? type.getSymbol();
+  return symbol === undefined || symbol.name.startsWith("__") || isInstalled(symbol)
+    ? undefined
+    : symbol.name;
+}
+
+/** Returns the declarations from which an anonymous mapped type copies its properties. Any other type has none. */
+export function listMappedOwners(checker: Checker, type: Type): readonly Node[] {
+  if (!type.isObjectType() || !(type.objectFlags & ObjectFlags.Mapped) || type.getAliasSymbol()) return [];
+  return checker
+    .getPropertiesOfType(type)
+    .flatMap(({ declarations }) => declarations[0]?.resolve()?.parent ?? []);
+}
+
+/** Returns an object type's public properties. A symbol key is named like `[asyncDispose]`. */
+export function listProperties(checker: Checker, type: Type): ReadonlyMap<string, Slot> {
+  const hasModifiers = isClass(type);
+  const symbols = checker
+    .getPropertiesOfType(type)
+    .filter(({ name }) => !/^(?:__)?#|^prototype$/.test(name))
+    .filter(({ declarations }) => !hasModifiers || isPublic(declarations[0]));
+  const types = symbols.length === 0 ? [] : checker.getTypeOfSymbol(symbols);
+  return new Map(
+    symbols.map(({ name, flags }, index) => {
+      const isOptional = (flags & SymbolFlags.Optional) !== 0;
+      // The compiler represents an absent property by a second `undefined` type.
+      const isAbsent = (variant: Type) =>
+        (variant.flags & TypeFlags.Undefined) !== 0 && variant.id !== checker.getUndefinedType().id;
+      const variants = listVariants(resolved(types[index])).filter((one) => !(isOptional && isAbsent(one)));
+      return [name.replace(/^__@(.*)@\d+$/, "[$1]"), { variants, isOptional }];
+    }),
+  );
+}
+
+export function listSignatures(checker: Checker, type: Type, kind: SignatureKind): readonly Signature[] {
+  return checker.getSignaturesOfType(type, kind).filter(({ declaration }) => isPublic(declaration));
+}
+
+/** Returns a signature's parameters. A rest parameter of a tuple type counts as the tuple's elements. */
+export function listParameters(checker: Checker, signature: Signature): readonly Slot[] {
+  return signature.getParameters().flatMap((parameter) => {
+    const type = resolved(checker.getTypeOfSymbol(parameter));
+    const node = parameter.valueDeclaration?.resolve();
+    if (node === undefined || !isParameterDeclaration(node)) return [createSlot(type, false)];
+    if (node.dotDotDotToken !== undefined) return listElements(checker, type) ?? [createSlot(type, false)];
+    return [createSlot(type, (node.questionToken ?? node.initializer) !== undefined)];
+  });
+}
+
+/** Returns the elements of a tuple, one rest element for an array, and undefined for any other type. */
+export function listElements(checker: Checker, type: Type): readonly Slot[] | undefined {
+  if (!type.isTypeReference()) return undefined;
+  const target = type.getTarget();
+  if (!target.isTupleType() && !checker.isArrayType(type)) return undefined;
+  const types = checker.getTypeArguments(type);
+  if (types.length === 0) return [];
+  return (target.isTupleType() ? target.elementFlags : [ElementFlags.Rest]).map((flags, index) =>
+    flags & ElementFlags.Rest
+      ? { variants: listVariants(resolved(types[index])), isOptional: true, isRest: true }
+      : createSlot(resolved(types[index]), (flags & ElementFlags.Optional) !== 0),
+  );
+}
+
+/** Returns whether an array or tuple type is read-only. */
+export function isReadonlyList(checker: Checker, type: Type): boolean {
+  return checker.getPropertyOfType(type, "push") === undefined;
+}
+
+/** Returns the type that the compiler reported. Throws if it reported none. */
+export function resolved(type: Type | undefined): Type {
+  if (type === undefined) throw new Error("the compiler did not report the type of a declaration");
+  return type;
+}
+
+function createSlot(type: Type, isOptional: boolean): Slot {
+  const variants = listVariants(type).filter(({ flags }) => !(isOptional && flags & TypeFlags.Undefined));
+  return { variants, isOptional };
+}
+
+function isPublic(declaration: NodeHandle | undefined): boolean {
+  const node = declaration?.resolve();
+  if (node === undefined || !("modifierFlags" in node) || typeof node.modifierFlags !== "number") return true;
+  return (node.modifierFlags & ModifierFlags.NonPublicAccessibilityModifier) === 0;
+}
+
+function isInstalled({ declarations }: TypeSymbol): boolean {
+  return declarations.some(({ path }) => /\/node_modules\/|^bundled:/.test(path));
+}
