@@ -34,6 +34,7 @@ const config: KnipConfig = {
         "scripts/apps/{main,draw-icons}.ts",
         "scripts/apps/screenshots.ts",
         "scripts/mutation/{main,test-process-main,vitest-runner}.ts",
+        "integration/record-release/main.ts",
         "simulations/*.ts",
         "simulations/deployment/{sandbox/main,images/weed}.ts",
         "simulations/fuzz/main.ts",

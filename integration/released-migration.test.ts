@@ -11,20 +11,10 @@ import {
   type WalletEngine,
 } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { z } from "zod";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { describeReleases, extractArchive } from "./released.ts";
+import { describeReleases, extractArchive, listArchive, readExpected } from "./released.ts";
 
 const ARCHIVE = "wallet-data.tar";
-
-const Expected = z.object({
-  service: z.object({
-    passphrase: z.string(),
-    accountId: z.string(),
-    logId: z.string(),
-    unspent: z.coerce.bigint(),
-  }),
-});
 
 async function readAll({ reads, accounts, audit }: WalletEngine) {
   return {
@@ -44,7 +34,7 @@ describeReleases(
   "Migration of the wallet service store",
   (released) => {
     let directory: string;
-    let expected: z.infer<typeof Expected>["service"];
+    const expected = readExpected(released).service;
     let network: FogAccess;
 
     beforeAll(async () => {
@@ -53,7 +43,6 @@ describeReleases(
       network.networkState = () => Promise.reject(new Error("the network is unreachable"));
       directory = mkdtempSync(join(tmpdir(), "released-"));
       extractArchive(released, ARCHIVE, directory);
-      expected = Expected.parse(JSON.parse(readFileSync(join(directory, "expected.json"), "utf8"))).service;
     });
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
@@ -73,7 +62,7 @@ describeReleases(
       const whole = await openAndRead(await copyToMemory());
       expect(whole.logs).toMatchObject([{ id: expected.logId, status: "succeeded" }]);
       expect(whole.balances[0]?.get(0n)).toMatchObject({
-        unspent: expected.unspent,
+        unspent: BigInt(expected.unspent),
         secreted: 3n * 10n ** 12n,
       });
       expect([whole.audit, whole.deposits].map(({ length }) => length > 0)).toEqual([true, true]);
@@ -147,4 +136,5 @@ describeReleases(
     });
   },
   ARCHIVE,
+  (released) => !listArchive(released, ARCHIVE).some((path) => path.endsWith("wallet.sqlite")),
 );

@@ -1,13 +1,25 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { randomBytes } from "node:crypto";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
-import { restoreWalletService, startJsonRpc, startWalletService } from "@mobilecoin-ts/wallet-service";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { describeReleases, extractArchive } from "./released.ts";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { openWallet } from "@mobilecoin-ts/sdk";
+import { PostgresServer } from "@mobilecoin-ts/service/postgres";
+import {
+  type DatabaseOptions,
+  restoreWalletService,
+  startJsonRpc,
+  startWalletService,
+} from "@mobilecoin-ts/wallet-service";
+import { afterAll, beforeAll, expect, type TestContext, test } from "vitest";
+import { z } from "zod";
+import { invoiceEventsSchema, ServiceClient } from "./record-release/clients.ts";
+import { describeReleases, extractArchive, readExpected } from "./released.ts";
 
 const ARCHIVE = "wallet-data.tar";
 const DESCRIPTION = "openrpc.json";
+const POSTGRES = process.env.MOBILECOIN_TEST_POSTGRES;
 
 interface Schema {
   readonly $ref?: string;
@@ -72,56 +84,65 @@ describeReleases(
   DESCRIPTION,
 );
 
-type Expected = Record<"passphrase" | "accountId" | "unspent" | "apiKey" | "cursor" | "logId", string> & {
-  readonly request: object;
-};
-
 describeReleases(
   "Wallet service data",
   (released) => {
+    const { service: sqlite, postgresService } = readExpected(released);
+    const cleanup = new AsyncDisposableStack();
     let directory: string;
     let devnet: Devnet;
-    let expected: Expected;
+    let database: DatabaseOptions | undefined;
 
     beforeAll(async () => {
-      directory = mkdtempSync(join(tmpdir(), "released-"));
+      directory = cleanup.use(mkdtempDisposableSync(join(tmpdir(), "released-"))).path;
       extractArchive(released, ARCHIVE, directory);
-      expected = JSON.parse(readFileSync(join(directory, "expected.json"), "utf8")).service;
-      devnet = await Devnet.start(join(directory, "net"), {
-        fog: true,
-        walletService: false,
-        anyPorts: true,
+      // The services read the ledger, so Fog is not started.
+      devnet = cleanup.use(await Devnet.start(join(directory, "net"), { fog: false, anyPorts: true }));
+      await restoreWalletService(join(directory, "service.backup"), join(directory, "restored"));
+      if (POSTGRES && postgresService)
+        database = await loadDump(POSTGRES, join(directory, "service.sql"), cleanup);
+    });
+    afterAll(() => cleanup.disposeAsync());
+
+    const stores = [
+      { name: "service", folder: "service", expected: sqlite },
+      { name: "service.backup", folder: "restored", expected: sqlite },
+      ...(postgresService ? [{ name: "service.sql", folder: "machine", expected: postgresService }] : []),
+    ];
+
+    function start({ name, folder, expected }: (typeof stores)[number], { skip }: TestContext) {
+      const isPostgres = name === "service.sql";
+      skip(isPostgres && !POSTGRES, "MOBILECOIN_TEST_POSTGRES is not set");
+      return startWalletService({
+        folder: join(directory, folder),
+        passphrase: expected.passphrase,
+        network: devnet.ledger,
+        port: 0,
+        ...(isPostgres && database && { database }),
       });
-    });
+    }
 
-    afterAll(async () => {
-      await devnet.close();
-      rmSync(directory, { recursive: true, force: true });
-    });
-
-    test.each(["service", "service.backup"])(
-      "%s serves its account, log, API key and deposits",
-      async (name) => {
-        const { passphrase, accountId, unspent, apiKey, cursor, logId, request } = expected;
-        const dir = join(directory, name === "service" ? name : "restored");
-        if (name !== "service") await restoreWalletService(join(directory, name), dir);
+    test.for(stores)(
+      "$name serves its account, log, API key, deposits and invoices",
+      async (store, context) => {
+        const {
+          accountId,
+          unspent,
+          apiKey,
+          cursor,
+          logId,
+          request,
+          invoices = [],
+          invoiceEvents = [],
+        } = store.expected;
+        const { deposits = [{ account_id: accountId }] } = store.expected;
         const blockCount = devnet.store.blockCount();
         // The second start opens whatever the first one migrated.
-        for (let start = 0; start < 2; start++) {
-          await using service = await startWalletService({
-            folder: dir,
-            passphrase,
-            network: devnet.ledger,
-            port: 0,
-          });
-          const headers = { "x-api-key": apiKey, "content-type": "application/json", connection: "close" };
-          const send = async (path: string, init: RequestInit = {}) =>
-            JSON.parse(await (await fetch(service.url + path, { headers, ...init })).text());
-          const call = async (method: string, params: object) => {
-            const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
-            const { result, error } = await send("/wallet/v2", { method: "POST", body });
-            return result ?? error;
-          };
+        for (let starts = 0; starts < 2; starts++) {
+          await using service = await start(store, context);
+          const client = new ServiceClient(service.url, apiKey);
+          const call = (method: string, params: object) => client.call(method, params, z.looseObject({}));
+          const get = (path: string) => client.request(path, z.unknown());
 
           expect((await fetch(`${service.url}/deposits`, { headers: { connection: "close" } })).status).toBe(
             401,
@@ -136,11 +157,63 @@ describeReleases(
           expect(await call("get_transaction_log", { transaction_log_id: logId })).toMatchObject(paid);
           expect(await call("build_and_submit_transaction", request)).toMatchObject(paid);
           expect(devnet.store.blockCount()).toBe(blockCount);
-          expect((await send("/deposits")).deposits).toMatchObject([{ account_id: accountId }]);
-          expect((await send(`/deposits?after=${cursor}`)).deposits).toEqual([]);
+          expect(await get("/deposits")).toMatchObject({ deposits });
+          expect(await get(`/deposits?after=${cursor}`)).toMatchObject({ deposits: [] });
+          for (const { request: terms, invoice } of invoices) {
+            await expect
+              .poll(() => client.getInvoice(invoice.id), { timeout: 20_000 })
+              .toMatchObject(invoice);
+            expect(await client.createInvoice(terms)).toMatchObject(invoice);
+          }
+          // A cursor names the run of the service that issued it, so only the events themselves are compared.
+          const events = invoiceEvents.map(({ cursor: _, ...event }) => event);
+          await expect
+            .poll(() => get("/invoices/events"), { timeout: 20_000 })
+            .toMatchObject({ invoice_events: events });
         }
       },
     );
+
+    // These tests come last, because they change the balances.
+    for (const store of stores) {
+      const { apiKey, invoices = [], invoiceEvents = [] } = store.expected;
+      const open = invoices.find(({ invoice }) => invoice.state === "open")?.invoice;
+      if (open === undefined) continue;
+      test(`an open invoice in ${store.name} can be paid, and the events resume from a released cursor`, async (context) => {
+        await using service = await start(store, context);
+        const client = new ServiceClient(service.url, apiKey);
+        await using customer = await openWallet({ account: devnetAccount(2), network: devnet.ledger });
+        // A store and its backup have the same invoice, which the key keeps from being paid twice.
+        await (await customer.pay({ to: open.payment_request }, { idempotencyKey: open.id })).confirmed();
+        const path = `/invoices/events?after=${invoiceEvents.at(-1)?.cursor}`;
+        await expect
+          .poll(() => client.request(path, invoiceEventsSchema), { timeout: 20_000 })
+          .toMatchObject({
+            invoice_events: [
+              { cause: "deposit", invoice: { id: open.id, state: "paid", received: open.amount } },
+            ],
+          });
+      });
+    }
   },
   ARCHIVE,
 );
+
+/** Loads an SQL dump into a new database on a server. `cleanup` drops the database. */
+async function loadDump(
+  server: string,
+  file: string,
+  cleanup: AsyncDisposableStack,
+): Promise<DatabaseOptions> {
+  const execute = async (url: string, sql: string) => {
+    await using session = await new PostgresServer(url).connect();
+    await session.query(sql);
+  };
+  const name = `released_${randomBytes(6).toString("hex")}`;
+  await execute(server, `CREATE DATABASE ${name}`);
+  cleanup.defer(() => execute(server, `DROP DATABASE ${name} WITH (FORCE)`));
+  const url = new URL(server);
+  url.pathname = name;
+  await execute(url.href, readFileSync(file, "utf8"));
+  return { url: url.href };
+}

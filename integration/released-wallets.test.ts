@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
@@ -6,11 +6,13 @@ import { Devnet } from "@mobilecoin-ts/devnet";
 import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { describeReleases, extractArchive } from "./released.ts";
+import { z } from "zod";
+import { runCommand } from "./record-release/clients.ts";
+import { describeReleases, extractArchive, readExpected } from "./released.ts";
 
 const ARCHIVE = "wallet-data.tar";
 
-type ExpectedWallet = Record<"mnemonic" | "balance" | "paidKey" | "paidPicoMob" | "payee", string>;
+const payoutReport = z.object({ rows: z.array(z.object({ status: z.string(), alreadyPaid: z.boolean() })) });
 
 describeReleases(
   "SDK stores",
@@ -18,12 +20,11 @@ describeReleases(
     let directory: string;
     let devnet: Devnet;
     let fog: FogAccess & AsyncDisposable;
-    let wallets: Record<string, ExpectedWallet>;
+    const { wallets, payout } = readExpected(released);
 
     beforeAll(async () => {
       directory = mkdtempSync(join(tmpdir(), "released-"));
       extractArchive(released, ARCHIVE, directory);
-      ({ wallets } = JSON.parse(readFileSync(join(directory, "expected.json"), "utf8")));
       devnet = await Devnet.start(join(directory, "net"), {
         fog: true,
         walletService: false,
@@ -41,11 +42,11 @@ describeReleases(
     describe.each([
       ["fileStore", fileStore],
       ["lmdbStore", lmdbStore],
-    ])("%s", (name, openStore) => {
+    ] as const)("%s", (name, openStore) => {
       test.each(["its store", "no store", "no store and no Fog"])(
         "does not pay the same idempotency key twice with %s",
         async (how) => {
-          const { mnemonic, balance, paidKey: idempotencyKey, paidPicoMob, payee } = wallets[name]!;
+          const { mnemonic, balance, paidKey: idempotencyKey, paidPicoMob, payee } = wallets[name];
           const store = how === "its store" ? openStore(join(directory, name)) : memoryStore();
           const account = AccountKey.fromMnemonic(mnemonic, 0, devnet.fog?.info);
           const wallet = await openWallet({
@@ -75,6 +76,28 @@ describeReleases(
           await store.close();
         },
       );
+    });
+
+    if (payout === undefined) return;
+    test("a half-finished payout resumes, and pays each row exactly once", async () => {
+      const { file, account, run, rows } = payout;
+      const words = ["payout", join(directory, file), "--from", account, "--run", run, "--json"];
+      const resume = async () =>
+        payoutReport.parse(JSON.parse(await runCommand([...words, "--data-dir", devnet.dataDir]))).rows;
+      const listReceived = () =>
+        Array.fromAsync(rows, async ({ mnemonic }) => {
+          await using recipient = await openWallet({
+            account: AccountKey.fromMnemonic(mnemonic),
+            network: devnet.ledger,
+          });
+          return (await recipient.sync()).unspent.map(({ amount }) => String(amount.value));
+        });
+
+      expect(await listReceived()).toEqual(rows.map(({ isPaid, picoMob }) => (isPaid ? [picoMob] : [])));
+      expect(await resume()).toEqual(rows.map(({ isPaid }) => ({ status: "paid", alreadyPaid: isPaid })));
+      rmSync(join(devnet.dataDir, "wallets"), { recursive: true });
+      expect(await resume()).toEqual(rows.map(() => ({ status: "paid", alreadyPaid: true })));
+      expect(await listReceived()).toEqual(rows.map(({ picoMob }) => [picoMob]));
     });
   },
   ARCHIVE,

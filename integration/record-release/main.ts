@@ -1,0 +1,50 @@
+/** Records the on-chain vectors and data fixtures of a release. See ../releases/README.md. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { recordVectors, VECTORS_FILE } from "./ledger-vectors.ts";
+import { recordNetworkData } from "./network-data.ts";
+import { recordWalletData } from "./wallet-data.ts";
+
+const [release, ...selected] = process.argv.slice(2);
+const PARTS = { vectors: writeVectors, network: writeNetworkData, wallets: writeWalletData };
+if (release === undefined || !selected.every((name) => name in PARTS)) {
+  console.error(`usage: main.ts DIRECTORY [${Object.keys(PARTS).join("] [")}]`);
+  process.exit(2);
+}
+
+using scratch = mkdtempDisposableSync(join(tmpdir(), "release-"));
+mkdirSync(release, { recursive: true });
+for (const [name, write] of Object.entries(PARTS)) {
+  if (selected.length > 0 && !selected.includes(name)) continue;
+  await write(release);
+  console.log(`recorded ${name}`);
+}
+
+async function writeVectors(target: string): Promise<void> {
+  writeFileSync(join(target, VECTORS_FILE), `${JSON.stringify(await recordVectors(), null, 1)}\n`);
+}
+
+async function writeNetworkData(target: string): Promise<void> {
+  await recordNetworkData(scratch.path);
+  writeArchive(join(target, "devnet-data.tar.zst"), ["data"]);
+  writeArchive(join(target, "reader-data.tar.zst"), ["ledger", "watcher-db"]);
+}
+
+async function writeWalletData(target: string): Promise<void> {
+  await recordWalletData(scratch.path, target);
+  const service = ["service", "service.backup", "service.sql"];
+  const names = ["expected.json", "net", "fileStore", "lmdbStore", "payout", ...service];
+  writeArchive(join(target, "wallet-data.tar.zst"), names);
+}
+
+function writeArchive(file: string, names: readonly string[]): void {
+  const anonymous = ["--owner=0", "--group=0", "--numeric-owner"];
+  const input = execFileSync("tar", ["-cf", "-", ...anonymous, ...names], {
+    cwd: scratch.path,
+    maxBuffer: 2 ** 30,
+  });
+  // The long window deduplicates PostgreSQL's template databases.
+  execFileSync("zstd", ["-19", "--long=26", "--quiet", "--force", "-o", file], { input });
+}

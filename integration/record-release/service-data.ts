@@ -1,0 +1,121 @@
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { AccountKey, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import type { LedgerAccess } from "@mobilecoin-ts/sdk";
+import {
+  backUpWalletService,
+  startWalletService,
+  type WalletServiceOptions,
+} from "@mobilecoin-ts/wallet-service";
+import { z } from "zod";
+import { postgresProgram, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
+import { invoiceEventsSchema, LATEST_EXPIRY, readUntil, ServiceClient } from "./clients.ts";
+import type { Expected } from "./expected.ts";
+import { MOB } from "./ledger-scenarios.ts";
+
+/** Pays an address or a payment request, and waits for the block. */
+export type Fund = (to: PublicAddress | string, amount: bigint) => Promise<void>;
+
+/** The state of each invoice over 2 MOB, the amount that it receives, and its expiry. */
+const INVOICES = [
+  ["expired", 0n, "1700000000"],
+  ["open", 0n, LATEST_EXPIRY],
+  ["partly_paid", MOB, LATEST_EXPIRY],
+  ["paid", 2n * MOB, LATEST_EXPIRY],
+] as const;
+
+/** Creates the SQLite store `service`, its backup `service.backup` and the PostgreSQL dump `service.sql` in a directory. */
+export async function recordServiceData(directory: string, network: LedgerAccess, fund: Fund) {
+  const folder = join(directory, "service");
+  const service = await fillStore({ folder, network }, fund);
+  await backUpWalletService(folder, join(directory, "service.backup"));
+
+  using postgres = temporaryPostgres();
+  const { url } = postgres;
+  const postgresService = await fillStore(
+    { folder: join(directory, "machine"), network, database: { url } },
+    fund,
+  );
+  const flags = ["--inserts", "--no-owner", "--no-privileges"];
+  const dump = execFileSync(postgresProgram("pg_dump"), [...flags, url], { encoding: "utf8" });
+  // Session settings differ between server versions, and only psql understands backslash commands.
+  const sql = dump.replace(/^(--.*|\\.*|SET .*|SELECT pg_catalog\.set_config.*|)\n/gm, "");
+  writeFileSync(join(directory, "service.sql"), sql);
+  return { service, postgresService };
+}
+
+async function fillStore(
+  options: Pick<WalletServiceOptions, "folder" | "network" | "database">,
+  fund: Fund,
+): Promise<Expected["service"]> {
+  const passphrase = "released";
+  await using service = await startWalletService({ ...options, passphrase, port: 0 });
+  const accountKey = AccountKey.random();
+  const { id: accountId } = await service.engine.importAccount({ accountKey });
+  const settings = { name: "shop", scopes: ["read", "build", "submit", "manage"] };
+  const created = await new ServiceClient(service.url).request(
+    "/keys",
+    z.object({ secret: z.string() }),
+    settings,
+  );
+  const client = new ServiceClient(service.url, created.secret);
+  const balanceSchema = z.object({
+    balance_per_token: z.record(z.string(), z.object({ unspent: z.string() })),
+  });
+  const waitForBalance = (value: bigint) =>
+    readUntil(
+      () => client.call("get_account_status", { account_id: accountId }, balanceSchema),
+      (status) => status.balance_per_token[0]?.unspent === String(value),
+    );
+
+  await fund(accountKey.defaultSubaddress, 10n * MOB);
+  await waitForBalance(10n * MOB);
+  const address = AccountKey.random().defaultSubaddress;
+  const request = {
+    account_id: accountId,
+    recipient_public_address: encodePrintable({ kind: "publicAddress", address }),
+    amount: { value: String(3n * MOB), token_id: "0" },
+    idempotency_key: "withdrawal-1",
+  };
+  const logId = await client.pay(request);
+
+  const invoices = [];
+  for (const [state, received, expiry] of INVOICES) {
+    const terms = {
+      account_id: accountId,
+      idempotency_key: `order-${state}`,
+      amount: { value: String(2n * MOB), token_id: "0" },
+      expires_at: expiry,
+      reference: "Order 1042",
+    };
+    const { id, payment_request } = await client.createInvoice(terms);
+    if (received > 0n) await fund(payment_request, received);
+    const invoice = await readUntil(
+      () => client.getInvoice(id),
+      (current) => current.state === state,
+    );
+    invoices.push({ request: terms, invoice });
+  }
+  const unspent = 10n * MOB - 400_000_000n;
+  await waitForBalance(unspent);
+  const { invoice_events: invoiceEvents } = await readUntil(
+    () => client.request("/invoices/events", invoiceEventsSchema),
+    (page) => page.invoice_events.length === 3,
+  );
+  const feed = z.object({ deposits: z.array(z.looseObject({})), cursor: z.string() });
+  const { deposits, cursor } = await client.request("/deposits", feed);
+  const apiKey = created.secret;
+  return {
+    passphrase,
+    accountId,
+    unspent: String(unspent),
+    apiKey,
+    cursor,
+    logId,
+    request,
+    deposits,
+    invoices,
+    invoiceEvents,
+  };
+}

@@ -1,0 +1,114 @@
+import { cpSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { Devnet } from "@mobilecoin-ts/devnet";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { type LedgerAccess, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { txHash } from "@mobilecoin-ts/transaction";
+import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
+import { readUntil, runCommand } from "./clients.ts";
+import type { Expected } from "./expected.ts";
+import { MOB } from "./ledger-scenarios.ts";
+import { type Fund, recordServiceData } from "./service-data.ts";
+import { recordWebWallet } from "./web-wallet.ts";
+
+const formatAddress = ({ defaultSubaddress: address }: AccountKey) =>
+  encodePrintable({ kind: "publicAddress", address });
+
+/** Creates the contents of the `wallet-data` archive in `directory`, and the web wallet's files in `release`. */
+export async function recordWalletData(directory: string, release: string): Promise<void> {
+  await using devnet = await Devnet.start(join(directory, "net"), {
+    topology: "single",
+    fog: true,
+    walletService: false,
+    webApps: PAGES_FOLDER,
+    anyPorts: true,
+  });
+  await using funder = await openWallet({ account: devnetAccount(1), network: devnet.ledger });
+  const fund: Fund = async (to, amount) => {
+    await (await funder.pay({ to, amount })).confirmed();
+  };
+  await recordWebWallet(devnet.plan.services!.wallet!, release);
+  const expected: Expected = {
+    wallets: {
+      fileStore: await fillStore(devnet, fileStore(join(directory, "fileStore"))),
+      lmdbStore: await fillStore(devnet, lmdbStore(join(directory, "lmdbStore"))),
+    },
+    ...(await recordServiceData(directory, devnet.ledger, fund)),
+    // The payout comes last, so that its pending transaction has not expired.
+    payout: await interruptPayout(directory, devnet),
+  };
+  writeFileSync(join(directory, "expected.json"), JSON.stringify(expected, null, 2));
+}
+
+async function fillStore(devnet: Devnet, store: Store): Promise<Expected["wallets"]["fileStore"]> {
+  await using parts = new AsyncDisposableStack();
+  parts.defer(() => store.close());
+  const mnemonic = generateMnemonic();
+  const account = AccountKey.fromMnemonic(mnemonic, 0, devnet.fog?.info);
+  await devnet.faucet!.pay({ to: account.defaultSubaddress, amount: 20n * MOB, tokenId: 0n });
+  const wallet = parts.use(
+    await openWallet({ account, store, network: parts.use(await devnet.connectFog()) }),
+  );
+  const [payee, amount, paidKey] = [formatAddress(AccountKey.random()), 2n * MOB, "order-1"];
+  const block = await (await wallet.pay({ to: payee, amount }, { idempotencyKey: paidKey })).confirmed();
+  await readUntil(async () => (await wallet.sync()).blockCount > block, Boolean);
+  return {
+    mnemonic,
+    balance: String(wallet.snapshot.balance().total),
+    paidKey,
+    paidPicoMob: String(amount),
+    payee,
+  };
+}
+
+/**
+ * Leaves the files of a payout that was killed just before it submitted its third row. Two rows are paid, one has a
+ * signed transaction in the journal, and the last one has not been started.
+ */
+async function interruptPayout(directory: string, { dataDir, ledger }: Devnet): Promise<Expected["payout"]> {
+  const [account, run, file] = ["employer", "wages-2027-03", "payout/wages.csv"];
+  await runCommand(["account", "new", account, "--no-fog"], { dataDir, ledger });
+  await runCommand(["send", "--from", "devnet-0", "--to", account, "--amount", "20"], { dataDir, ledger });
+  const rows = [1n, 2n, 3n, 4n].map((mob) => ({ mnemonic: generateMnemonic(), mob }));
+  const lines = rows.map(
+    ({ mnemonic, mob }) => `w-${mob},${formatAddress(AccountKey.fromMnemonic(mnemonic))},${mob}`,
+  );
+  mkdirSync(join(directory, "payout"));
+  writeFileSync(join(directory, file), ["id,address,amount", ...lines, ""].join("\n"));
+
+  const written = [join(dataDir, "wallets"), join(directory, "payout")];
+  const proposed = new Set<string>();
+  let isKilled = false;
+  const failing: LedgerAccess = {
+    networkState: () => ledger.networkState(),
+    blocks: (from, to) => ledger.blocks(from, to),
+    provenTxOuts: (indices) => ledger.provenTxOuts(indices),
+    async propose(tx) {
+      if (proposed.add(bytesToHex(txHash(tx))).size < 3) return ledger.propose(tx);
+      if (!isKilled) for (const path of written) cpSync(path, `${path}.killed`, { recursive: true });
+      isKilled = true;
+      return { accepted: false, result: "InvalidRangeProof", message: "the recorder stops the payout" };
+    },
+  };
+  const words = ["payout", join(directory, file), "--from", account, "--run", run];
+  await runCommand(words, { dataDir, ledger: failing }).catch((error: unknown) => {
+    if (!isKilled) throw error;
+  });
+  for (const path of written) {
+    rmSync(path, { recursive: true });
+    renameSync(`${path}.killed`, path);
+  }
+  return {
+    file,
+    account,
+    run,
+    rows: rows.map(({ mnemonic, mob }, index) => ({
+      mnemonic,
+      picoMob: String(mob * MOB),
+      isPaid: index < 2,
+    })),
+  };
+}
