@@ -1,58 +1,77 @@
-/**
- * Runs checks and tests, then prints the skips, the failures and a one-line summary. The tests' own output is printed only
- * if one of them fails.
- *
- * - `npm test` runs the static checks and all tests except the slow and end-to-end ones.
- * - `npm test -- FILE... -t NAME` runs any tests whose path contains a FILE and whose name matches NAME.
- * - `--watch` reruns the affected tests whenever a file changes. `--verbose` lists every test and shows all output.
- * - `npm run test:e2e` runs the slow and end-to-end tests, and `npm run test:long` runs those that are too slow for CI.
- * - `npm run test:conformance` runs the conformance vectors.
- */
-import { execFile, spawn } from "node:child_process";
+/** `npm test`: runs checks and tests, then prints the skips, the failures and a one-line summary. */
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { findVectorsDirectory } from "../apps/cli/src/commands/demo/vectors-directory.ts";
 import { CliError } from "../apps/cli/src/core/cli-error.ts";
-import { checkEnclaveImports } from "./checks/enclave-imports.ts";
-import { checkImportCycles } from "./checks/import-cycles.ts";
-import { checkLayers } from "./checks/layers.ts";
+import { type Duration, formatSlowest, readDurations, recordDurations } from "./test-run/durations.ts";
 import { showProgress } from "./test-run/progress.ts";
 import { type Failure, readReport, type Skip } from "./test-run/report.ts";
+import { STATIC_CHECKS } from "./test-run/static-checks.ts";
 import { formatSummary } from "./test-run/summary.ts";
+import { isTier, TIERS } from "./test-run/tiers.ts";
 
-const USAGE = `Usage: npm test -- [FILE...] [options]
+const USAGE = `Usage: npm test -- [TIER...] [FILE...] [options]
 
-Runs the test files whose path contains a FILE (default: the static checks, and all tests except the slow and end-to-end ones).
+Runs the test files that are in a TIER and whose path contains a FILE. The default tiers are static and unit, or all tiers of
+test files if you specify a FILE or -t.
+
+  static     the type checker, the linter, and the checks for layering, unused code and tiers
+  unit       tests that need nothing else (*.test.ts)
+  network    tests that start a devnet or server processes (*.network.test.ts)
+  postgres   tests that need PostgreSQL (*.postgres.test.ts)
+  browser    tests that need Chromium (*.browser.test.ts)
+  long       tests that take a long time (*.long.test.ts), and soak tests at full size
 
   -t PATTERN   run only the tests whose name matches this regular expression
   --watch      rerun the affected tests whenever a file changes
   --verbose    list every test, and show the logs of passing tests
+  --slowest    list the slowest files of earlier runs, instead of running tests
+  --mutate     test the tests with mutated sources; must come first (npm test -- --mutate --help)
 `;
 
+const STATIC = "static";
+
 const root = fileURLToPath(new URL("..", import.meta.url));
-const { values: options, positionals: filters } = parseArguments();
-const files = options.conformance && filters.length === 0 ? ["conformance"] : filters;
-const isWhole = filters.length === 0 && options.testNamePattern === undefined;
+const { values: options, positionals } = parseArguments();
+const namedTiers: readonly string[] = positionals.filter((name) => name === STATIC || isTier(name));
+const files = positionals.filter((name) => !namedTiers.includes(name));
+const isFiltered = files.length > 0 || options.testNamePattern !== undefined;
+const defaultTiers = isFiltered ? TIERS : [STATIC, "unit"];
+const tiers: readonly string[] = namedTiers.length > 0 ? namedTiers : defaultTiers;
+/** The patterns of the projects in vitest.config.ts to run. */
+const projects = tiers.filter(isTier).map((tier) => `${tier}*`);
 
 let passed = 0;
 const skipped: Skip[] = [];
 const failures: Failure[] = [];
+const durations: Duration[] = [];
 
 if (options.help) {
   process.stdout.write(USAGE);
+} else if (options.slowest) {
+  process.stdout.write(formatSlowest(readDurations().filter(isSelected)));
 } else if (!checkEnvironment()) {
   finish();
 } else if (options.watch) {
   await watchTests();
 } else {
-  const tests = runTests();
-  if (!options.conformance && !options.e2e && !options.long && isWhole) await runStaticChecks();
+  const tests = projects.length > 0 ? runTests() : undefined;
+  if (tiers.includes(STATIC)) await runStaticChecks();
   await tests;
+  // The duration of part of a file would hide that of the whole file.
+  if (options.testNamePattern === undefined) recordDurations(durations);
   finish();
+}
+
+function isSelected({ tier, name }: Duration): boolean {
+  if (namedTiers.length > 0 && !namedTiers.includes(tier)) return false;
+  if (isTier(tier) && !existsSync(join(root, name))) return false;
+  return files.length === 0 || files.some((file) => name.includes(file));
 }
 
 /** Parses the command line. If it is invalid, prints the usage and exits with status 2. */
@@ -61,10 +80,8 @@ function parseArguments() {
     return parseArgs({
       allowPositionals: true,
       options: {
-        conformance: { type: "boolean", default: false },
-        e2e: { type: "boolean", default: false },
         help: { type: "boolean", short: "h", default: false },
-        long: { type: "boolean", default: false },
+        slowest: { type: "boolean", default: false },
         testNamePattern: { type: "string", short: "t" },
         verbose: { type: "boolean", default: false },
         watch: { type: "boolean", default: false },
@@ -96,31 +113,13 @@ function checkEnvironment(): boolean {
 async function runStaticChecks(): Promise<void> {
   // The checks inherit this priority, so they mostly use the CPU time that waiting tests leave idle.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  // Parallel checkers repeat part of the work, which takes CPU time from the tests.
-  record("type check", await runTool("typescript/bin/tsc", ["-p", ".", "--checkers", "1"]));
-  record("lint and format", await runTool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]));
-  record("unused code", await runTool("knip/bin/knip.js", []));
-  record("layering", checkLayers(root).join("\n"));
-  record("import cycles", checkImportCycles(root).join("\n"));
-  record("enclave imports", checkEnclaveImports(root).join("\n"));
-}
-
-/** Records the result of a check. `problems` is empty on success. */
-function record(check: string, problems: string): void {
-  if (problems === "") passed += 1;
-  else failures.push({ where: check, reason: problems });
-}
-
-/** Runs a tool, and returns its output if it fails or an empty string if it succeeds. */
-function runTool(script: string, args: readonly string[]): Promise<string> {
-  const path = join(root, "node_modules", script);
-  return new Promise((resolve) => {
-    execFile(process.execPath, [path, ...args], { cwd: root, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
-      resolve(
-        error === null ? "" : `${stdout}${stderr}`.trim() || `exited with ${error.signal ?? error.code}`,
-      ),
-    );
-  });
+  for (const [name, check] of Object.entries(STATIC_CHECKS)) {
+    const start = performance.now();
+    const problems = await check();
+    durations.push({ tier: STATIC, name, seconds: (performance.now() - start) / 1000 });
+    if (problems === "") passed += 1;
+    else failures.push({ where: name, reason: problems });
+  }
 }
 
 /** Starts Vitest's watch mode, which keeps this process running until the user quits. */
@@ -130,7 +129,7 @@ async function watchTests(): Promise<void> {
   await startVitest(files, {
     root,
     watch: true,
-    project: [...projects()],
+    project: projects,
     reporters: [verbose ? "verbose" : "default"],
     ...(testNamePattern === undefined ? {} : { testNamePattern }),
   });
@@ -148,7 +147,7 @@ async function runTests(): Promise<void> {
   const log = openSync(logPath, "w");
   const child = spawn(
     process.execPath,
-    [main, path, verbose ? "verbose" : "quiet", projects().join(), testNamePattern, ...files],
+    [main, path, verbose ? "verbose" : "quiet", projects.join(), testNamePattern, ...files],
     { cwd: root, stdio: verbose ? "inherit" : ["ignore", log, log] },
   );
   closeSync(log);
@@ -162,8 +161,9 @@ async function runTests(): Promise<void> {
   passed += report.passed;
   skipped.push(...report.skipped);
   failures.push(...report.failures);
-  if (!isWhole && passed + skipped.length + failures.length === 0) {
-    failures.push({ where: "the test run", reason: "no tests match the given file and name" });
+  durations.push(...report.durations);
+  if (isFiltered && report.passed + report.skipped.length + report.failures.length === 0) {
+    failures.push({ where: "the test run", reason: "no tests match the given tier, file and name" });
   }
   if (status === 0 || (status !== null && report.unfinished.length === 0 && report.failures.length > 0))
     return;
@@ -172,11 +172,4 @@ async function runTests(): Promise<void> {
     where: "the test run",
     reason: `exited with ${signal ?? status}; files still running: ${unfinished}`,
   });
-}
-
-/** Returns the names of the projects in vitest.config.ts to run. */
-function projects(): readonly string[] {
-  if (options.e2e) return ["slow", "end to end"];
-  if (options.long) return ["long"];
-  return isWhole ? ["parts", "fresh modules"] : ["*"];
 }

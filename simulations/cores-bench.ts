@@ -1,4 +1,4 @@
-/** `npm run bench:cores`: measures the threads of real nodes, and simulates networks with more cores and distant validators. */
+/** `npm run bench -- cores`: measures the threads of real nodes, and simulates networks with more cores and distant validators. */
 import { availableParallelism } from "node:os";
 import { Command } from "commander";
 import { SeededRandom } from "../packages/protocol/scp/src/simulator/random.ts";
@@ -24,7 +24,7 @@ const SIMULATED_PAYMENTS = 15_000;
 /** The utilization at which a resource counts as the bottleneck. */
 const ALWAYS_BUSY = 0.9;
 
-const command = new Command("npm run -s bench:cores --")
+const command = new Command("npm run -s bench -- cores")
   .description(
     `Measures the CPU time of each thread of real nodes, and uses it to simulate one node and ${VALIDATORS} distant validators with more cores. Requires Linux and two cores, and takes about two minutes. See bench/README.md.`,
   )

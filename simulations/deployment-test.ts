@@ -1,4 +1,4 @@
-/** `npm run deployment-test`: checks the deployment files, and then runs them as the operator manual describes. */
+/** `npm run simulate -- deployment`: checks the deployment files, and then runs them as the operator manual describes. */
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
@@ -8,7 +8,7 @@ import { check, type Outcome, outcomeOf, resultLine } from "./deployment/results
 import { missingPrerequisite, runInSandbox } from "./deployment/sandbox/launch.ts";
 
 const SCENARIOS = ["kubernetes", "systemd"];
-const USAGE = `usage: npm run -s deployment-test [-- --only NAME] [--deploy DIRECTORY]
+const USAGE = `usage: npm run -s simulate -- deployment [--only NAME] [--deploy DIRECTORY]
 
 Runs the containers of the Kubernetes manifests and the commands of the systemd units as local processes, in Linux
 namespaces that have no outside network, and sends a Fog payment through each deployment. Logs go to ${LOGS}.

@@ -1,5 +1,5 @@
 /**
- * `npm run exchange-test`: simulates an exchange that uses every wallet service API while the service crashes
+ * `npm run simulate -- exchange`: simulates an exchange that uses every wallet service API while the service crashes
  * repeatedly. A bookkeeper audits the exchange's records.
  */
 import { parseArgs } from "node:util";
@@ -10,9 +10,9 @@ import { MUTATIONS } from "./exchange/mutations.ts";
 import { POSTGRES_SERVER, type Setup, selectSetup, setupChoice } from "./exchange/setup.ts";
 import { checkMutations } from "./mutations/check-mutations.ts";
 
-const USAGE = `usage: npm run -s exchange-test [-- --customers N] [--deposits N] [--withdrawals N] [--kills N] [--seed N] [--json]
-       npm run -s exchange-test -- --seeds N [--from SEED] [--workers N] [--json]
-       npm run -s exchange-test -- --mutations [NAME...]
+const USAGE = `usage: npm run -s simulate -- exchange [--customers N] [--deposits N] [--withdrawals N] [--kills N] [--seed N] [--json]
+       npm run -s simulate -- exchange --seeds N [--from SEED] [--workers N] [--json]
+       npm run -s simulate -- exchange --mutations [NAME...]
 
 An exchange takes deposits and pays withdrawals through JSON-RPC v1 and v2, mobilecoind's gRPC API and its JSON gateway, while
 the wallet service crashes, nodes fail and restricted API keys try to overspend. A bookkeeper then reads the ledger and checks
@@ -33,7 +33,7 @@ Every form accepts --network and --database. By default the seed selects them, a
   --mutations      reintroduce known bugs, and check that the small workload finds each one
 `;
 
-const COMMAND = "exchange-test";
+const COMMAND = "exchange";
 const WORKER = new URL("./exchange/exchange-worker.ts", import.meta.url);
 const FULL_DAY = { customers: 10_000, deposits: 5_000, withdrawals: 2_000, kills: 50 };
 /** Over Fog, each address adds queries to every sync. */

@@ -1,4 +1,4 @@
-/** `npm run fog-test`: pays Fog accounts while injecting faults into every Fog service. */
+/** `npm run simulate -- fog`: pays Fog accounts while injecting faults into every Fog service. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import pg from "pg";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 import { fogPayments } from "./fog/fog-payments.ts";
 
-const USAGE = `usage: npm run -s fog-test [-- --payments N] [--accounts N] [--seed N] [--database URL] [--json]
+const USAGE = `usage: npm run -s simulate -- fog [--payments N] [--accounts N] [--seed N] [--database URL] [--json]
 
 Pays Fog accounts on a local network whose Fog servers stop, lag, rotate keys and restart. Every balance that a wallet reports
 must be correct for the block it is synced to, and every payment must eventually be found. Half of the wallets use routers whose

@@ -1,4 +1,4 @@
-/** `npm run helm-test`: installs, upgrades and uninstalls the Helm chart on a temporary control plane. */
+/** `npm run simulate -- helm`: installs, upgrades and uninstalls the Helm chart on a temporary control plane. */
 import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { EXAMPLES } from "../deploy/chart.ts";
@@ -9,7 +9,7 @@ import { ControlPlane, LOGS, PROGRAMS } from "./helm/control-plane.ts";
 import { Installation } from "./helm/installation.ts";
 import { adopt, apply, install, OLD_RELEASE } from "./helm/scenarios.ts";
 
-const USAGE = `usage: npm run -s helm-test [-- --only TEXT]
+const USAGE = `usage: npm run -s simulate -- helm [--only TEXT]
 
 Tests the Helm chart against a temporary Kubernetes control plane on loopback. Logs go to ${LOGS}.
 Requires ${PROGRAMS.join(", ")}.

@@ -1,11 +1,11 @@
 /**
- * `npm run hostile`: sends malformed, oversized, replayed and out-of-order requests to running nodes and wallet
+ * `npm run simulate -- hostile`: sends malformed, oversized, replayed and out-of-order requests to running nodes and wallet
  * services.
  */
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 
-const USAGE = `usage: npm run -s hostile -- [--target T] [--requests N] [--seed S] [--from N] [--patience S] [--json]
+const USAGE = `usage: npm run -s simulate -- hostile [--target T] [--requests N] [--seed S] [--from N] [--patience S] [--json]
 
 Starts servers on loopback ports and sends them hostile requests while honest clients make payments. The run fails if a
 server exits, logs an error, leaks memory or handles, leaves a request unanswered, disturbs an honest client, or reveals

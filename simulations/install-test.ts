@@ -1,5 +1,5 @@
 /**
- * `npm run install-test`: follows the README's quick start verbatim, then installs and uses every form of the package
+ * `npm run simulate -- install`: follows the README's quick start verbatim, then installs and uses every form of the package
  * on the oldest and newest supported Node.js versions. It also sends payments from Bun, Deno and workerd, and checks
  * the error that is reported on Node.js 20.
  */
@@ -21,7 +21,7 @@ import {
 import { followQuickStart } from "../testkit/package/quick-start.ts";
 import { payOnRuntime, RUNTIMES } from "../testkit/package/runtimes.ts";
 
-const USAGE = `usage: npm run -s install-test [-- --only FORM]
+const USAGE = `usage: npm run -s simulate -- install [--only FORM]
 
 Follows the README's quick start and reports how long each step takes. Then installs each form of the package in an empty
 directory, starts a devnet with its command, and pays with the README's first program. Finally, installs Bun, Deno and workerd

@@ -1,5 +1,5 @@
 /**
- * `npm run kill-test [-- --kills N]`: repeatedly kills a process that appends blocks, and checks the ledger after each
+ * `npm run simulate -- kill [--kills N]`: repeatedly kills a process that appends blocks, and checks the ledger after each
  * kill.
  */
 import { mkdtempSync, rmSync } from "node:fs";
@@ -15,7 +15,7 @@ const { values } = parseArgs({
   },
 });
 if (values.help) {
-  process.stdout.write("usage: npm run kill-test [-- --kills N]   (default 100)\n");
+  process.stdout.write("usage: npm run simulate -- kill [--kills N]   (default 100)\n");
   process.exit(0);
 }
 const kills = Number(values.kills);

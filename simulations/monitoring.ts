@@ -1,5 +1,5 @@
 /**
- * `npm run monitoring-test`: tests the alerts and dashboards against a real Prometheus server and a running network.
+ * `npm run simulate -- monitoring`: tests the alerts and dashboards against a real Prometheus server and a running network.
  */
 
 import { spawn, spawnSync } from "node:child_process";
@@ -18,7 +18,7 @@ import { toYaml } from "../deploy/yaml.ts";
 import { freePorts } from "../packages/devnet/src/ports.ts";
 import { ObservedNetwork } from "./monitoring/observed-network.ts";
 
-const USAGE = `usage: npm run -s monitoring-test
+const USAGE = `usage: npm run -s simulate -- monitoring
 
 Checks that each alert fires on sample data. Then starts a local network with Fog, the wallet service, the explorer, a watcher and
 ledger distribution, sends payments, and runs every dashboard and alert query on a Prometheus server that scrapes them all. Fails

@@ -1,4 +1,4 @@
-/** `npm run bench:network`: measures networks of real node processes, and compares them with another node program. */
+/** `npm run bench -- network`: measures networks of real node processes, and compares them with another node program. */
 import { accessSync, constants } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { Command, Option } from "commander";
@@ -33,7 +33,7 @@ interface Options {
   readonly json?: true;
 }
 
-const command: Command = new Command("npm run -s bench:network --")
+const command: Command = new Command("npm run -s bench -- network")
   .description(
     "Starts networks of consensus-node processes on this machine, and measures their throughput, CPU time, latency and memory. Clients and nodes share the cores. Requires Linux. See bench/README.md.",
   )

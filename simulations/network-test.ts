@@ -1,11 +1,11 @@
 /**
- * `npm run network-test`: kills and partitions the nodes of a loaded network, and checks for forks and lost payments.
+ * `npm run simulate -- network`: kills and partitions the nodes of a loaded network, and checks for forks and lost payments.
  */
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
 import { networkTest } from "./network/network-test.ts";
 
-const USAGE = `usage: npm run -s network-test [-- --runs N] [--topology NAME] [--json]
+const USAGE = `usage: npm run -s simulate -- network [--runs N] [--topology NAME] [--json]
 
 Eight clients send payments to a network with one process per node. Two nodes are killed (SIGKILL) and restarted, one after the
 other, and a third is partitioned and reconnected. Afterwards, all nodes must have the same blocks, and every accepted payment

@@ -1,4 +1,4 @@
-/** `npm run react-native-test`: tests the packed SDK and the Expo example as close to a phone as a computer allows. */
+/** `npm run simulate -- react-native`: tests the packed SDK and the Expo example as close to a phone as a computer allows. */
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -22,7 +22,7 @@ import { Browser } from "../testkit/react-native/web-views.ts";
 import { firstPayment, INTERRUPTIONS } from "./react-native/example-scenarios.ts";
 import { inWebPreview } from "./react-native/web-preview.ts";
 
-const USAGE = `usage: npm run -s react-native-test [-- --only PATTERN] [--package FILE]
+const USAGE = `usage: npm run -s simulate -- react-native [--only PATTERN] [--package FILE]
 
 Installs the packed SDK in a copy of examples/expo-wallet, type-checks it, bundles it with Metro, and runs the bundles in Hermes
 against a devnet, with their WebViews in Chromium and WebKit. Checks whose programs are missing are skipped: set HERMES_PATH,

@@ -1,9 +1,9 @@
 /**
  * The model-based simulation of the SDK's wallets.
  *
- * - `npm run -s wallet-test -- --seeds N` runs a sweep, with the options of `run-seeds.ts`.
- * - `npm run -s wallet-test -- --trace SEED` prints the trace of one run.
- * - `npm run -s wallet-test -- --mutations [NAME...]` reintroduces known bugs and checks that the simulation finds each one.
+ * - `npm run -s simulate -- wallet --seeds N` runs a sweep, with the options of `run-seeds.ts`.
+ * - `npm run -s simulate -- wallet --trace SEED` prints the trace of one run.
+ * - `npm run -s simulate -- wallet --mutations [NAME...]` reintroduces known bugs and checks that the simulation finds each one.
  *
  * With `--real-proofs`, each of these uses real signatures and proofs, and the full consensus validation.
  */
@@ -26,7 +26,7 @@ if (mode === "--mutations") {
   // Only real proofs reveal an invalid transaction, and they are too slow for the other mutations.
   const mutations = MUTATIONS.filter(({ violates }) => (violates === "invalidTransaction") === hasRealProofs);
   await checkMutations(
-    { command: "wallet-test", worker: WORKER, mutations, maxSeeds: hasRealProofs ? 100 : 10_000 },
+    { command: "wallet", worker: WORKER, mutations, maxSeeds: hasRealProofs ? 100 : 10_000 },
     values,
   );
 } else if (mode === "--trace") {
@@ -38,7 +38,7 @@ if (mode === "--mutations") {
   process.exitCode = run.violations.length === 0 ? 0 : 1;
 } else {
   runSeeds<WalletSimulation & SeedRun>({
-    command: "wallet-test",
+    command: "wallet",
     args,
     worker: WORKER,
     counts: ({ violations, counts }) => ({ failed: Math.min(violations.length, 1), ...counts }),
@@ -47,6 +47,6 @@ if (mode === "--mutations") {
 }
 
 function exitWithUsageError(message: string): never {
-  process.stderr.write(`wallet-test: ${message}\n`);
+  process.stderr.write(`wallet: ${message}\n`);
   process.exit(2);
 }

@@ -1,4 +1,4 @@
-/** `npm run wallet-walk`: drives the web wallet with seeded random actions, and checks its screens against the ledger. */
+/** `npm run simulate -- wallet-walk`: drives the web wallet with seeded random actions, and checks its screens against the ledger. */
 // Build the apps once, before the workers start.
 import "../scripts/apps/make-pages.ts";
 import { runSeeds } from "../testkit/runs/run-seeds.ts";

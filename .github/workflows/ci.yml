@@ -17,7 +17,11 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [static, unit, network, postgres, browser]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -26,7 +30,10 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      # Ubuntu restricts user namespaces by default, which would skip the deployment and full-disk tests.
+      # Ubuntu restricts user namespaces by default, which would skip the full-disk tests.
       - name: Allow user namespaces
         run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
+      - name: List the slowest files
+        if: ${{ !cancelled() }}
+        run: npm test -- --slowest

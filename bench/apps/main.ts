@@ -1,4 +1,4 @@
-/** `npm run bench:apps`: measures the web wallet on a local network with Fog, scaled to a slow CPU. */
+/** `npm run bench -- apps`: measures the web wallet on a local network with Fog, scaled to a slow CPU. */
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { findChromium } from "../../scripts/find-program.ts";
@@ -10,7 +10,7 @@ import { measure, type StepTimes } from "../browser/measured-page.ts";
 import type { Figure } from "../fog/figure.ts";
 import { prepareUnlock } from "./long-history.ts";
 
-const USAGE = `usage: npm run -s bench:apps -- [--runs N] [--unlock-only] [--json]
+const USAGE = `usage: npm run -s bench -- apps [--runs N] [--unlock-only] [--json]
 
 Opens the web wallet on a local network, unlocks it and sends a payment. Prints the estimated times on a slow phone, as medians of
 N runs (default: 5). Requires Chromium (set CHROMIUM_PATH).

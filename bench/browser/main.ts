@@ -1,4 +1,4 @@
-/** `npm run bench:browser`: measures a browser wallet on a local network with Fog, scaled to a slow CPU. */
+/** `npm run bench -- browser`: measures a browser wallet on a local network with Fog, scaled to a slow CPU. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { median } from "../../testkit/runs/median.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
 import { measureStep, runStep, type StepTimes } from "./measured-page.ts";
 
-const USAGE = `usage: npm run -s bench:browser -- [--runs N] [--json]
+const USAGE = `usage: npm run -s bench -- browser [--runs N] [--json]
 
 Opens a wallet from IndexedDB in a web worker and prepares payments. Prints the medians of N runs (default: 5). Requires Chromium
 (set CHROMIUM_PATH).

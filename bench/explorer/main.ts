@@ -1,4 +1,4 @@
-/** `npm run bench:explorer`: checks whether the explorer responds as quickly on a long chain as on a short one. */
+/** `npm run bench -- explorer`: checks whether the explorer responds as quickly on a long chain as on a short one. */
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -11,7 +11,7 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { median } from "../../testkit/runs/median.ts";
 import { keyOf, writeChain } from "./synthetic-chain.ts";
 
-const USAGE = `usage: npm run -s bench:explorer -- [--blocks N] [--json]
+const USAGE = `usage: npm run -s bench -- explorer [--blocks N] [--json]
 
 Alternates the same explorer API requests between a chain of 1000 blocks and one of N blocks (default: 1000000), and prints the
 median times and their ratio. A million blocks use about 1 GB in the temporary directory, which is freed on exit.

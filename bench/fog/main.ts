@@ -1,4 +1,4 @@
-/** `npm run bench:fog`: measures Fog's maps, services and enclaves in isolation. */
+/** `npm run bench -- fog`: measures Fog's maps, services and enclaves in isolation. */
 import { fork } from "node:child_process";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -6,7 +6,7 @@ import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { type Figure, printFigures } from "./figure.ts";
 
-const USAGE = `usage: npm run -s bench:fog -- [--only PREFIX] [--against COMMIT] [--quick] [--json]
+const USAGE = `usage: npm run -s bench -- fog [--only PREFIX] [--against COMMIT] [--quick] [--json]
 
 Measures Fog's oblivious maps, server startup with up to 10 million records, query throughput, overload, poll sizes, ingest,
 and the delay from a block to the updated balance. Run it on an idle machine with two cores and 16 GB of memory.

@@ -1,4 +1,4 @@
-/** `npm run bench:ledger`: checks whether per-output costs stay constant from ten thousand to ten million outputs. */
+/** `npm run bench -- ledger`: checks whether per-output costs stay constant from ten thousand to ten million outputs. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { growLedger } from "../../testkit/ledger/synthetic-ledger.ts";
 import { measureUse, measureVerifying, type UseFigures } from "./measure-ledger.ts";
 import type { VerifyCost } from "./verify-process.ts";
 
-const USAGE = `usage: npm run -s bench:ledger -- [--outputs LIST] [--steps LIST] [--folder FOLDER | --ledger FOLDER] [--json]
+const USAGE = `usage: npm run -s bench -- ledger [--outputs LIST] [--steps LIST] [--folder FOLDER | --ledger FOLDER] [--json]
 
 Generates a ledger and runs the steps in --steps (default: use,verify) at each size in --outputs
 (default: 10000,100000,1000000,10000000):

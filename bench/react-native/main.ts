@@ -1,4 +1,4 @@
-/** `npm run bench:react-native`: measures the SDK in Hermes with a WebView, and compares it with a browser worker. */
+/** `npm run bench -- react-native`: measures the SDK in Hermes with a WebView, and compares it with a browser worker. */
 import { parseArgs } from "node:util";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
@@ -20,7 +20,7 @@ import { median } from "../../testkit/runs/median.ts";
 import { runStep as runPageStep } from "../browser/measured-page.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
 
-const USAGE = `usage: npm run -s bench:react-native -- [--runs N] [--json]
+const USAGE = `usage: npm run -s bench -- react-native [--runs N] [--json]
 
 Runs the SDK's Android bundle in Hermes, with its WebView in Chromium. Prints the longest task on the app's JavaScript thread in each
 step, and the time to prepare a payment, as the median of N runs (default: 9), compared with a browser worker. Requires the Hermes CLI

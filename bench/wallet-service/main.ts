@@ -1,4 +1,4 @@
-/** `npm run bench:wallet-service`: measures the wallet service at the size of an exchange. See bench/README.md. */
+/** `npm run bench -- wallet-service`: measures the wallet service at the size of an exchange. See bench/README.md. */
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -8,7 +8,7 @@ import { compareHistories, measureAccounts, type Result } from "./scale.ts";
 import type { MemorySample } from "./soak.ts";
 import { PAST_BLOCKS } from "./stored-ledger.ts";
 
-const USAGE = `usage: npm run -s bench:wallet-service -- [options]
+const USAGE = `usage: npm run -s bench -- wallet-service [options]
 
 Compares a long history with a short one, and the cost of a block for many accounts with the bare view-key checks. Exits
 with status 1 if a target is missed. Run it on an idle machine.

@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { checkDirectories, forbiddenReferencesIn } from "./directories.ts";
 
@@ -57,8 +56,4 @@ test.each(["a.ts", "a.tsx", "a.mjs"])("checks files like %s", (name) => {
   expect(checkDirectories(root.path)).toEqual([
     expect.stringContaining(`apps/${name} refers to testkit/b.ts`),
   ]);
-});
-
-test("passes in this repository", () => {
-  expect(checkDirectories(fileURLToPath(new URL("../..", import.meta.url)))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// `npm run test:mutation`. See docs/mutation-testing.md. Mutated sources exist only in memory.
+// `npm test -- --mutate`. See docs/mutation-testing.md. Mutated sources exist only in memory.
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { dirname, sep } from "node:path";
@@ -9,7 +9,7 @@ import { createMutants, type Mutant } from "./mutants.ts";
 import { TestProcess } from "./test-process.ts";
 import { openTestProject } from "./test-project.ts";
 
-const USAGE = `Usage: npm run test:mutation -- PATH... [options]
+const USAGE = `Usage: npm test -- --mutate PATH... [options]
 
 PATH is a source file, a directory, or FILE:FIRST-LAST for a range of lines.
 
@@ -26,7 +26,7 @@ let reportedAt = performance.now();
 try {
   await main();
 } catch (error) {
-  console.error(`test:mutation: ${error instanceof Error ? error.message : error}`);
+  console.error(`mutation testing: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 2;
 }
 
@@ -34,6 +34,8 @@ async function main(): Promise<void> {
   const { values: options, positionals: paths } = parseArgs({
     allowPositionals: true,
     options: {
+      // This flag selects this script instead of the test runner.
+      mutate: { type: "boolean" },
       tests: { type: "string", multiple: true },
       "max-tests": { type: "string" },
       survivors: { type: "boolean" },

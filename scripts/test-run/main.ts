@@ -46,9 +46,12 @@ const reporter: Reporter = {
       .filter(({ fullName }) => namePattern.test(fullName.replaceAll(" > ", " ")))
       .map((test) => ({ test, ...test.result() }));
     const suites = [module, ...module.children.allSuites()].filter((suite) => suite.errors().length > 0);
+    const { collectDuration, duration } = module.diagnostic();
     tell(report, {
       kind: "ended",
       file,
+      tier: module.project.name.split(" ")[0] ?? "",
+      seconds: (collectDuration + duration) / 1000,
       passed: tests.filter(({ state }) => state === "passed").length,
       skipped: tests
         .filter(({ state }) => state === "skipped")

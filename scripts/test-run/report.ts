@@ -1,4 +1,5 @@
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import type { Duration } from "./durations.ts";
 
 /** A failure in a test, in a file's setup, or in code that no test awaited. */
 export interface Failure {
@@ -19,6 +20,8 @@ export type TestEvent =
   | {
       readonly kind: "ended";
       readonly file: string;
+      readonly tier: string;
+      readonly seconds: number;
       readonly passed: number;
       readonly skipped: readonly Skip[];
       readonly failures: readonly Failure[];
@@ -32,6 +35,7 @@ export interface TestReport {
   readonly passed: number;
   readonly skipped: readonly Skip[];
   readonly failures: readonly Failure[];
+  readonly durations: readonly Duration[];
   /** The files that had started but not finished when the run ended. */
   readonly unfinished: readonly string[];
 }
@@ -54,6 +58,7 @@ export function readReport(path: string): TestReport {
       if (event.kind === "planned" || event.kind === "begun") return [];
       return event.kind === "ended" ? event.failures : [event.failure];
     }),
+    durations: ended.map(({ tier, file, seconds }) => ({ tier, name: file, seconds })),
     unfinished: events.flatMap((event) =>
       event.kind === "begun" && !files.has(event.file) ? [event.file] : [],
     ),

@@ -9,7 +9,7 @@ import { selectSetup, setupChoice } from "./setup.ts";
 
 const port = parentPort;
 if (port === null)
-  throw new Error("this file must be started as a worker thread; run `npm run exchange-test` instead");
+  throw new Error("this file must be started as a worker thread; run `npm run simulate -- exchange` instead");
 
 const choice = setupChoice.parse(getEnvironmentData("setup"));
 const mutation = MUTATIONS.find(({ name }) => name === workerData);

@@ -51,7 +51,7 @@ export async function compareWithCommit(revision: string, options: ComparisonOpt
     print(`\nDIFFERENT ${step}, case ${index}, block version ${input.blockVersion}`);
     print(`  ${other.name}: ${expected.get(step)?.slice(0, limit)}`);
     print(`  this checkout: ${found.get(step)?.slice(0, limit)}`);
-    print(`  to replay it: npm run fuzz -- --against ${revision} --seed ${seed} --index ${index}`);
+    print(`  to replay it: npm run simulate -- fuzz --against ${revision} --seed ${seed} --index ${index}`);
   }
   for (const outcome of [...tallies.keys()].sort())
     print(`${`${tallies.get(outcome)}`.padStart(8)}  ${outcome}`);

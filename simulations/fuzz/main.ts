@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz [-- --seed N] [--runs N] [--seconds N] [--index N]`: feeds mutated inputs to every decoder. Each input
+ * `npm run simulate -- fuzz [--seed N] [--runs N] [--seconds N] [--index N]`: feeds mutated inputs to every decoder. Each input
  * is derived from the seed and its index, so `--index` replays a single input. With `--against REVISION`, it
  * compares the consensus enclave with that of another commit instead.
  */
@@ -147,7 +147,7 @@ function report(failures: Failure[], failure: Failure): void {
   if (index === undefined) return;
   process.stdout.write(
     `  input: ${input.length > SHOWN_INPUT ? `${input.slice(0, SHOWN_INPUT)}…` : input}\n` +
-      `  to replay it and print the full input: npm run fuzz -- --seed ${options.seed} --index ${index}\n`,
+      `  to replay it and print the full input: npm run simulate -- fuzz --seed ${options.seed} --index ${index}\n`,
   );
 }
 

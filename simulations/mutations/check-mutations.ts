@@ -3,7 +3,7 @@ import { Worker } from "node:worker_threads";
 import { type Mutation, mutatedSources } from "./apply-mutation.ts";
 
 export interface MutationCheck {
-  /** The name of the npm script. */
+  /** The simulation's name in `npm run simulate`. */
   readonly command: string;
   /**
    * The URL of the worker thread's script. The worker applies the mutation specified in its `workerData`, and responds

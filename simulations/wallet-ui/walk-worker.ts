@@ -1,4 +1,4 @@
-/** A worker thread of `npm run wallet-walk`. It receives seeds and responds with their results. */
+/** A worker thread of `npm run simulate -- wallet-walk`. It receives seeds and responds with their results. */
 import { parentPort } from "node:worker_threads";
 import { findChromium } from "../../scripts/find-program.ts";
 import { runWalk } from "./run-walk.ts";

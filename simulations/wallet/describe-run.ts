@@ -4,7 +4,7 @@ import type { WalletSimulation } from "./simulate-wallet.ts";
 export function describeRun({ seed, hasRealProofs, violations, trace }: WalletSimulation): string {
   const args = `--trace ${seed}${hasRealProofs ? " --real-proofs" : ""}`;
   return [
-    violations.length === 0 ? "passed" : `failed; replay it with: npm run -s wallet-test -- ${args}`,
+    violations.length === 0 ? "passed" : `failed; replay it with: npm run -s simulate -- wallet ${args}`,
     ...violations.map(({ property, message }) => `${property}: ${message}`),
     ...trace,
   ].join("\n    ");

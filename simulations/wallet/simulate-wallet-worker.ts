@@ -5,7 +5,7 @@ import { MUTATIONS } from "./mutations.ts";
 
 const port = parentPort;
 if (port === null)
-  throw new Error("this file must be started as a worker thread; run `npm run wallet-test` instead");
+  throw new Error("this file must be started as a worker thread; run `npm run simulate -- wallet` instead");
 
 const mutation = MUTATIONS.find(({ name }) => name === workerData);
 if (mutation !== undefined) applyMutation(mutation);

@@ -15,7 +15,7 @@ const CURRENT: Release = {
   node: process.execPath,
 };
 
-/** The tasks that start from the previous release. `npm run test:upgrade` runs them. */
+/** The tasks that start from the previous release. `npm test -- integration/upgrade/` runs them. */
 export const UPGRADE_PAGES: readonly string[] = [
   "tasks/09-upgrade-enclave.md",
   "tasks/10-update-microcode.md",

@@ -18,7 +18,7 @@ export interface SeedRun {
 }
 
 export interface SeedSweep<Run extends SeedRun> {
-  /** The name of the npm script. */
+  /** The simulation's name in `npm run simulate`. */
   readonly command: string;
   /** The arguments that remain after the command has removed its own options. Default: all arguments. */
   readonly args?: string[];
@@ -40,7 +40,7 @@ interface SeedOptions {
 function readOptions(command: string, args: string[] | undefined): SeedOptions {
   const fail = (message: string): never => {
     process.stderr.write(
-      `${command}: ${message}\nusage: npm run -s ${command} -- [--seeds N] [--from SEED] [--workers N] [--json]\n`,
+      `${command}: ${message}\nusage: npm run -s simulate -- ${command} [--seeds N] [--from SEED] [--workers N] [--json]\n`,
     );
     process.exit(2);
   };

@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import { expect, test } from "vitest";
 import { PostgresServer } from "./server.ts";
 
-// integration/postgres/libpq.test.ts compares connections with psql. These tests do not connect.
+// integration/postgres/libpq.postgres.test.ts compares connections with psql. These tests do not connect.
 
 test.for([
   ["postgres://fog:hunter2@db/recovery", "fog@db:5432/recovery"],

@@ -1,35 +1,20 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as gifts } from "../../apps/wallet/src/pay/gifts/messages.ts";
-import { findChromium, findProgram } from "../../scripts/find-program.ts";
 import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
 import { byRole, withText } from "../../testkit/apps/screen.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
-import { startChromium } from "../../testkit/browser/chromium.ts";
 import type { Engine } from "../../testkit/browser/driver.ts";
-import { startFirefox } from "../../testkit/browser/firefox.ts";
-import { startWebKit } from "../../testkit/browser/webkit.ts";
 
-const chromium = findChromium();
-const firefox = findProgram("FIREFOX_PATH", ["firefox-esr", "firefox"]);
-const webKit = findProgram("WEBKIT_DRIVER_PATH", ["WebKitWebDriver"]);
-const xvfb = findProgram("XVFB_PATH", ["Xvfb"]);
-
-const ENGINES = [
-  { name: "Chromium", needs: "CHROMIUM_PATH", start: chromium && (() => startChromium(chromium)) },
-  { name: "Firefox", needs: "FIREFOX_PATH", start: firefox && (() => startFirefox(firefox)) },
-  {
-    name: "WebKit",
-    needs: "WEBKIT_DRIVER_PATH and XVFB_PATH",
-    start: webKit && xvfb && (() => startWebKit(webKit, xvfb)),
-  },
-];
+export interface EngineChoice {
+  readonly name: string;
+  /** The environment variables that name the engine's programs. */
+  readonly needs: string;
+  /** Starts the engine. It is not a function if the engine is not installed. */
+  readonly start: (() => Promise<Engine>) | "" | undefined;
+}
 
 const { sent, received, giftCreated, giftClaimed, giftReceived } = home.categories;
-
-/** The devnet, which the first available engine starts and all engines share. */
-let serving: Promise<ServedApps> | undefined;
-afterAll(async () => (await serving)?.[Symbol.asyncDispose]());
 
 /** Waits for Home to show a balance, and checks that it shows no theft alarm and exactly these rows, newest first. */
 async function expectHome(wallet: WalletPage, balance: string, rows: readonly string[]): Promise<void> {
@@ -41,7 +26,20 @@ async function expectHome(wallet: WalletPage, balance: string, rows: readonly st
   expect(view.hasAlarm).toBe(false);
 }
 
-describe.each(ENGINES)("the web wallet's main journeys in $name", ({ name, needs, start }) => {
+/** Defines the web wallet's main journeys in each engine. The first available engine starts a devnet that all of them share. */
+export function describeJourneys(engines: readonly EngineChoice[]): void {
+  let serving: Promise<ServedApps> | undefined;
+  afterAll(async () => (await serving)?.[Symbol.asyncDispose]());
+  const serve = () => {
+    serving ??= serveApps();
+    return serving;
+  };
+  describe.each(engines)("the web wallet's main journeys in $name", (engine) =>
+    defineJourneys(engine, serve),
+  );
+}
+
+function defineJourneys({ name, needs, start }: EngineChoice, serve: () => Promise<ServedApps>): void {
   if (!start) {
     test.skip(`no ${name} found (set ${needs})`, () => {});
     return;
@@ -58,8 +56,7 @@ describe.each(ENGINES)("the web wallet's main journeys in $name", ({ name, needs
   const openDevice = async (link = url) => WalletPage.open(await engine.newDevice(), link);
 
   beforeAll(async () => {
-    serving ??= serveApps();
-    url = (await serving).wallet;
+    url = (await serve()).wallet;
     engine = await start();
   });
   afterAll(() => engine?.[Symbol.asyncDispose]());
@@ -121,4 +118,4 @@ describe.each(ENGINES)("the web wallet's main journeys in $name", ({ name, needs
     await alice.go("/settings/devices");
     await alice.screen.find(withText("main", "7 MOB"));
   });
-});
+}

@@ -14,7 +14,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /**
  * Runs a scenario once for each step at which it can be interrupted, until it finishes before that step. `npm test`
- * samples the steps, and `npm run test:long` runs them all.
+ * samples the steps, and `npm test -- long` runs them all.
  *
  * @param scenario Must call `isDue` at each step, and interrupt the payment when it returns true.
  */

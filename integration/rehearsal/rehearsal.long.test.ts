@@ -26,7 +26,7 @@ const BLOCKS = z.coerce
   .number()
   .int()
   .min(2_000)
-  .default(2_000)
+  .default(100_000)
   .parse(process.env.MOBILECOIN_TEST_REHEARSAL_BLOCKS);
 const timeout = 300_000 + 20 * BLOCKS;
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { killTest } from "./kill-test.ts";
 
-/** The number of kills. Use `npm run kill-test` for longer runs. */
+/** The number of kills. Use `npm run simulate -- kill` for longer runs. */
 const KILLS = 12;
 
 test(`a ledger survives ${KILLS} kills of the process that appends to it`, async () => {

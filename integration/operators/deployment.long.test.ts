@@ -17,7 +17,6 @@ import { Wallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
 
-const isWanted = process.env.MOBILECOIN_TEST_DEPLOYMENT !== undefined;
 const page = fileURLToPath(new URL("../../docs/operators/deployment-consensus.md", import.meta.url));
 const unitFiles = fileURLToPath(new URL("../../deploy/systemd", import.meta.url));
 /** The delay between payments. */
@@ -67,7 +66,6 @@ function here({ isServer, commands }: Step): Step {
 }
 
 beforeAll(async () => {
-  if (!isWanted) return;
   const devnet = await Devnet.start(network, { topology: "dense3", fog: false });
   plan = devnet.plan;
   await devnet.close();
@@ -111,43 +109,40 @@ afterAll(() => {
 });
 
 // Thirty processes and a continuously paying wallet are too slow for every run of the suite.
-test.skipIf(!isWanted)(
-  "payments continue while servers are replaced, backed up and restored with the manual's commands",
-  async () => {
-    const units = [
-      ...plan.nodes.flatMap(({ name }) => [
-        `mobilecoin-consensus-node@${name}`,
-        `mobilecoin-ledger-distribution@${name}`,
-      ]),
-      "mobilecoin-watcher@watcher",
-    ];
-    const uris = plan.nodes.map((node) => `insecure-mc://${clientResponderId(node)}`);
-    const start = `systemctl start ${units.join(" ")}\nmobilecoin consensus-tool wait-for-block --index 0 ${uris.join()}`;
-    await terminal.run({ isServer: false, commands: start });
-    await using ledger = await NetworkAccess.open(plan);
-    const wallet = new Wallet({ account: devnetAccount(0), ledger });
-    const paid: bigint[] = [];
-    const done = new AbortController();
-    const paying = (async () => {
-      while (!done.signal.aborted) {
-        await wallet.sync();
-        const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
-        paid.push(await payment.confirmed());
-        // Leave the CPU to the servers most of the time.
-        await sleep(PAUSE_MS);
-      }
-    })();
-    try {
-      const steps = stepsOf(page);
-      expect(steps.length).toBeGreaterThan(8);
-      for (const step of steps) {
-        const before = paid.length;
-        await Promise.race([terminal.run(here(step)), paying]);
-        if (step.commands.includes("takes_part")) expect(paid.length).toBeGreaterThan(before);
-      }
-    } finally {
-      done.abort();
-      await paying;
+test("payments continue while servers are replaced, backed up and restored with the manual's commands", async () => {
+  const units = [
+    ...plan.nodes.flatMap(({ name }) => [
+      `mobilecoin-consensus-node@${name}`,
+      `mobilecoin-ledger-distribution@${name}`,
+    ]),
+    "mobilecoin-watcher@watcher",
+  ];
+  const uris = plan.nodes.map((node) => `insecure-mc://${clientResponderId(node)}`);
+  const start = `systemctl start ${units.join(" ")}\nmobilecoin consensus-tool wait-for-block --index 0 ${uris.join()}`;
+  await terminal.run({ isServer: false, commands: start });
+  await using ledger = await NetworkAccess.open(plan);
+  const wallet = new Wallet({ account: devnetAccount(0), ledger });
+  const paid: bigint[] = [];
+  const done = new AbortController();
+  const paying = (async () => {
+    while (!done.signal.aborted) {
+      await wallet.sync();
+      const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
+      paid.push(await payment.confirmed());
+      // Leave the CPU to the servers most of the time.
+      await sleep(PAUSE_MS);
     }
-  },
-);
+  })();
+  try {
+    const steps = stepsOf(page);
+    expect(steps.length).toBeGreaterThan(8);
+    for (const step of steps) {
+      const before = paid.length;
+      await Promise.race([terminal.run(here(step)), paying]);
+      if (step.commands.includes("takes_part")) expect(paid.length).toBeGreaterThan(before);
+    }
+  } finally {
+    done.abort();
+    await paying;
+  }
+});

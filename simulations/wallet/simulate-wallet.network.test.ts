@@ -3,7 +3,7 @@ import { describeRun } from "./describe-run.ts";
 import { planOf } from "./plan.ts";
 import { simulateWallet, type WalletSimulation } from "./simulate-wallet.ts";
 
-/** `npm run wallet-test` runs longer sweeps. */
+/** `npm run simulate -- wallet` runs longer sweeps. */
 const SEEDS = 30;
 const REAL_PROOF_SEEDS = 3;
 

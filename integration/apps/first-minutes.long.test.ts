@@ -19,7 +19,7 @@ import { Keyboard } from "./keyboard.ts";
 const VERIFIED_PAYMENT = byRole("link", new RegExp(`Alice ${home.verifiedSender} .*\\+12\\.5 MOB`));
 const chromiumPath = findChromium();
 
-// These checks need Chromium's automation features. journeys.test.ts covers the main journeys in every engine.
+// These checks need Chromium's automation features. journeys.ts covers the main journeys in every engine.
 describe("a new user's first minutes with the web wallet on a local network", () => {
   if (chromiumPath === undefined) {
     test.skip("no Chromium found (set CHROMIUM_PATH)", () => {});

@@ -44,6 +44,6 @@ test("reports an invalid argument", () => {
   for (const args of [["--requests", "0"], ["--seed", "x"], ["--from=-1"], ["--target", "x"]]) {
     const { status, stderr } = spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });
     expect(status).toBe(2);
-    expect(stderr).toContain("usage: npm run -s hostile");
+    expect(stderr).toContain("usage: npm run -s simulate -- hostile");
   }
 });

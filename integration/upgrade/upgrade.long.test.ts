@@ -1,5 +1,5 @@
 /**
- * `npm run test:upgrade`: installs the previous release by its own manual, and upgrades it by the current manual while
+ * `npm test -- integration/upgrade/`: installs the previous release by its own manual, and upgrades it by the current manual while
  * payments continue. The servers' data and logs remain in .state/upgrade.
  */
 import { spawnSync } from "node:child_process";

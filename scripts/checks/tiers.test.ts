@@ -1,0 +1,49 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { checkTiers } from "./tiers.ts";
+
+/** Checks a repository that has only this one's workflows and one more file. */
+function checkFile(path: string, source = ""): string[] {
+  const root = mkdtempSync(join(tmpdir(), "tiers-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  cpSync(join(import.meta.dirname, "../../.github"), join(root, ".github"), { recursive: true });
+  mkdirSync(dirname(join(root, path)), { recursive: true });
+  writeFileSync(join(root, path), source);
+  return checkTiers(root);
+}
+
+/** Returns a call expression. Spelling one out would make this file itself fail the check. */
+const call = (name: string, args = ""): string => `await ${name}(${args});`;
+
+test.each([
+  "packages/a/src/a.netwrok.test.ts",
+  "packages/a/src/a.long.browser.test.ts",
+  "apps/a/src/a.test.tsx",
+  "integration/a.spec.ts",
+  "deploy/a.test.ts",
+  "simulations/new-test.ts",
+  "simulations/new/main.ts",
+  "bench/new/main.ts",
+])("reports that %s is in no tier", (path) => {
+  expect(checkFile(path)).toEqual([expect.stringContaining(`${path} is in no tier`)]);
+});
+
+test.each([
+  [call("useDevnet"), "a.test.ts", "a.network.test.ts"],
+  [call("hasPostgres"), "a.network.test.ts", "a.postgres.test.ts"],
+  [call("findChromium"), "a.postgres.test.ts", "a.browser.test.ts"],
+  [call("inject", '"isFullSize"'), "a.test.ts", "a.soak.test.ts"],
+])("rejects %s in %s, and accepts it in %s and in a long test", (source, rejected, accepted) => {
+  expect(checkFile(`integration/${rejected}`, source)).toHaveLength(1);
+  expect(checkFile(`integration/${accepted}`, source)).toEqual([]);
+  expect(checkFile("integration/a.long.test.ts", source)).toEqual([]);
+});
+
+test("reports a workflow that omits a part", () => {
+  const workflow = "jobs: { test: { strategy: { matrix: { part: [long] } } } }";
+  expect(checkFile(".github/workflows/nightly.yml", workflow)).toEqual([
+    expect.stringMatching(/nightly\.yml: expected the parts long, consensus, .*got long$/),
+  ]);
+});

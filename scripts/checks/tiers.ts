@@ -1,0 +1,66 @@
+/** Checks that a tier runs every test and simulation, and that no test file needs more than its name states. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "yaml";
+import { z } from "zod";
+import { BENCHMARKS } from "../programs/benchmarks.ts";
+import { SIMULATIONS } from "../programs/simulations.ts";
+import { ENDINGS, findTiers, TEST_DIRECTORIES, TIERS, type Tier } from "../test-run/tiers.ts";
+
+const TEST_FILES = "**/*.{test,spec}.*";
+const PROGRAM_FILES = ["simulations/*.ts", "simulations/*/main.ts", "bench/**/main.ts"];
+const IGNORED = ["**/node_modules", "dist", "lib", "devnet-data"];
+
+/** The source text that shows what a test needs. */
+const NEEDS: readonly { readonly tier: Tier; readonly pattern: RegExp }[] = [
+  { tier: "browser", pattern: /\b(findChromium|launchChromium|startChromium)\(/ },
+  { tier: "postgres", pattern: /process\.env\.MOBILECOIN_TEST_POSTGRES|\bhasPostgres\(/ },
+  { tier: "network", pattern: /\b(Devnet\.start|createDevnet|useDevnet|serveApps)\(/ },
+];
+
+/** Returns a message for each violation in the repository. */
+export function checkTiers(root: string): string[] {
+  const list = (pattern: string | readonly string[]): string[] =>
+    globSync(pattern, { cwd: root, exclude: IGNORED }).map((path) => path.replaceAll("\\", "/"));
+  const programs = list(PROGRAM_FILES).filter((path) => !path.endsWith(".test.ts"));
+  const listed = [SIMULATIONS, BENCHMARKS].flatMap(({ programs }) => Object.values(programs));
+  return [
+    ...list(TEST_FILES).flatMap((path) => checkTestFile(root, path)),
+    ...programs
+      .filter((path) => !listed.some(({ entry }) => entry === path))
+      .map((path) => `${path} is in no tier: add it to a catalog in scripts/programs`),
+    ...checkWorkflow(root, "ci", ["static", ...TIERS.filter((tier) => tier !== "long")]),
+    ...checkWorkflow(root, "nightly", ["long", ...Object.keys(SIMULATIONS.programs)]),
+  ];
+}
+
+function checkTestFile(root: string, path: string): string[] {
+  const [tier] = findTiers(path);
+  if (tier === undefined) {
+    const endings = [...new Set(Object.values(ENDINGS).flat())].join(", ");
+    return [
+      `${path} is in no tier: expected a file under ${TEST_DIRECTORIES.join(", ")} whose name ends in ${endings}`,
+    ];
+  }
+  const source = readFileSync(join(root, path), "utf8");
+  if (source.includes('inject("isFullSize")') && !findTiers(path).includes("long"))
+    return [`${path} has a full size that no tier runs: add .soak to its name`];
+  const need = NEEDS.find(({ pattern }) => pattern.test(source));
+  if (need === undefined || TIERS.indexOf(need.tier) <= TIERS.indexOf(tier)) return [];
+  return [`${path} needs more than the ${tier} tier provides: end its name in .${need.tier}.test.ts`];
+}
+
+const workflowSchema = z.object({
+  jobs: z.object({
+    test: z.object({ strategy: z.object({ matrix: z.object({ part: z.array(z.string()) }) }) }),
+  }),
+});
+
+function checkWorkflow(root: string, name: string, expected: readonly string[]): string[] {
+  const path = `.github/workflows/${name}.yml`;
+  const { part } = workflowSchema.parse(parse(readFileSync(join(root, path), "utf8"))).jobs.test.strategy
+    .matrix;
+  return part.toSorted().join() === expected.toSorted().join()
+    ? []
+    : [`${path}: expected the parts ${expected.join(", ")}, got ${part.join(", ")}`];
+}

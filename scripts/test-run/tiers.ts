@@ -1,0 +1,40 @@
+/** A test file's name states what it needs, and therefore which tier runs it. See CONTRIBUTING.md. */
+
+/** The tiers of test files. Each one may use everything that the earlier ones use. */
+export const TIERS = ["unit", "network", "postgres", "browser", "long"] as const;
+export type Tier = (typeof TIERS)[number];
+
+/** The directories in which the test runner looks for tests. */
+export const TEST_DIRECTORIES = [
+  "apps",
+  "bench",
+  "conformance",
+  "integration",
+  "packages",
+  "scripts",
+  "simulations",
+  "testkit",
+];
+
+/**
+ * The endings of each tier's file names. A `soak` test runs a sample in one tier, and at full size in the long tier.
+ * A `reload` test is a unit test that reloads or mocks modules.
+ */
+export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
+  unit: [".test.ts", ".soak.test.ts", ".reload.test.ts"],
+  network: [".network.test.ts"],
+  postgres: [".postgres.test.ts", ".soak.postgres.test.ts"],
+  browser: [".browser.test.ts"],
+  long: [".long.test.ts", ".soak.test.ts", ".soak.postgres.test.ts"],
+};
+
+export function isTier(name: string): name is Tier {
+  return TIERS.some((tier) => tier === name);
+}
+
+/** Returns the tiers that run a file, whose path is relative to the repository root. */
+export function findTiers(path: string): Tier[] {
+  if (!TEST_DIRECTORIES.some((directory) => path.startsWith(`${directory}/`))) return [];
+  const ending = /\.[^/]*$/.exec(path)?.[0] ?? "";
+  return TIERS.filter((tier) => ENDINGS[tier].includes(ending));
+}
