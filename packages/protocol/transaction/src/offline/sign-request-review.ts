@@ -18,6 +18,7 @@ import { verifyTxSummary } from "../builder/tx-summary-verifier.ts";
 import { type TxOutSummaryUnblindingData, txSummaryUnblindingData } from "../builder/unblinding-data.ts";
 import { knownBlockVersion, outputSecretsOf } from "../builder/unsigned-tx.ts";
 import { TransactionError } from "../error.ts";
+import { readChangeIndex, SCANNED_SUBADDRESSES } from "../memos/change-index.ts";
 import { memoTypeOf } from "../memos/memo.ts";
 import { decryptMemo } from "../memos/memo-encryption.ts";
 import { makeSigningData } from "../tx/ring-ct-sign.ts";
@@ -25,15 +26,10 @@ import { extendedMessageDigest } from "../tx/signing-digest.ts";
 import { txPrefixHash } from "../tx/tx.ts";
 import { summarizeTx } from "../tx/tx-summary.ts";
 import type { Amount } from "../tx-out/amount.ts";
+import { recoverSharedSecret, recoverSubaddressSpendKey } from "../tx-out/onetime-keys.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import { signableRings } from "./offline-signer.ts";
 import type { OutputDisclosure, TxSignRequest } from "./signer-messages.ts";
-
-/**
- * The subaddress scan limit. A wallet that is restored from its recovery phrase scans the subaddresses below this
- * index.
- */
-const SCANNED_SUBADDRESSES = 100n;
 
 /** An output of a signing request. The amount is always verified against the transaction. */
 export type ReviewedOutput = { readonly amount: Amount } & (
@@ -63,7 +59,7 @@ export type ReviewedOutput = { readonly amount: Amount } & (
  * `output_secrets`.
  *
  * @param subaddresses Additional subaddress indices to recognize. The change and gift code subaddresses, the
- * subaddresses of the inputs and the first 10,000 subaddresses are always recognized.
+ * subaddresses of the inputs, the index in an output's memo and the first 10,000 subaddresses are always recognized.
  * @throws TransactionError `PresignedRing` or `InvalidField` (area `offlineSigner`), `BlockVersion` (area
  * `unsignedTx`), or an error in area `txSummary` if the request contradicts its transaction.
  */
@@ -130,7 +126,8 @@ function ownInputsOf({ rings }: TxSignRequest): SubaddressAmount[] {
 
 /**
  * Verifies a signing request and returns its balance changes. An output counts as the account's only if its target key
- * belongs to the change or gift code subaddress, the subaddress of an input, or one of the first 10,000 subaddresses.
+ * belongs to the change or gift code subaddress, the subaddress of an input, the subaddress that its memo records, or one
+ * of the first 10,000 subaddresses.
  * Callers should also display the outputs that `reviewSignRequest` marks with `isUnusual`.
  *
  * @throws TransactionError `InvalidField` (area `offlineSigner`) if a ring does not match its input, or if the request
@@ -166,9 +163,24 @@ function signingAccount(
   known: readonly bigint[],
 ): SigningAccount {
   const inputSubaddresses = ownInputsOf(request).map(({ subaddress }) => subaddress);
-  const { viewPrivateKey, spendPublicKey } =
-    account instanceof AccountKey ? account.viewAccountKey() : account;
-  return { viewPrivateKey, spendPublicKey, subaddresses: [...known, ...inputSubaddresses] };
+  const view = account instanceof AccountKey ? account.viewAccountKey() : account;
+  const changeSubaddresses = request.txPrefix.outputs.flatMap((txOut) => findChangeIndex(view, txOut) ?? []);
+  const { viewPrivateKey, spendPublicKey } = view;
+  return {
+    viewPrivateKey,
+    spendPublicKey,
+    subaddresses: [...known, ...inputSubaddresses, ...changeSubaddresses],
+  };
+}
+
+/** Returns the subaddress index in an output's memo, if that subaddress can spend the output. */
+function findChangeIndex(view: ViewAccountKey, txOut: TxOut): bigint | undefined {
+  const [publicKey, targetKey] = [txOut.publicKey, txOut.targetKey].map((key) => Point.tryDecode(key));
+  // `OutputVerifier` reports invalid keys.
+  if (publicKey === undefined || targetKey === undefined) return undefined;
+  const sharedSecret = recoverSharedSecret(view.viewPrivateKey, publicKey);
+  const spendKey = recoverSubaddressSpendKey(sharedSecret, targetKey).encode();
+  return readChangeIndex(view, decryptMemo(txOut.eMemo, sharedSecret), spendKey);
 }
 
 function unblindingDataOf(disclosure: OutputDisclosure): readonly TxOutSummaryUnblindingData[] {

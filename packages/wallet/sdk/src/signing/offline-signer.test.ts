@@ -35,6 +35,7 @@ test.each([
   ["a subaddress that is referenced by a tiny input", 7_777_777_777_777_777n, 1n, true],
   ["an unused reserved subaddress", 2n ** 63n + 5n, 1n, true],
   ["a subaddress beyond the gap limit", 9_999n, 0n, true],
+  ["a subaddress that only its memo identifies", 2n ** 40n, 0n, true],
   ["a low subaddress", 99n, 0n, false],
   ["the subaddress that it was spent from", 250_000n, 900n * MOB, false],
 ])("change to %s", async (_, subaddress, held, isUnusual) => {

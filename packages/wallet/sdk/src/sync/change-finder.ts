@@ -1,5 +1,5 @@
 import type { ViewAccountKey } from "@mobilecoin-ts/account";
-import { readChangeIndex } from "./change-index.ts";
+import { readChangeIndex } from "@mobilecoin-ts/transaction/internal";
 import { hasPaymentTag, isUnusedMemo } from "./lock-output.ts";
 import { SubaddressBook } from "./subaddress-book.ts";
 import { isDestinationMemo } from "./wallet-tx-out.ts";

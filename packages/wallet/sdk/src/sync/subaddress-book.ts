@@ -3,6 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { SubaddressTable } from "@mobilecoin-ts/transaction";
+import { SCANNED_SUBADDRESSES } from "@mobilecoin-ts/transaction/internal";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 
 /** The subaddresses to track: a single index, or the range from `from` to `to - 1`. */
@@ -12,7 +13,7 @@ export type Subaddresses = bigint | IndexRange;
  * The default gap limit. The wallet automatically tracks this many subaddresses from index 0, and this many after each
  * subaddress that has received a payment.
  */
-export const GAP_LIMIT = 100n;
+export const GAP_LIMIT: bigint = SCANNED_SUBADDRESSES;
 
 /** The maximum size of one range. Each subaddress takes a few hundred bytes, and about 20 microseconds to derive. */
 const MAX_RANGE_SIZE = 10_000_000n;

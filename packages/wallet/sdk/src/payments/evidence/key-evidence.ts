@@ -13,9 +13,9 @@ import {
   recoverSubaddressSpendKey,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
+import { readChangeIndex } from "@mobilecoin-ts/transaction/internal";
 import { isLegacyProceeds, legacyLockOf, listLegacyLocks } from "../../compat/legacy-lock.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
-import { readChangeIndex } from "../../sync/change-index.ts";
 import { coversAllBlocksThrough } from "../../sync/coverage.ts";
 import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";

@@ -1,0 +1,1 @@
+export { readChangeIndex, SCANNED_SUBADDRESSES, writeChangeIndex } from "./memos/change-index.ts";
