@@ -1,4 +1,4 @@
-/** The move of a released wallet service store to SQL tables. `released-wallet-service.network.test.ts` checks the APIs afterwards. */
+/** The move of a released wallet service store to SQL tables. `released-wallet-service.postgres.test.ts` checks the APIs afterwards. */
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
