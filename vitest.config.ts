@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { ENDINGS, TEST_DIRECTORIES, type Tier } from "./scripts/test-run/tiers.ts";
 
@@ -12,8 +13,11 @@ declare module "vitest" {
 const TIMEOUT_MS = 300_000;
 const RELOAD_TESTS = ".reload.test.ts";
 
-/** These tiers run together, with more workers than cores, because their processes often wait for each other. */
-const WAITING = { sequence: { groupOrder: 1 }, maxWorkers: "150%" };
+/**
+ * These tiers run together, with more workers than cores, because their processes often wait for each other. Vitest caps
+ * a percentage at the number of cores.
+ */
+const WAITING = { sequence: { groupOrder: 1 }, maxWorkers: Math.ceil(1.5 * availableParallelism()) };
 
 function defineTier(
   tier: Tier,
