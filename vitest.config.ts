@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { ENDINGS, TEST_DIRECTORIES, type Tier } from "./scripts/test-run/tiers.ts";
+import { createGlob, ENDINGS, RELOAD_ENDING, type Tier } from "./scripts/test-run/tiers.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -11,7 +11,6 @@ declare module "vitest" {
 
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
 const TIMEOUT_MS = 300_000;
-const RELOAD_TESTS = ".reload.test.ts";
 
 /**
  * These tiers run together, with more workers than cores, because their processes often wait for each other. Vitest caps
@@ -22,12 +21,12 @@ const WAITING = { sequence: { groupOrder: 1 }, maxWorkers: Math.ceil(1.5 * avail
 function defineTier(
   tier: Tier,
   overrides: TestProjectInlineConfiguration["test"] = {},
-  endings = ENDINGS[tier].filter((ending) => ending !== RELOAD_TESTS),
+  endings = ENDINGS[tier].filter((ending) => ending !== RELOAD_ENDING),
 ): TestProjectInlineConfiguration {
   return {
     test: {
       name: tier,
-      include: endings.map((ending) => `{${TEST_DIRECTORIES.join()}}/**/+([^.])${ending}`),
+      include: endings.map(createGlob),
       provide: { isFullSize: tier === "long" },
       testTimeout: TIMEOUT_MS,
       hookTimeout: TIMEOUT_MS,
@@ -39,7 +38,10 @@ function defineTier(
       isolate: false,
       // Node.js runs the sources directly. Vite's transformed code takes 25% more CPU time.
       experimental: { viteModuleRunner: false },
-      setupFiles: "scripts/test-run/property-tests.ts",
+      setupFiles: [
+        "scripts/test-run/property-tests.ts",
+        ...(tier === "unit" ? ["scripts/test-run/no-ports.ts"] : []),
+      ],
       // The AWS client queries the instance metadata service for credentials, which no test may do.
       env: { AWS_EC2_METADATA_DISABLED: "true" },
       ...overrides,
@@ -52,7 +54,7 @@ export default defineConfig({
   test: {
     projects: [
       defineTier("unit"),
-      defineTier("unit", { name: "unit reload", experimental: { viteModuleRunner: true } }, [RELOAD_TESTS]),
+      defineTier("unit", { name: "unit reload", experimental: { viteModuleRunner: true } }, [RELOAD_ENDING]),
       defineTier("network", WAITING),
       defineTier("postgres", WAITING),
       defineTier("browser", WAITING),

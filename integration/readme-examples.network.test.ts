@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { useDevnet } from "@mobilecoin-ts/devnet/testing";
+import { createDevnet } from "@mobilecoin-ts/devnet/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packagesOf } from "../scripts/checks/layers.ts";
 
@@ -100,7 +100,8 @@ describe("documentation examples", () => {
   let outcomes: Readonly<Record<string, Outcome>>;
 
   beforeAll(async () => {
-    const { url } = await useDevnet();
+    await using devnet = await createDevnet();
+    const { url } = devnet;
     mkdirSync(directory, { recursive: true });
     copyFileSync(join(root, "package.json"), join(cwd, "package.json"));
     for (const { name, examples } of pages) {

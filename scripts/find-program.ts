@@ -11,7 +11,15 @@ export function findProgram(variable: string, names: readonly string[]): string 
   );
 }
 
-/** Returns the path of a Chromium executable, or undefined if none is found. */
+/**
+ * Returns the path of a Chromium executable, or undefined if none is found. The headless shell is preferred, because the
+ * full browser also renders its own toolbar for every window, which takes seconds of CPU time.
+ */
 export function findChromium(): string | undefined {
-  return findProgram("CHROMIUM_PATH", ["chromium", "chromium-browser", "google-chrome"]);
+  return findProgram("CHROMIUM_PATH", [
+    "chromium-headless-shell",
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+  ]);
 }

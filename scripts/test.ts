@@ -22,7 +22,7 @@ test files if you specify a FILE or -t.
 
   static     the type checker, the linter, and the checks for layering, unused code and tiers
   unit       tests that need nothing else (*.test.ts)
-  network    tests that start a devnet or server processes (*.network.test.ts)
+  network    tests that start servers or other processes (*.network.test.ts)
   postgres   tests that need PostgreSQL (*.postgres.test.ts)
   browser    tests that need Chromium (*.browser.test.ts)
   long       tests that take a long time (*.long.test.ts), and soak tests at full size

@@ -82,12 +82,12 @@ const REPORT_CACHE = "sgx/report-cache/untrusted/src/lib.rs";
 const INGEST = "fog/ingest/server/src/controller.rs";
 const VIEW = "fog/view/server/src/server.rs";
 const VIEW_FETCHER = "fog/view/server/src/db_fetcher.rs";
-const ROUTER_TEST = "packages/fog/shards/src/server/shard-router.test.ts";
+const ROUTER_TEST = "packages/fog/shards/src/server/shard-router.network.test.ts";
 const OVERSEER = "fog/overseer/server/src/metrics/mod.rs";
 const OVERSEER_TEST = "packages/fog/ingest/src/overseer/overseer.network.test.ts";
 const WATCHER = "watcher/src/watcher.rs collect_metrics";
-const WATCHER_TEST = "packages/node/ledger-sync/src/watcher/watcher.test.ts";
-const MOBILECOIND_TEST = "packages/wallet/service/src/mobilecoind/mobilecoind.test.ts";
+const WATCHER_TEST = "packages/node/ledger-sync/src/watcher/watcher.network.test.ts";
+const MOBILECOIND_TEST = "packages/wallet/service/src/mobilecoind/mobilecoind.network.test.ts";
 
 const ledgerDb = [
   ...operations(

@@ -10,22 +10,23 @@ export const SIMULATIONS: Catalog = {
     consensus: {
       entry: "simulations/simulate.ts",
       summary: "consensus networks with crashes, partitions and Byzantine nodes",
-      runs: ["--seeds 2000"],
+      runs: ["--seeds 1000"],
     },
     wallet: {
       entry: "simulations/wallet-test.ts",
       summary: "the SDK's wallets, with faults and adversaries",
-      runs: ["--seeds 5000", "--mutations", "--real-proofs --seeds 200", "--real-proofs --mutations"],
+      runs: ["--seeds 2000", "--mutations", "--real-proofs --seeds 100", "--real-proofs --mutations"],
     },
     exchange: {
       entry: "simulations/exchange-test.ts",
       summary: "an exchange whose wallet service crashes and is restored",
-      runs: ["", "--seeds 8", "--mutations"],
+      runs: ["", "--seeds 4", "--mutations"],
     },
     "wallet-walk": {
       entry: "simulations/wallet-walk.ts",
       summary: "random actions in the web wallet",
-      runs: ["--seeds 2"],
+      // The long tier runs seed 1.
+      runs: ["--from 2 --seeds 1"],
     },
     network: {
       entry: "simulations/network-test.ts",

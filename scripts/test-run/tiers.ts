@@ -16,12 +16,12 @@ export const TEST_DIRECTORIES = [
   "testkit",
 ];
 
-/**
- * The endings of each tier's file names. A `soak` test runs a sample in one tier, and at full size in the long tier.
- * A `reload` test is a unit test that reloads or mocks modules.
- */
+/** The ending of a unit test that reloads or mocks modules. */
+export const RELOAD_ENDING = ".reload.test.ts";
+
+/** The endings of each tier's file names. A `soak` test runs a sample in one tier, and at full size in the long tier. */
 export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
-  unit: [".test.ts", ".soak.test.ts", ".reload.test.ts"],
+  unit: [".test.ts", ".soak.test.ts", RELOAD_ENDING],
   network: [".network.test.ts"],
   postgres: [".postgres.test.ts", ".soak.postgres.test.ts"],
   browser: [".browser.test.ts"],
@@ -30,6 +30,11 @@ export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
 
 export function isTier(name: string): name is Tier {
   return TIERS.some((tier) => tier === name);
+}
+
+/** Returns a glob for the test files that have exactly this ending. */
+export function createGlob(ending: string): string {
+  return `{${TEST_DIRECTORIES.join()}}/**/+([^.])${ending}`;
 }
 
 /** Returns the tiers that run a file, whose path is relative to the repository root. */

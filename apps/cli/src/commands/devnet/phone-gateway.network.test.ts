@@ -1,5 +1,5 @@
 import { encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
-import { useDevnet } from "@mobilecoin-ts/devnet/testing";
+import { createDevnet } from "@mobilecoin-ts/devnet/testing";
 import { localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { phoneUrls, startPhoneGateway } from "./phone-gateway.ts";
@@ -8,7 +8,7 @@ import { phoneUrls, startPhoneGateway } from "./phone-gateway.ts";
 const HOST = process.platform === "linux" ? "127.0.0.2" : "127.0.0.1";
 
 test("a wallet gets test funds and pays a Fog address through the one port", async () => {
-  const devnet = await useDevnet();
+  await using devnet = await createDevnet();
   await using gateway = await startPhoneGateway({
     devnetUrl: new URL(devnet.url).origin,
     host: HOST,

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
-import { useDevnet } from "@mobilecoin-ts/devnet/testing";
+import { createDevnet } from "@mobilecoin-ts/devnet/testing";
 import { connectNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { recoverAmount, recoverSharedSecret, recoverSubaddressSpendKey } from "@mobilecoin-ts/transaction";
 import { afterAll, expect, test } from "vitest";
@@ -17,11 +17,12 @@ import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts
 const SEED = Number(process.env.PAYOUT_SEED ?? 1);
 const MOB = 10n ** 12n;
 
-const devnet = await useDevnet();
+const devnet = await createDevnet();
 const connection = connectNetwork(devnet.network);
 const directory = mkdtempSync(join(tmpdir(), "payout-"));
 afterAll(async () => {
   await connection[Symbol.asyncDispose]();
+  await devnet[Symbol.asyncDispose]();
   rmSync(directory, { recursive: true });
 });
 
