@@ -19,13 +19,13 @@ export const TEST_DIRECTORIES = [
 /** The ending of a unit test that reloads or mocks modules. */
 export const RELOAD_ENDING = ".reload.test.ts";
 
-/** The endings of each tier's file names. A `soak` test runs a sample in one tier, and at full size in the long tier. */
+/** The endings of each tier's file names. A `soak` test runs a sample in the unit tier, and at full size in the long tier. */
 export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
   unit: [".test.ts", ".soak.test.ts", RELOAD_ENDING],
   network: [".network.test.ts"],
-  postgres: [".postgres.test.ts", ".soak.postgres.test.ts"],
+  postgres: [".postgres.test.ts"],
   browser: [".browser.test.ts"],
-  long: [".long.test.ts", ".soak.test.ts", ".soak.postgres.test.ts"],
+  long: [".long.test.ts", ".soak.test.ts"],
 };
 
 export function isTier(name: string): name is Tier {

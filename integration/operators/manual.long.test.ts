@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bytesToHex, decodeEd25519PublicDer, decodePem } from "@mobilecoin-ts/crypto";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeOldLedger } from "../../packages/node/ledger-store/src/testing/old-ledger.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import {
@@ -18,15 +18,11 @@ import {
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
 
-/** The tasks after the first hour, which only the long tier runs. */
-const laterPages = [
-  ...globSync("tasks*/*.md", { cwd: manual, exclude: UPGRADE_PAGES }).sort(),
-  "deployment-fog.md",
-];
 /** The pages to run, starting with the first hour. Each continues from the state that the previous one leaves. */
 const pages: ReadonlySet<string> = new Set([
   ...listFirstHour(manual),
-  ...(inject("isFullSize") ? laterPages : []),
+  ...globSync("tasks*/*.md", { cwd: manual, exclude: UPGRADE_PAGES }).sort(),
+  "deployment-fog.md",
 ]);
 const isAboutNodes = (page: string): boolean => page.startsWith("tasks-network/");
 
