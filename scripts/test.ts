@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
 import { constants, getPriority, setPriority } from "node:os";
-import { join } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { findVectorsDirectory } from "../apps/cli/src/commands/demo/vectors-directory.ts";
@@ -71,7 +71,13 @@ if (options.help) {
 function isSelected({ tier, name }: Duration): boolean {
   if (namedTiers.length > 0 && !namedTiers.includes(tier)) return false;
   if (isTier(tier) && !existsSync(join(root, name))) return false;
-  return files.length === 0 || files.some((file) => name.includes(file));
+  return files.length === 0 || files.some((file) => matches(name, file));
+}
+
+/** Returns whether a FILE argument selects a path. Like Vitest, it ignores case and a line number, and accepts absolute paths. */
+function matches(path: string, file: string): boolean {
+  const part = relative(root, resolve(root, file.replace(/:\d+$/, ""))).replaceAll("\\", "/");
+  return path.toLowerCase().includes(part.toLowerCase()) || path.includes(file);
 }
 
 /** Parses the command line. If it is invalid, prints the usage and exits with status 2. */
@@ -162,8 +168,13 @@ async function runTests(): Promise<void> {
   skipped.push(...report.skipped);
   failures.push(...report.failures);
   durations.push(...report.durations);
-  if (isFiltered && report.passed + report.skipped.length + report.failures.length === 0) {
-    failures.push({ where: "the test run", reason: "no tests match the given tier, file and name" });
+  const started = [...report.durations.map(({ name }) => name), ...report.unfinished];
+  const unmatched = files.filter((file) => !started.some((name) => matches(name, file)));
+  if (unmatched.length > 0) {
+    const reason = `no test file in the tiers ${tiers.join(", ")} matches ${unmatched.join(" or ")}`;
+    failures.push({ where: "the test run", reason });
+  } else if (isFiltered && report.passed + report.skipped.length + report.failures.length === 0) {
+    failures.push({ where: "the test run", reason: "no tests match the given name" });
   }
   if (status === 0 || (status !== null && report.unfinished.length === 0 && report.failures.length > 0))
     return;

@@ -42,6 +42,10 @@ const WORKER = "../simulations/worker.ts";
 
 test.each([
   `await import("${WORKER}")`,
+  `await import(\`${WORKER}\`)`,
+  `import.meta.resolve("${WORKER}")`,
+  `join(import.meta.dirname, "..", "${WORKER.slice(3)}")`,
+  `import {\n  a, // It's "a".\n} from "${WORKER}";`,
   `new Worker(new URL("${WORKER}", import.meta.url))`,
   `new URL(\n  \`${WORKER}\`,\n  import.meta.url,\n)`,
   `fork(join(import.meta.dirname, "${WORKER}"))`,

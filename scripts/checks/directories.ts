@@ -26,14 +26,14 @@ const KERNEL_TOOLS = "scripts/kernel/";
 
 /** Paths that are relative to the module, such as the entry file of a worker. */
 const RELATIVE_PATH =
-  /new URL\(\s*["'`]([^"'`]+)["'`],\s*import\.meta\.url|import\.meta\.dirname,\s*["'`]([^"'`]+)["'`]/g;
+  /new URL\(\s*["'`]([^"'`]+)["'`],\s*import\.meta\.url|(?:import\.meta\.dirname,|import\.meta\.resolve\(|import\((?=`))((?:\s*["'`][^"'`]+["'`],?)+)/g;
 
 /** Returns a message for each import or module-relative path in one file that points in a forbidden direction. */
 export function forbiddenReferencesIn({ path, source }: SourceFile): string[] {
   const [own = ""] = path.split("/");
   const references = [
-    ...importsOf(source).filter((specifier) => specifier.startsWith(".")),
-    ...Array.from(source.matchAll(RELATIVE_PATH), (match) => match[1] ?? match[2] ?? ""),
+    ...importsOf(source.replace(/(^|\s)\/\/ .*/g, "")).filter((specifier) => specifier.startsWith(".")),
+    ...Array.from(source.matchAll(RELATIVE_PATH), (match) => match[1] ?? joinSegments(match[2] ?? "")),
   ];
   return references.flatMap((reference) => {
     const target = posix.join(posix.dirname(path), reference);
@@ -42,6 +42,11 @@ export function forbiddenReferencesIn({ path, source }: SourceFile): string[] {
     if (own === "packages" && target.startsWith(KERNEL_TOOLS)) return [];
     return [`${path} refers to ${target}, but ${own} may not depend on ${other}`];
   });
+}
+
+/** Returns the path that a list of string literals forms. */
+function joinSegments(literals: string): string {
+  return posix.join(...(literals.match(/[^"'`,\s]+/g) ?? []));
 }
 
 /** Returns every forbidden reference in the repository. */

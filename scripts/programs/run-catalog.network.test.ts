@@ -28,6 +28,7 @@ const catalog: Catalog = {
     ...define("crash", 'console.log("2 passed, 0 failed, 0 skipped"); process.exitCode = 1;'),
     ...define("echo", "console.log(JSON.stringify(process.argv.slice(2)));", "--seeds 3"),
     ...define("counts", 'console.log("4 passed, 2 failed, 1 skipped"); process.exitCode = 1;'),
+    ...define("skip", 'console.log("0 passed, 0 failed, 4 skipped");'),
     ...define("wait", 'console.log("waiting"); setInterval(() => {}, 1000);'),
   },
 };
@@ -64,14 +65,15 @@ test("rejects an unknown name before it runs anything", async () => {
 });
 
 test("continues a tier after a failure, adds up the counts and records the durations", async () => {
-  const { status, output } = await run("every", "crash", "echo", "counts");
+  const { status, output } = await run("every", "crash", "echo", "counts", "skip");
   expect(status).toBe(1);
   expect(output).toContain('["--seeds","3"]');
   expect(output.match(/^FAILED .*/gm)).toEqual([
     "FAILED npm run try -- crash",
     "FAILED npm run try -- counts",
   ]);
-  expect(output).toMatch(/\n8 passed, 3 failed, 1 skipped\n$/);
+  expect(output).toContain("skipped 4 in npm run try -- skip");
+  expect(output).toMatch(/\n8 passed, 3 failed, 5 skipped\n$/);
   expect(readDurations(durationsFile).map(({ name }) => name)).toContain("npm run try -- echo --seeds 3");
 });
 

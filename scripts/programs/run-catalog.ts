@@ -54,7 +54,7 @@ async function runTier(catalog: Catalog, names: readonly string[], durationsFile
     }));
   });
   const total = { passed: 0, failed: 0, skipped: 0 };
-  let failedCommands = "";
+  let problems = "";
   for (const { command, args } of runs) {
     process.stdout.write(`\n> ${command}\n`);
     const start = performance.now();
@@ -67,10 +67,11 @@ async function runTier(catalog: Catalog, names: readonly string[], durationsFile
     total.passed += counts.passed;
     total.failed += counts.failed;
     total.skipped += counts.skipped;
-    if (counts.failed > 0) failedCommands += `\nFAILED ${command}\n`;
+    if (counts.failed > 0) problems += `\nFAILED ${command}\n`;
+    else if (counts.skipped > 0) problems += `\nskipped ${counts.skipped} in ${command}\n`;
   }
   const { passed, failed, skipped } = total;
-  process.stdout.write(`${failedCommands}\n${passed} passed, ${failed} failed, ${skipped} skipped\n`);
+  process.stdout.write(`${problems}\n${passed} passed, ${failed} failed, ${skipped} skipped\n`);
   process.exitCode = failed === 0 ? 0 : 1;
 }
 

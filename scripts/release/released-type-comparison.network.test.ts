@@ -34,6 +34,11 @@ const CHANGES: readonly (readonly [string, string, string, string?])[] = [
   ["a new callback argument", "step: number", "step: number, total: number"],
   ["a new status", '"paid"', '"paid" | "canceled"'],
   ["a new event", "Event = ", 'Event = { kind: "queued"; at: number } | '],
+  [
+    "a second event of an existing kind, with all of its fields",
+    "Event = ",
+    'Event = { kind: "sent"; at: number; isLate: true } | ',
+  ],
   ["a widened option", "bigint | string", "bigint | string | number"],
   ["an option that becomes optional", "fee:", "fee?:"],
   [
@@ -94,6 +99,12 @@ const CHANGES: readonly (readonly [string, string, string, string?])[] = [
     "Payment.fees changed from bigint[] to readonly bigint[]",
   ],
   ["a result that may be missing", "<Payment>", "<Payment | undefined>", "Wallet.pay() may now be undefined"],
+  [
+    "a second event of an existing kind, without one of its fields",
+    "Event = ",
+    'Event = { kind: "failed"; at: number } | ',
+    'Wallet.wait() may now be { kind: "failed"; at: number; }',
+  ],
   ["a renamed status", '"paid"', '"done"', 'Payment.status no longer includes "paid"'],
   ["a removed event field", "; reason: string", "", "Wallet.wait().reason was removed"],
   [

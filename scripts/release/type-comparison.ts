@@ -147,15 +147,26 @@ export class TypeComparison {
     return findTypeName(type) ?? [...this.#listProperties(type)].flatMap(describeTag).sort().join();
   }
 
-  /** Returns whether a new union member is another status, code or tagged case, with the properties that all cases have. */
+  /** Returns whether a new union member is another status, code or tagged case, with the properties that programs expect. */
   #isNewCase(added: Type, old: readonly Type[]): boolean {
     if (added.flags & TypeFlags.StringLiteral)
       return old.some(({ flags }) => flags & TypeFlags.StringLiteral);
-    const cases = old.filter(({ flags }) => flags & OBJECT).map((type) => this.#listProperties(type));
+    const objects = old.filter(({ flags }) => flags & OBJECT);
+    const cases = objects.map((type) => this.#listProperties(type));
     if (!(added.flags & OBJECT) || cases.length < 2) return false;
     const properties = this.#listProperties(added);
     const shared = [...cases[0]!.keys()].filter((name) => cases.every((other) => other.has(name)));
-    return shared.length > 0 && shared.every((name) => properties.has(name));
+    if (shared.length === 0 || !shared.every((name) => properties.has(name))) return false;
+    // A program that narrows the union by its tags cannot distinguish the new case from an old one with the same tags.
+    const listValues = (type: Type, name: string) => this.#listProperties(type).get(name)?.variants ?? [];
+    const tags = shared.filter((name) =>
+      objects.every((type) => listValues(type, name).every(({ flags }) => flags & TypeFlags.Literal)),
+    );
+    return objects
+      .filter((type) =>
+        tags.every((tag) => listValues(type, tag).some((value) => listValues(added, tag).includes(value))),
+      )
+      .every((type) => this.#compareVariant(type, added, "received").length === 0);
   }
 
   #compareVariant(old: Type, now: Type, wanted: Flow): Breaks {

@@ -37,7 +37,7 @@ export function describeSignRequest(outputs: readonly ReviewedOutput[], prefix: 
   const unusual = retained.flatMap((output) =>
     output.kind === "own" && output.isUnusual
       ? [
-          `Warning: ${format(output.amount)} goes to subaddress ${output.subaddress} of this account, which wallets do not scan by default. Sign only if you use this subaddress: you cannot find the funds without its index.`,
+          `Warning: ${format(output.amount)} goes to subaddress ${output.subaddress} of this account, which wallets do not scan by default. Sign only if you use this subaddress: you may not find the funds without its index.`,
         ]
       : [],
   );

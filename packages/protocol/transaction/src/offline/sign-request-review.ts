@@ -38,7 +38,7 @@ export type ReviewedOutput = { readonly amount: Amount } & (
       readonly subaddress: bigint;
       /**
        * Set if all of the following hold: wallets do not scan the subaddress by default, the caller did not specify it,
-       * and the transaction pays more to the subaddress than it spends from it. The owner cannot find these funds
+       * and the transaction pays more to the subaddress than it spends from it. The owner may not find these funds
        * without the subaddress index.
        */
       readonly isUnusual?: true;

@@ -34,7 +34,7 @@ export type SignerRequest =
       readonly report: TxSummaryReport;
       /**
        * The outputs sent to subaddresses that wallets do not scan by default. The report treats these outputs as
-       * belonging to the account, but the owner cannot find them without knowing the subaddress index. Show them as a
+       * belonging to the account, but the owner may not find them without knowing the subaddress index. Show them as a
        * warning before signing.
        */
       readonly unusualOutputs: readonly { readonly subaddress: bigint; readonly amount: Amount }[];
