@@ -125,14 +125,16 @@ export class Walker {
   #moves(): Readonly<Record<Step, readonly (() => Promise<unknown>)[]>> {
     const anyActor = (move: (actor: Actor) => Promise<unknown>, actors = this.#actors) =>
       actors.map((actor) => () => move(actor));
-    // Untouched links come first. After that, a second user races the first one or finds the link used.
+    // Untouched links come first. After that, a second user races the first one or finds the link used. The first step of
+    // each kind waits for an untouched link, so that a round completes one.
     const anyLink = (
       all: readonly Shared[],
-      isOwner: boolean,
+      kind: "claimGift" | "cancelGift" | "takeOffer" | "cancelOffer",
       move: (actor: Actor, shared: Shared) => Promise<void>,
     ) => {
+      const isOwner = kind === "cancelGift" || kind === "cancelOffer";
       const untouched = all.filter(({ tried }) => tried.size === 0);
-      return (untouched.length > 0 ? untouched : all).flatMap((shared) =>
+      return (untouched.length > 0 || !this.#hasConfirmed(kind) ? untouched : all).flatMap((shared) =>
         this.#actors
           .filter(
             ({ account }) => (account === shared.owner.account) === isOwner && !shared.tried.has(account),
@@ -156,25 +158,25 @@ export class Walker {
       cancelUnsent: anyActor((actor) => this.#resolveUnsent(actor, "cancel")),
       wander: anyActor((actor) => this.#wander(actor), this.#world.actors),
       createGift: anyActor((actor) => this.#createGift(actor)),
-      claimGift: anyLink(this.#gifts, false, (actor, gift) =>
+      claimGift: anyLink(this.#gifts, "claimGift", (actor, gift) =>
         this.#use(gift, { ...actor, kind: "claimGift", amount: gift.amount }, ({ wallet }) =>
           wallet.reviewClaim(gift.link),
         ),
       ),
-      cancelGift: anyLink(this.#gifts, true, (actor, gift) =>
+      cancelGift: anyLink(this.#gifts, "cancelGift", (actor, gift) =>
         this.#use(gift, { ...actor, kind: "cancelGift", amount: gift.amount }, ({ wallet }) =>
           wallet.reviewGiftCancellation(gift.page ?? ""),
         ),
       ),
       createOffer: anyActor((actor) => this.#createOffer(actor), this.#actors.filter(canOffer)),
-      takeOffer: anyLink(this.#offers, false, (actor, offer) =>
+      takeOffer: anyLink(this.#offers, "takeOffer", (actor, offer) =>
         this.#use(
           offer,
           { ...actor, kind: "takeOffer", amount: offer.amount, maker: offer.owner },
           ({ wallet }) => wallet.reviewOffer(offer.link),
         ),
       ),
-      cancelOffer: anyLink(cancelable, true, (actor, offer) => {
+      cancelOffer: anyLink(cancelable, "cancelOffer", (actor, offer) => {
         // Two cancellations would be indistinguishable to the oracle.
         this.#canceledOffers.add(actor.device);
         return this.#use(offer, { ...actor, kind: "cancelOffer", amount: offer.amount }, ({ wallet }) =>
@@ -284,6 +286,10 @@ export class Walker {
     });
   }
 
+  #hasConfirmed(kind: Intent["kind"]): boolean {
+    return this.#world.events.some((event) => event.type === "confirm" && event.intent.kind === kind);
+  }
+
   /** Takes or cancels a gift or offer. */
   async #use(
     shared: Shared,
@@ -293,9 +299,7 @@ export class Walker {
     const tab = await this.#start(intent);
     const confirm = await review(tab);
     // The first attempt of each kind is left alone, so that a short walk completes one.
-    const isFirst = !this.#world.events.some(
-      (event) => event.type === "confirm" && event.intent.kind === intent.kind,
-    );
+    const isFirst = !this.#hasConfirmed(intent.kind);
     if (confirm !== undefined)
       await this.#finish(tab, intent, confirm, isFirst ? undefined : this.#maybeInterruption());
     else if (shared.tried.size === 1)
