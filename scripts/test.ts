@@ -55,6 +55,9 @@ if (options.help) {
   process.stdout.write(USAGE);
 } else if (options.slowest) {
   process.stdout.write(formatSlowest(readDurations().filter(isSelected)));
+} else if (isFiltered && projects.length === 0) {
+  process.stderr.write(`the static checks take no FILE or -t\n\n${USAGE}`);
+  process.exitCode = 2;
 } else if (!checkEnvironment()) {
   finish();
 } else if (options.watch) {
@@ -77,7 +80,8 @@ function isSelected({ tier, name }: Duration): boolean {
 /** Returns whether a FILE argument selects a path. Like Vitest, it ignores case and a line number, and accepts absolute paths. */
 function matches(path: string, file: string): boolean {
   const part = relative(root, resolve(root, file.replace(/:\d+$/, ""))).replaceAll("\\", "/");
-  return path.toLowerCase().includes(part.toLowerCase()) || path.includes(file);
+  const suffix = file.endsWith("/") && part !== "" ? "/" : "";
+  return path.toLowerCase().includes(part.toLowerCase() + suffix) || path.includes(file);
 }
 
 /** Parses the command line. If it is invalid, prints the usage and exits with status 2. */

@@ -105,6 +105,12 @@ const CHANGES: readonly (readonly [string, string, string, string?])[] = [
     'Event = { kind: "failed"; at: number } | ',
     'Wallet.wait() may now be { kind: "failed"; at: number; }',
   ],
+  [
+    "an event of any kind",
+    "Event = ",
+    "Event = { kind: string; at: number } | ",
+    "Wallet.wait() may now be { kind: string; at: number; }",
+  ],
   ["a renamed status", '"paid"', '"done"', 'Payment.status no longer includes "paid"'],
   ["a removed event field", "; reason: string", "", "Wallet.wait().reason was removed"],
   [

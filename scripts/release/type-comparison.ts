@@ -162,10 +162,10 @@ export class TypeComparison {
     const tags = shared.filter((name) =>
       objects.every((type) => listValues(type, name).every(({ flags }) => flags & TypeFlags.Literal)),
     );
+    const mayHave = (tag: string, value: Type) =>
+      listValues(added, tag).some((other) => this.#checker.isTypeAssignableTo(value, other));
     return objects
-      .filter((type) =>
-        tags.every((tag) => listValues(type, tag).some((value) => listValues(added, tag).includes(value))),
-      )
+      .filter((type) => tags.every((tag) => listValues(type, tag).some((value) => mayHave(tag, value))))
       .every((type) => this.#compareVariant(type, added, "received").length === 0);
   }
 
