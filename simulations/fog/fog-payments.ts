@@ -65,6 +65,8 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     Devnet.start(dataDir, {
       topology: "single",
       fog: true,
+      // Another network could take the default ports during a restart.
+      anyPorts: true,
       ...(options.databaseUrl === undefined ? {} : { databaseUrl: options.databaseUrl }),
       onNodeFailure: (name, error) => wrong.push(`${name} exited: ${error}`),
     });

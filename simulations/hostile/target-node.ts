@@ -28,7 +28,7 @@ export class TargetNode extends TargetProcess {
 
   /** Creates a node's initial keys, accounts and origin block. */
   static async prepare(dataDir: string): Promise<void> {
-    const devnet = await Devnet.start(dataDir, { topology: "single" });
+    const devnet = await Devnet.start(dataDir, { topology: "single", anyPorts: true });
     await devnet.close();
   }
 

@@ -68,6 +68,7 @@ async function injectFaultsUnderLoad(
   await using devnet = await Devnet.start(directory, {
     topology,
     processes: true,
+    anyPorts: true,
     onNodeFailure: (node, error) => failures.push(`${node} exited unexpectedly: ${describe(error)}`),
   });
   const { nodes } = devnet.plan;
