@@ -2,6 +2,7 @@ import { type DescMessage, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { type Codec, type FieldOrder, WireError } from "@mobilecoin-ts/wire";
 import { acceptedBy, recordSamplesOf } from "../corpus.ts";
+import { keepLastMessages } from "../last-messages.ts";
 import { type Contract, Finding, messageTarget, type Target } from "../target.ts";
 
 interface CodecContract<T> {
@@ -53,7 +54,10 @@ function compareWithGenerated<T>(
 ): void {
   let generated: Uint8Array;
   try {
-    generated = toBinary(schema, fromBinary(schema, input));
+    generated = toBinary(
+      schema,
+      fromBinary(schema, form === "wire" ? keepLastMessages(schema, input) : input),
+    );
   } catch {
     // The generated code rejects some inputs that the codec accepts, such as padded tags. Compare only the inputs that
     // both accept.
