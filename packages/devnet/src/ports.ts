@@ -2,9 +2,10 @@ import { createServer, type Server } from "node:net";
 
 /**
  * The port range to search for free ports. It is below the ephemeral range (32768 and up), because an outgoing
- * connection could take an ephemeral port after it is probed but before a server listens on it.
+ * connection could take an ephemeral port after it is probed but before a server listens on it. It starts above
+ * 10080, the highest port that browsers and `fetch` block.
  */
-const FIRST = 10_000;
+const FIRST = 10_081;
 const COUNT = 22_000;
 
 const HOST = "127.0.0.1";
