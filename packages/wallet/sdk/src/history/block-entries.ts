@@ -88,7 +88,9 @@ async function joinBlock(
   };
   for (const { record } of candidates) add(explainPayment(memos, rest, record));
   for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
-  const external = readMemoEntries(memos, rest);
+  const external = readMemoEntries(memos, rest).map((entry) =>
+    mayIncludeChange(context, entry) ? { ...entry, isIncomplete: true } : entry,
+  );
   for (const candidate of candidates) {
     // The transaction that paid the key may be explained already, as an adopted payment.
     if (!entries.some((entry) => hasOutput(entry, candidate.keys)))
@@ -100,6 +102,17 @@ async function joinBlock(
     entries.push(mayBeOffer && !offerLog.covers(block.blockIndex) ? { ...entry, origin: "unknown" } : entry);
   }
   return entries.sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** Returns whether an outflow without a memo may include change that went to an untracked subaddress. */
+function mayIncludeChange(
+  { source }: PaymentContext,
+  { kind, fee, blockIndex, amount }: HistoryEntry,
+): boolean {
+  if (kind !== "sent" || fee !== undefined) return false;
+  return source.outputs
+    .listUnclaimed()
+    .some((output) => output.blockIndex === blockIndex && output.amount.tokenId === amount.tokenId);
 }
 
 /** Returns the payments that share a key with a block. Paid payments come first, and originals precede adopted copies. */

@@ -1,5 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { AccountKeys } from "../signing/account-keys.ts";
 import type { Counterparty } from "../sync/activity.ts";
 
 /**
@@ -101,6 +102,8 @@ export interface HistoryOptions {
   readonly limit?: number | undefined;
   /** Addresses by name. A counterparty is named if its address is listed. */
   readonly contacts?: ReadonlyMap<string, PublicAddress> | undefined;
+  /** @internal The account's full keys, which authenticate senders if the wallet was opened with only the view keys. */
+  readonly keys?: AccountKeys | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 

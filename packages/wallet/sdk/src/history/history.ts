@@ -13,7 +13,7 @@ const BLOCKS_PER_READ = 128;
 export async function readHistory(
   context: PaymentContext,
   offerLog: OfferLog,
-  { before, after, limit = 100, contacts = new Map(), signal }: HistoryOptions,
+  { before, after, limit = 100, contacts = new Map(), keys = context.account, signal }: HistoryOptions,
 ): Promise<HistoryPage> {
   if (!Number.isSafeInteger(limit) || limit < 1)
     throw new RangeError(`expected limit to be a positive integer, got ${limit}`);
@@ -29,7 +29,7 @@ export async function readHistory(
   const isPastCursor = ({ id, blockIndex }: HistoryEntry) =>
     cursor === undefined || blockIndex !== cursorBlock || (oldestFirst ? id > cursor : id < cursor);
 
-  const memos = new MemoReader(context.account, contacts, outputs.unverified);
+  const memos = new MemoReader(keys, contacts, outputs.unverified);
   const found: HistoryEntry[] = [];
   // One extra entry shows whether there is another page. The cursor's own block may contribute none.
   for (let hasBlocks = true; hasBlocks && found.length <= limit; ) {

@@ -2,7 +2,7 @@ import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { isGift } from "../gifts/gift.ts";
 import { sumOf } from "../payments/plan/inputs.ts";
-import { hasChangeMemo, type MemoReader, type MemoReading } from "../sync/activity.ts";
+import { hasChangeMemo, type MemoReader, type MemoReading, readChangeMemo } from "../sync/activity.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type Flows, locateEntry } from "./block-flows.ts";
 import type { HistoryEntry, HistoryKind } from "./entry.ts";
@@ -33,17 +33,24 @@ export function readMemoEntries(memos: MemoReader, flows: Flows, isAdopted = fal
     };
     const read = (trustsAllMemos: boolean) =>
       memos.read(turnover, new Set(turnover.spent.filter(isGift)), trustsAllMemos);
-    const isComplete = (readings: readonly MemoReading[]) =>
-      readings.every(({ source }) => source !== undefined);
     const isUnverified = memos.mayHaveSpentMore(blockIndex, tokenId);
     let readings = read(isAdopted && isUnverified);
-    // Change can go to any subaddress, where anyone can forge its memo. Accept such memos if they explain the
-    // inputs exactly, or if they show that the spend had more inputs than the wallet knows.
-    if (!isUnverified && !isComplete(readings)) {
+    // If inputs have no other change, change memos can show that the spend had more inputs than the wallet knows.
+    if (
+      !isUnverified &&
+      readings.some(({ source, created }) => source === undefined && created.length === 0)
+    ) {
       const trusting = read(true);
-      if (isComplete(trusting) || trusting.some(hasUnseenInputs)) readings = trusting;
+      if (trusting.some(hasUnseenInputs)) readings = trusting;
     }
-    return readings.map((reading) => toEntry(flows, reading));
+    const hasLooseChange = readings.some(
+      ({ entry, created }) => entry.kind === "received" && created.some(hasChangeMemo),
+    );
+    return readings.map((reading) => {
+      const entry = { ...toEntry(flows, reading), ...describeOwnPayee(memos, reading) };
+      // The unexplained outflow may include change that is listed as received, because its memo could be forged.
+      return hasLooseChange && reading.source === undefined ? { ...entry, isIncomplete: true } : entry;
+    });
   });
 }
 
@@ -83,6 +90,15 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
   };
 }
 
+/** Returns the amount and the payee of a payment to the account's own change subaddress, as the store would report them. */
+function describeOwnPayee(memos: MemoReader, { ownPayee, source }: MemoReading): Partial<HistoryEntry> {
+  const memo = source && readChangeMemo(source);
+  if (ownPayee === undefined || memo === undefined || !("recipientHash" in memo)) return {};
+  const amount = { value: ownPayee.amount.value, tokenId: ownPayee.amount.tokenId };
+  const payee = { ...memos.identify(memo.recipientHash), amount, subaddressIndex: ownPayee.subaddressIndex };
+  return { amount, counterparties: [payee], payeeCount: 1 };
+}
+
 /** Returns whether a reading describes change that exceeds the inputs that the wallet has found. */
 function hasUnseenInputs({ entry, created }: MemoReading): boolean {
   return entry.kind === "received" && sumOf(created) > entry.amount;
@@ -93,7 +109,7 @@ let burnHash: Uint8Array | undefined;
 function classify({ entry, source }: MemoReading): HistoryKind {
   if (entry.gift !== undefined) return GIFT_KINDS[entry.gift.event];
   if (entry.kind === "received") return "received";
-  if (source?.memo?.kind === "defragmentation") return "merge";
+  if (source && readChangeMemo(source)?.kind === "defragmentation") return "merge";
   if (source?.memo?.kind === "giftCodeCancellation") return "giftCancelled";
   if (entry.recipients === 0 && entry.amount === 0n) return "selfTransfer";
   burnHash ??= shortAddressHash(burnAddress());

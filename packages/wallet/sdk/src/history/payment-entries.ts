@@ -4,7 +4,7 @@ import type { AttemptSummary } from "../payments/journal/attempt.ts";
 import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
 import type { PaymentOutput } from "../payments/outputs.ts";
 import { sumOf } from "../payments/plan/inputs.ts";
-import { type MemoReader, returnMemoOf } from "../sync/activity.ts";
+import { type MemoReader, readChangeMemo } from "../sync/activity.ts";
 import { type Explanation, type Flows, locateEntry, selectFlows, sumFlows } from "./block-flows.ts";
 import type { HistoryCounterparty, HistoryEntry } from "./entry.ts";
 import { readMemoEntries } from "./memo-entries.ts";
@@ -89,7 +89,7 @@ function describeBuilt(
   // This is the output whose memo describes the payment, so the id is the same without the store.
   const anchor = (addsFee && outputs.find(({ role }) => role === "change")) || leg;
   const change = findReceived(flows, anchor);
-  const memo = change && (change.memo ?? returnMemoOf(change));
+  const memo = change && readChangeMemo(change);
   const payees = listPayees(memos, flows, outputs);
   let kind: HistoryEntry["kind"] = KINDS[purpose];
   if (kind === "sent" && outputs.every(({ role }) => role !== "payee")) kind = "burn";

@@ -59,11 +59,14 @@ export type ActivityEntry = {
       readonly fee: bigint;
       /**
        * The number of recipients. `counterparty` is the last recipient. The number is 0 if only a fee was paid, as in a
-       * merge.
+       * merge or a payment to the account's own change subaddress.
        */
       readonly recipients: number;
     }
 );
+
+/** The maximum number of change memos whose combinations are searched. Any sender can add one, so it must stay small. */
+const MAX_SEARCHED_CLAIMS = 10;
 
 /** An account's inflows and outflows of one token in one block. */
 interface Turnover {
@@ -77,7 +80,7 @@ interface Turnover {
 
 /**
  * Reconstructs an account's history from the ledger alone. A wallet restored from its recovery phrase therefore reports
- * the same history.
+ * the same history. If you have an `OpenWallet`, use its `history` method instead.
  *
  * Received payments come from outputs, and sent payments come from the memos on change outputs. Other wallets may write
  * no memos, so any unexplained outflow is reported as one payment per block to an unknown recipient. At every block,
@@ -106,6 +109,18 @@ export interface MemoReading {
   readonly source: UnverifiedTxOut | undefined;
   /** The account's outputs that the transaction is known to have created. */
   readonly created: readonly UnverifiedTxOut[];
+  /** The payee's output, if the account paid its own change subaddress. */
+  readonly ownPayee?: UnverifiedTxOut | undefined;
+}
+
+/** An outgoing payment, as the memo on its change describes it. */
+type StatedPayment = NonNullable<ReturnType<typeof statedPayment>>;
+
+/** An output on an ordinary subaddress whose memo claims that it is change. */
+interface Claim {
+  readonly output: UnverifiedTxOut;
+  /** The value of the inputs that the memo accounts for, if it is genuine. */
+  readonly explains: bigint;
 }
 
 /** Interprets an account's outputs and their memos. Both `activityOf` and the wallet's history use it. */
@@ -114,6 +129,7 @@ export class MemoReader {
   readonly #contacts: ReadonlyMap<string, PublicAddress>;
   readonly #names: ReadonlyMap<string, string>;
   readonly #firstUnverified: ReadonlyMap<bigint, BlockIndex>;
+  #changeHash: Uint8Array | undefined;
 
   /** @param unverified All outputs whose spent status is unknown, oldest first. */
   constructor(
@@ -145,25 +161,68 @@ export class MemoReader {
    * Returns the entries that explain a block's inflows and outflows of one token.
    *
    * @param openGifts The gifts that were funded earlier and have not been claimed or cancelled. The call updates it.
-   * @param trustsAllMemos Whether a destination memo marks change even on a subaddress that spent nothing in the block.
+   * @param trustsAllMemos Whether every change memo is accepted, even if a sender could have forged it.
    */
-  read(
+  read(turnover: Turnover, openGifts: Set<UnverifiedTxOut>, trustsAllMemos = false): readonly MemoReading[] {
+    const claims = this.#listClaims(turnover);
+    const trusted = trustsAllMemos ? claims : this.#selectGenuine(claims, turnover, openGifts);
+    return this.#explain(turnover, openGifts, new Set(trusted.map(({ output }) => output)));
+  }
+
+  #listClaims({ received }: Turnover): readonly Claim[] {
+    return received.flatMap((output) => {
+      const stated = statedPayment(returnMemoOf(output));
+      if (stated === undefined) return [];
+      const outflow = this.#findOwnPayee(stated, received) ? stated.fee : stated.amount + stated.fee;
+      return { output, explains: output.amount.value + outflow };
+    });
+  }
+
+  /**
+   * Returns the claims to accept as change. Change can go to any subaddress, where any sender can forge its memo, so the
+   * claims must account exactly for the inputs that nothing else explains. If the block has other spends without memos,
+   * or inputs that the wallet does not know, only change that returns to a spending subaddress is accepted.
+   */
+  #selectGenuine(
+    claims: readonly Claim[],
+    turnover: Turnover,
+    openGifts: ReadonlySet<UnverifiedTxOut>,
+  ): readonly Claim[] {
+    if (claims.length === 0) return claims;
+    const spentFrom = new Set(turnover.spent.map(({ subaddressIndex }) => subaddressIndex));
+    const returning = claims.filter(({ output }) => spentFrom.has(output.subaddressIndex));
+    if (this.mayHaveSpentMore(turnover.blockIndex, turnover.tokenId)) return returning;
+    const readings = this.#explain(turnover, new Set(openGifts), new Set());
+    const remainder = readings.find(({ source }) => source === undefined);
+    if (remainder === undefined) return [];
+    const { kind, amount } = remainder.entry;
+    const [match, ...others] = kind === "sent" ? findExactMatches(claims, amount) : [];
+    // If several combinations fit, one of them has a forged memo, and nothing shows which.
+    if (match !== undefined) return others.length === 0 ? match : [];
+    if (remainder.created.length === 0) return returning;
+    // The remaining inputs have their own change, so a claim that exceeds them is not evidence of unseen inputs.
+    const inputs = turnover.spent.reduce((sum, output) => sum + output.amount.value, 0n);
+    return returning.filter(({ explains }) => explains <= inputs);
+  }
+
+  /** @param trusted The outputs on ordinary subaddresses that are accepted as change. */
+  #explain(
     { received, spent, ...common }: Turnover,
     openGifts: Set<UnverifiedTxOut>,
-    trustsAllMemos = false,
+    trusted: ReadonlySet<UnverifiedTxOut>,
   ): readonly MemoReading[] {
     const mayHaveSpentMore = this.mayHaveSpentMore(common.blockIndex, common.tokenId);
-    const spentFrom = new Set(spent.map(({ subaddressIndex }) => subaddressIndex));
     const readings: MemoReading[] = [];
     const add = (entry: ActivityEntry, source?: UnverifiedTxOut, created = source ? [source] : []) =>
       readings.push({ entry, source, created });
     let unexplained = spent.reduce((sum, { amount }) => sum + amount.value, 0n);
     // The value of the inputs that no memo has accounted for yet.
     let spentElsewhere = unexplained;
+    let unmatched = received;
     for (const output of received) {
       const { amount, subaddressIndex } = output;
-      const returned = trustsAllMemos || spentFrom.has(subaddressIndex) ? returnMemoOf(output) : undefined;
-      if (!isChange(output) && returned === undefined) {
+      if (!isChange(output) && !trusted.has(output)) {
+        if (isDecoy(output)) continue;
         const counterparty = this.#readSender(output);
         const entry: ActivityEntry = {
           kind: "received",
@@ -178,7 +237,8 @@ export class MemoReader {
         continue;
       }
       unexplained -= amount.value;
-      const stated = statedPayment(returned ?? output.memo);
+      const memo = trusted.has(output) ? returnMemoOf(output) : output.memo;
+      const stated = statedPayment(memo);
       if (stated === undefined) continue;
       const { recipientHash, ...sent } = stated;
       const outlay = sent.amount + sent.fee;
@@ -186,6 +246,15 @@ export class MemoReader {
       // it.
       if (outlay + amount.value > spentElsewhere && !mayHaveSpentMore) continue;
       spentElsewhere -= outlay + amount.value;
+      const ownPayee = this.#findOwnPayee(stated, unmatched);
+      if (ownPayee !== undefined) {
+        unmatched = unmatched.filter((other) => other !== ownPayee);
+        unexplained -= sent.fee;
+        const feeOnly = { amount: 0n, fee: sent.fee, recipients: 0, counterparty: undefined };
+        const entry: ActivityEntry = { kind: "sent", ...common, ...feeOnly };
+        readings.push({ entry, source: output, created: [ownPayee, output], ownPayee });
+        continue;
+      }
       unexplained -= outlay;
       const gift = updateGifts(openGifts, output.memo, received);
       const entry: ActivityEntry = {
@@ -193,7 +262,7 @@ export class MemoReader {
         ...common,
         ...sent,
         counterparty: recipientHash && this.identify(recipientHash),
-        ...paymentRequestIdOf(output.memo),
+        ...paymentRequestIdOf(memo),
         ...(gift && { gift: { event: gift.event, value: gift.output.amount.value } }),
       };
       add(entry, output, gift?.event === "funded" ? [gift.output, output] : [output]);
@@ -227,6 +296,23 @@ export class MemoReader {
     return readings;
   }
 
+  /** Returns the payee's output if a payment's only payee is the account's own change subaddress. */
+  #findOwnPayee(
+    { amount, recipients, recipientHash }: StatedPayment,
+    received: readonly UnverifiedTxOut[],
+  ): UnverifiedTxOut | undefined {
+    if (recipients !== 1 || recipientHash === undefined) return undefined;
+    this.#changeHash ??= shortAddressHash(this.#account.subaddress(CHANGE_SUBADDRESS));
+    // View keys cannot derive the hash of a Fog address. A payment of 0 needs no hash, because it cannot hide any funds.
+    if (amount > 0n && !equalBytes(recipientHash, this.#changeHash)) return undefined;
+    return received.find(
+      (output) =>
+        output.subaddressIndex === CHANGE_SUBADDRESS &&
+        output.amount.value === amount &&
+        (output.memo === undefined || output.memo.kind === "unused" || "senderHash" in output.memo),
+    );
+  }
+
   #readSender({ memo, memoPayload, txOut, subaddressIndex }: UnverifiedTxOut): Counterparty | undefined {
     if (memo === undefined || !("senderHash" in memo)) return undefined;
     const claimed = this.identify(memo.senderHash);
@@ -238,6 +324,16 @@ export class MemoReader {
     // An invalid MAC means that the sender is impersonating a contact, so report neither the hash nor the name.
     return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey) ? claimed : undefined;
   }
+}
+
+/** Returns the combinations of claims that explain exactly `value`. If there are many claims, it tries only the full set. */
+function findExactMatches(claims: readonly Claim[], value: bigint): readonly (readonly Claim[])[] {
+  const fitting = claims.filter(({ explains }) => explains > 0n && explains <= value);
+  const combinations =
+    fitting.length > MAX_SEARCHED_CLAIMS
+      ? [fitting]
+      : fitting.reduce<Claim[][]>((all, claim) => all.flatMap((some) => [some, [...some, claim]]), [[]]);
+  return combinations.filter((some) => some.reduce((sum, { explains }) => sum + explains, 0n) === value);
 }
 
 /**
@@ -297,7 +393,7 @@ function turnoversOf(
 
 /**
  * Returns the destination memo on a change output that went back to the paying subaddress. Anyone who knows the address
- * can forge such a memo. Trust it only if that subaddress spent an output in the same block.
+ * can forge such a memo. Trust it only if the outputs that the account spent in the same block account for it.
  */
 export function returnMemoOf({ subaddressIndex, memoPayload }: UnverifiedTxOut): Memo | undefined {
   if (subaddressIndex === CHANGE_SUBADDRESS) return undefined;
@@ -305,9 +401,19 @@ export function returnMemoOf({ subaddressIndex, memoPayload }: UnverifiedTxOut):
   return memo !== undefined && "totalOutlay" in memo ? memo : undefined;
 }
 
+/** Returns an output's memo, including a change memo on an ordinary subaddress, which may be forged. */
+export function readChangeMemo(output: UnverifiedTxOut): Memo | undefined {
+  return output.memo ?? returnMemoOf(output);
+}
+
 /** Returns whether an output's memo claims that the output is change. The memo may be forged. */
 export function hasChangeMemo(output: UnverifiedTxOut): boolean {
-  return statedPayment(output.memo ?? returnMemoOf(output)) !== undefined;
+  return statedPayment(readChangeMemo(output)) !== undefined;
+}
+
+/** Returns whether an output is the empty second output of a merge on an ordinary subaddress. */
+function isDecoy(output: UnverifiedTxOut): boolean {
+  return output.amount.value === 0n && returnMemoOf(output) !== undefined && !hasChangeMemo(output);
 }
 
 /** Returns whether an output is on a reserved subaddress that only the account itself pays to. */

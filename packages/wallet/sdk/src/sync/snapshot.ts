@@ -97,7 +97,7 @@ export class Snapshot {
 
   /**
    * A counter that changes whenever the account receives or spends an output, even if its balances stay the same. Use it
-   * to decide whether to reload `activity`. Compare it only between snapshots from `sync` on the same open wallet.
+   * to decide whether to reload the history. Compare it only between snapshots from `sync` on the same open wallet.
    */
   get revision(): number {
     return this.#options.revision;
@@ -165,13 +165,8 @@ export class Snapshot {
    * Returns the received and sent payments, oldest first. A counterparty is named if `contacts` contains its address.
    *
    * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
-   * @example
-   * ```ts
-   * const contacts = new Map([["Ann", recipient]]);
-   * for (const { kind, amount, tokenId, counterparty } of snapshot.activity(contacts)) {
-   *   console.log(kind, formatAmount({ amount, tokenId }), counterparty?.contact ?? "unknown");
-   * }
-   * ```
+   * @deprecated Use `OpenWallet.history`, which also identifies swaps, burns and self-transfers, marks incomplete entries
+   * and reads one page at a time.
    */
   activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
     return this.#options.activity(this.outputs, this.unverified, contacts);

@@ -55,7 +55,11 @@ export class PageSnapshot {
     return this.#remote.balancesBySubaddress();
   }
 
-  /** Returns the account's history. See `Snapshot.activity`. */
+  /**
+   * Returns the account's history. See `Snapshot.activity`.
+   *
+   * @deprecated Use the wallet's `history` method.
+   */
   activity(contacts?: ReadonlyMap<string, PublicAddress>): Promise<ReturnType<Snapshot["activity"]>> {
     return this.#remote.activity(contacts);
   }
