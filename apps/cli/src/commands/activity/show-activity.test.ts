@@ -1,0 +1,99 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { AccountKey, burnAddress, CHANGE_SUBADDRESS, encodePrintable } from "@mobilecoin-ts/account";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { type HistoryEntry, openWallet } from "@mobilecoin-ts/sdk";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { expect, onTestFinished, test } from "vitest";
+import { runWords } from "../../program.ts";
+import { toJsonRows } from "./json-rows.ts";
+import { toTextRow } from "./text-row.ts";
+
+const MOB = 10n ** 12n;
+const account = devnetAccount(0);
+
+function setUp() {
+  const ledger = new MemoryLedger();
+  ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(25).fill(1n));
+  ledger.fund(account.defaultSubaddress, [50n * MOB]);
+  const dataDir = mkdtempSync(join(tmpdir(), "activity-"));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  const run = async (...words: readonly string[]) => {
+    const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough().resume() };
+    await runWords(words, { terminal, running: { dataDir, ledger } });
+    return String(terminal.out.read());
+  };
+  return { ledger, run };
+}
+
+test("names each kind of entry, and its JSON rows are those of the SDK's activity", async () => {
+  const { ledger, run } = setUp();
+  const to = encodePrintable({ kind: "publicAddress", address: account.subaddress(3n) });
+  await run("send", "--from", "devnet-0", "--to", to, "--amount", "4");
+  await using wallet = await openWallet({ network: ledger, account });
+  await using payee = await openWallet({ network: ledger, account: devnetAccount(1) });
+  await wallet.pay({ to: payee.address, amount: 11n * MOB }, { changeTo: 7n });
+  await payee.gifts.claim((await wallet.gifts.create(2n * MOB)).code);
+  await wallet.gifts.cancel(await wallet.gifts.create(MOB));
+  await wallet.pay({ to: burnAddress(), amount: MOB });
+  await wallet.pay({ to: account.subaddress(CHANGE_SUBADDRESS), amount: 1n });
+
+  const lines = (await run("activity", "devnet-0")).trim().split("\n");
+  expect(lines.map((line) => line.replace(/^block \d+ +(\S+Z)? */, "").replace(/ +/g, " "))).toEqual([
+    "received 50 MOB from an unknown sender",
+    "self-transfer 4 MOB to subaddress 3 fee 0.0004 MOB",
+    "paid 11 MOB to devnet-1 fee 0.0004 MOB",
+    "gift funded 2 MOB fee 0.0004 MOB",
+    "gift claimed 2 MOB by its recipient",
+    "gift funded 1 MOB fee 0.0004 MOB",
+    "gift cancelled 0.9996 MOB fee 0.0004 MOB",
+    "burned 1 MOB fee 0.0004 MOB",
+    "self-transfer 0.000000000001 MOB to this account fee 0.0004 MOB",
+  ]);
+
+  for (const [name, one] of [
+    ["devnet-0", wallet],
+    ["devnet-1", payee],
+  ] as const) {
+    const rows: readonly object[] = JSON.parse(await run("activity", name, "--json"));
+    const released = (await one.sync()).activity().map(({ counterparty, ...row }) => ({
+      ...JSON.parse(JSON.stringify(row, (_, field) => (typeof field === "bigint" ? `${field}` : field))),
+      counterparty: counterparty ? expect.objectContaining({ addressHash: expect.any(String) }) : null,
+      historyKind: expect.any(String),
+    }));
+    expect(rows).toHaveLength(released.length);
+    expect(rows).toEqual(expect.arrayContaining(released));
+  }
+});
+
+test("a swap and an incomplete entry are reported by their balance changes", () => {
+  const self = { addressHash: new Uint8Array(16), contact: "alice" };
+  const [amount, proceeds] = [
+    { value: MOB, tokenId: 0n },
+    { value: 2_000_000n, tokenId: 1n },
+  ];
+  const swap: HistoryEntry = {
+    id: "2-0",
+    kind: "swap",
+    origin: "thisStore",
+    blockIndex: 2n,
+    time: undefined,
+    amount,
+    proceeds,
+    balanceChanges: [{ value: -MOB, tokenId: 0n }, proceeds],
+    counterparties: [],
+    outputKeys: [],
+  };
+  expect(toTextRow(swap, []).slice(2, 5)).toEqual(["swapped", "1 MOB", "for 2 eUSD"]);
+  const incomplete = { ...swap, kind: "sent", isIncomplete: true } as const;
+  expect(toTextRow(incomplete, []).join(" ")).toContain("balance changed -1 MOB, +2 eUSD incomplete");
+  for (const entry of [swap, incomplete]) {
+    const added = { historyKind: entry.kind, isIncomplete: entry.isIncomplete };
+    expect(toJsonRows(entry, self)).toMatchObject([
+      { kind: "sent", amount: MOB, tokenId: 0n, fee: 0n, ...added },
+      { kind: "received", amount: proceeds.value, tokenId: 1n, ...added },
+    ]);
+  }
+});
