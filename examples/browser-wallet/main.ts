@@ -17,6 +17,20 @@ import {
 const NETWORK: string = import.meta.env.VITE_NETWORK ?? LOCAL_NETWORK;
 const DATABASE = "wallet";
 
+const LABELS = {
+  received: "Received",
+  sent: "Sent",
+  selfTransfer: "Sent to yourself",
+  burn: "Burned",
+  merge: "Merged funds",
+  swap: "Swapped",
+  swapCancelled: "Offer canceled",
+  giftFunded: "Gift created",
+  giftClaimed: "Gift claimed",
+  giftCancelled: "Gift canceled",
+  giftReceived: "Gift received",
+};
+
 function find<Kind extends HTMLElement = HTMLElement>(id: string): Kind {
   const element = document.getElementById(id);
   if (element === null) throw new Error(`the page has no element "${id}"`);
@@ -106,24 +120,27 @@ async function use(wallet: PageWallet): Promise<void> {
 }
 
 async function follow(wallet: PageWallet): Promise<void> {
-  await show(wallet.snapshot);
+  await show(wallet, wallet.snapshot);
   for await (const event of wallet.events()) {
-    if (event.type === "snapshot") await show(event.snapshot);
+    if (event.type === "snapshot") await show(wallet, event.snapshot);
     if (event.type === "unreachable") find("state").textContent = "Cannot reach the network. Retrying.";
   }
 }
 
-async function show(snapshot: PageSnapshot): Promise<void> {
+async function show(wallet: PageWallet, snapshot: PageSnapshot): Promise<void> {
   const { total, spendable } = snapshot.amounts();
   const waiting = { ...total, value: total.value - spendable.value };
   find("balance").textContent = formatAmount(total);
   find("state").textContent =
     waiting.value > 0n ? `${formatAmount(waiting)} reserved for pending payments` : "";
-  const lines = (await snapshot.activity()).toReversed().map(({ kind, amount, tokenId, time }) => {
+  // This is the newest page. Pass its `cursor` as `before` to read older entries.
+  const { entries } = await wallet.history();
+  const lines = entries.map(({ kind, balanceChanges, isIncomplete, time }) => {
     const line = document.createElement("li");
     const when = document.createElement("small");
     when.textContent = time === undefined ? "" : new Date(Number(time) * 1000).toLocaleString();
-    line.append(`${kind === "received" ? "+" : "−"}${formatAmount({ amount, tokenId })}`, when);
+    const changes = balanceChanges.map((change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`);
+    line.append(`${isIncomplete ? "Balance changed" : LABELS[kind]} ${changes.join(", ")}`, when);
     return line;
   });
   find("activity").replaceChildren(...lines);

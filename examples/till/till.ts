@@ -66,10 +66,19 @@ async function charge(till: OpenWallet, amount: Amount, note: string): Promise<v
 
 async function showTakings(till: OpenWallet): Promise<void> {
   const snapshot = await till.sync();
-  for (const { kind, time, amount, tokenId } of snapshot.activity()) {
-    const day = time === undefined ? "" : new Date(Number(time) * 1000).toLocaleDateString();
-    console.log(`${day}  ${kind === "received" ? "in " : "out"}  ${formatAmount({ amount, tokenId })}`);
-  }
+  // The history is read one page at a time, newest first.
+  let before: string | undefined;
+  do {
+    const page = await till.history({ before });
+    for (const { kind, time, balanceChanges, isIncomplete } of page.entries) {
+      const day = time === undefined ? "" : new Date(Number(time) * 1000).toLocaleDateString();
+      const changes = balanceChanges.map(
+        (change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`,
+      );
+      console.log(`${day}  ${(isIncomplete ? "incomplete" : kind).padEnd(13)}  ${changes.join(", ")}`);
+    }
+    before = page.cursor;
+  } while (before !== undefined);
   console.log(`Balance: ${formatAmount(snapshot.amounts().total)}`);
 }
 

@@ -5,14 +5,29 @@ import { PaymentDetails, STATUSES } from "./payment";
 import { Receive } from "./receive";
 import { Send } from "./send";
 import { Balance, Button, Heading, Note, Problem, Row, Screen, useAction } from "./ui";
-import { type Activity, type Payment, useWallet } from "./use-wallet";
+import { type HistoryEntry, type Payment, useHistory, useWallet } from "./use-wallet";
 
 const PAGE_SIZE = 10;
 
+const LABELS = {
+  received: "Received",
+  sent: "Sent",
+  selfTransfer: "Sent to yourself",
+  burn: "Burned",
+  merge: "Merged funds",
+  swap: "Swapped",
+  swapCancelled: "Offer canceled",
+  giftFunded: "Gift created",
+  giftClaimed: "Gift claimed",
+  giftCancelled: "Gift canceled",
+  giftReceived: "Gift received",
+};
+
 export function Home({ wallet }: { wallet: NativeWallet }) {
-  const { snapshot, activity, payments, isOffline, error } = useWallet(wallet);
+  const { snapshot, payments, isOffline, error } = useWallet(wallet);
   const [page, setPage] = useState<"home" | "send" | "receive" | Payment>("home");
   const [rowCount, setRowCount] = useState(PAGE_SIZE);
+  const history = useHistory(wallet, snapshot, rowCount);
   const faucet = useAction();
   const goHome = () => setPage("home");
 
@@ -59,23 +74,27 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
       ))}
 
       <Heading>Activity</Heading>
-      {isSynced && activity?.length === 0 && <Note>No payments yet. Get test MOB to try the wallet.</Note>}
-      {activity && <History entries={activity.slice(-rowCount).reverse()} />}
-      {activity && activity.length > rowCount && (
+      {isSynced && history?.entries.length === 0 && (
+        <Note>No payments yet. Get test MOB to try the wallet.</Note>
+      )}
+      {history && <History entries={history.entries} />}
+      {history?.cursor !== undefined && (
         <Button label="Show more" onPress={() => setRowCount(rowCount + PAGE_SIZE)} />
       )}
     </Screen>
   );
 }
 
-function History({ entries }: { entries: Activity }) {
-  return entries.map(({ kind, amount, tokenId, time, blockIndex }, index) => (
+function History({ entries }: { entries: readonly HistoryEntry[] }) {
+  return entries.map(({ id, kind, balanceChanges, isIncomplete, time, blockIndex }) => (
     <Row
-      key={index}
-      label={kind === "received" ? "Received" : "Sent"}
+      key={id}
+      label={isIncomplete ? "Balance changed" : LABELS[kind]}
       detail={time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
-      value={`${kind === "received" ? "+" : "−"}${formatAmount({ amount, tokenId })}`}
-      tone={kind === "received" ? "green" : "ink"}
+      value={balanceChanges
+        .map((change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`)
+        .join(", ")}
+      tone={!isIncomplete && (kind === "received" || kind === "giftReceived") ? "green" : "ink"}
     />
   ));
 }

@@ -2,12 +2,12 @@ import type { NativeWallet, PageSnapshot } from "mobilecoin-ts/sdk/react-native"
 import { useEffect, useState } from "react";
 
 export type Payment = NativeWallet["openPayments"][number];
-export type Activity = Awaited<ReturnType<PageSnapshot["activity"]>>;
+type HistoryPage = Awaited<ReturnType<NativeWallet["history"]>>;
+export type HistoryEntry = HistoryPage["entries"][number];
 
 /** Returns the wallet's current state, and polls the network while the component is mounted. */
 export function useWallet(wallet: NativeWallet) {
   const [snapshot, setSnapshot] = useState(wallet.snapshot);
-  const [activity, setActivity] = useState<Activity>();
   // The event stream starts with the status of each open payment.
   const [payments, setPayments] = useState(new Map<string, Payment>());
   const [isOffline, setOffline] = useState(false);
@@ -30,19 +30,25 @@ export function useWallet(wallet: NativeWallet) {
     return () => unmounted.abort();
   }, [wallet]);
 
+  return { snapshot, payments, isOffline, error };
+}
+
+/** Returns the newest `limit` history entries, and reads them again for each new snapshot. */
+export function useHistory(wallet: NativeWallet, snapshot: PageSnapshot, limit: number) {
+  const [history, setHistory] = useState<HistoryPage>();
   useEffect(() => {
+    if (snapshot.blockCount === 0n) return;
     let isCurrent = true;
-    snapshot.activity().then(
-      (entries) => isCurrent && setActivity(entries),
-      // The WebView was restarted. The next snapshot loads the activity again.
+    wallet.history({ limit }).then(
+      (page) => isCurrent && setHistory(page),
+      // The wallet is closed or offline. The next snapshot loads the history again.
       () => {},
     );
     return () => {
       isCurrent = false;
     };
-  }, [snapshot]);
-
-  return { snapshot, activity, payments, isOffline, error };
+  }, [wallet, snapshot, limit]);
+  return history;
 }
 
 /** Returns an address as a printable code, or undefined until the wallet has encoded it. */

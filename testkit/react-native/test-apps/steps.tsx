@@ -20,7 +20,7 @@ const steps = {
     return wallet.engine.kind;
   },
   sync: async () => sdk?.formatTokenAmount((await wallet.sync()).balance().total),
-  activity: async () => (await wallet.snapshot.activity()).length,
+  activity: async () => (await wallet.history()).entries.length,
   async prepare() {
     await wallet.prepare({ to: wallet.address, amount: sdk!.parseTokenAmount("0.5") });
   },
