@@ -40,11 +40,15 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "keyReuseAccepted",
     edits: [
       {
-        file: `${SDK}/payments/pipeline.ts`,
-        find: "if (concurrent !== undefined) requireSameTerms(newRecord(concurrent, 0n), intent.terms);",
+        file: `${SDK}/payments/submit/tracker.ts`,
+        find: "const earlier = [...calls];",
+        replace: "const earlier = [];",
+      },
+      {
+        file: `${SDK}/payments/submit/result.ts`,
+        find: "if (terms !== undefined) requireSameTerms(record, terms);",
         replace: "",
       },
-      { file: `${SDK}/payments/pipeline.ts`, find: "requireSameTerms(record, intent.terms);", replace: "" },
     ],
   },
   {
@@ -196,7 +200,11 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     name: "third-output",
     violates: "extraOutput",
     edits: [
-      { file: `${SDK}/payments/plan/lock-layout.ts`, find: "isRandomKey(intent.id)", replace: "false" },
+      {
+        file: `${SDK}/payments/plan/lock-layout.ts`,
+        find: "isRandomKey(lockNameOf(intent))",
+        replace: "false",
+      },
     ],
   },
   {

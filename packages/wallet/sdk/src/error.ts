@@ -83,7 +83,7 @@ export interface SdkErrorData {
    */
   readonly OutputReserved: ErrorData;
   /**
-   * The idempotency key was used for a payment with different payees or amounts.
+   * The idempotency key was used for a payment with different payees or amounts, or its payment was cancelled.
    * @remedy Use a new key for each payment. If the stored payment is not `paid`, first make sure that no other device
    *   has already made the requested payment with this key.
    * @retryable no
@@ -105,8 +105,8 @@ export interface SdkErrorData {
    */
   readonly UnknownPayment: ErrorData;
   /**
-   * A node rejected the payment. `result` is the name of the node's result code.
-   * @remedy If `retryable` is true, retry the payment. Otherwise, show the message.
+   * A node rejected the payment, but may still have forwarded it. `result` is the name of the node's result code.
+   * @remedy Retry only with the same idempotency key, or call `cancel`. If `retryable` is false, show the message first.
    * @retryable if the node may accept a rebuilt transaction
    */
   readonly Rejected: { readonly result: string };
@@ -374,7 +374,7 @@ export type SdkErrorCode = keyof SdkErrorData;
 /**
  * An error thrown by the SDK. `message` describes the failure, `code` identifies its kind, and `retryable` is true if a
  * retry may succeed and cannot pay twice. `data` never contains an address, and contains amounts only if the caller
- * needs them.
+ * needs them. If a spending call threw the error, `readOutcome` returns whether its payment may be made nevertheless.
  *
  * @example
  * ```ts

@@ -69,9 +69,11 @@ export {
 } from "./network/signed-network.ts";
 export { testnet } from "./network/testnet.ts";
 export type { AmountInput } from "./payments/arguments.ts";
+export type { CancelOptions } from "./payments/cancel.ts";
 export type { PaymentQuery } from "./payments/find-payment.ts";
 export { hasIdempotencyKey } from "./payments/lock.ts";
 export type { MergeGoal, MergeStep } from "./payments/merge.ts";
+export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "./payments/outcome.ts";
 export type { PaymentOutput } from "./payments/outputs.ts";
 export type { MemoOptions, Payee, PayOptions } from "./payments/payee.ts";
 export type { Payment, PaymentAttempt, PaymentStatus } from "./payments/payment.ts";

@@ -6,6 +6,7 @@ import {
   type OpenWallet,
   type Payment,
   parseTokenAmount,
+  readOutcome,
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
@@ -34,14 +35,6 @@ export interface SendOptions extends WalletOptions {
 }
 
 const MOB = 0n;
-
-/** The error codes that mean a submitted payment has failed and no funds were transferred. */
-const DEFINITE_FAILURES: ReadonlySet<string> = new Set([
-  "TombstonePassed",
-  "SpentByAnotherPayment",
-  "Rejected",
-  "IdempotencyKeyReused",
-]);
 
 /** A payment that has been accepted by a node or is already in the ledger. */
 interface SendResult {
@@ -120,12 +113,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
             `note: to confirm this payment, repeat the command without --no-wait and with ${idempotencyKeyFlag(idempotencyKey)}\n`,
           );
       } catch (cause) {
-        if (cause instanceof CliError) throw cause;
-        // A node has accepted the payment, so it may still succeed unless the error is a definite failure.
-        const hasFailed = cause instanceof SdkError && DEFINITE_FAILURES.has(cause.code);
-        throw hasFailed
-          ? explain(cause, options, idempotencyKey)
-          : unknownOutcome(formatFees(cause, tokenId), idempotencyKey);
+        throw explain(formatFees(cause, tokenId), options, idempotencyKey);
       }
       const sweepBlock = amount === "all" && options.wait ? blockIndex : undefined;
       // Another command with the same key can confirm the payment before this wallet has scanned its block.
@@ -236,16 +224,14 @@ function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrde
 }
 
 function isUnaffordable(error: unknown): boolean {
-  return error instanceof SdkError && (error.code === "FeeTooHigh" || error.code === "InsufficientFunds");
+  const isUnpaid = error instanceof SdkError && readOutcome(error).outcome === "unpaid";
+  return isUnpaid && (error.code === "FeeTooHigh" || error.code === "InsufficientFunds");
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
 function explain(cause: unknown, options: SendOptions, key: string): unknown {
-  if (!(cause instanceof SdkError)) return cause;
-  const code: string = cause.code;
-  switch (code) {
-    case "OutcomeUnknown":
-      return unknownOutcome(cause, key);
+  if (cause instanceof CliError) return cause;
+  switch (cause instanceof SdkError && cause.code) {
     case "IdempotencyKeyReused":
       return new CliError(`the idempotency key "${key}" was already used for a different payment`, {
         cause,
@@ -260,9 +246,10 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
           advice: `before you pay with a new key, ask the recipient and check: mobilecoin activity ${options.from}${formatWalletFlags(options)}`,
         },
       );
-    default:
-      return new CliError("the payment was not sent", { cause, advice: adviceFor(cause, options, key) });
   }
+  if (readOutcome(cause).outcome !== "unpaid") return unknownOutcome(cause, key);
+  const advice = cause instanceof SdkError ? adviceFor(cause, options, key) : "nothing was paid";
+  return new CliError("the payment was not sent", { cause, advice });
 }
 
 function unknownOutcome(cause: unknown, key: string): CliError {

@@ -84,13 +84,17 @@ export class Gifts {
    * ```
    */
   async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
-    const { tokenId: token, note = "", idempotencyKey, maxFee, ...waiting } = options;
+    const id = idempotencyKeyOf(options.idempotencyKey, this.#core.random);
+    return this.#core.spend({ id, signal: options.signal }, () => this.#create(id, amount, options));
+  }
+
+  async #create(id: string, amount: AmountInput, options: GiftOptions): Promise<Gift> {
+    const { tokenId: token, note = "", idempotencyKey: _, maxFee, ...waiting } = options;
     const { discardsAtStart }: GiftOptions & RepeatOptions = options;
     const { value, tokenId } = positiveAmount(amount, token);
-    const { random, pay, source, sync, clock } = this.#core;
+    const { pay, source, sync, clock } = this.#core;
     // The spend key is required, because the gift's code is derived from it.
     const account = requireSpendKey(this.#core.account);
-    const id = idempotencyKeyOf(idempotencyKey, random);
     const intent: Intent = {
       id,
       hasGeneratedId: isGeneratedKey(id),
@@ -194,10 +198,12 @@ export class Gifts {
    * await claim.confirmed();
    * ```
    */
-  async claim(
-    code: string,
-    { note = "", subaddress, maxFee, ...waiting }: ClaimOptions = {},
-  ): Promise<Payment> {
+  async claim(code: string, options: ClaimOptions = {}): Promise<Payment> {
+    const id = () => this.paymentId(code, "claimGift");
+    return this.#core.spend({ id, signal: options.signal }, () => this.#claim(code, options));
+  }
+
+  async #claim(code: string, { note = "", subaddress, maxFee, ...waiting }: ClaimOptions): Promise<Payment> {
     const gift = await findGift(this.#core, code);
     if (gift === undefined) throw unavailable("pending");
     const intent = sweepIntent("claimGift", gift, maxFee, () => new GiftCodeSenderMemoBuilder(note));
@@ -214,7 +220,7 @@ export class Gifts {
       const message =
         "this account is already claiming the gift to a different subaddress; retry with that subaddress to get the result";
       throw new SdkError("GiftUnavailable", message, {
-        data: { state: isPaid ? "claimed" : "pending" },
+        data: { ...cause.data, state: isPaid ? "claimed" : "pending" },
         cause,
       });
     }
@@ -231,8 +237,13 @@ export class Gifts {
    * }
    * ```
    */
-  async cancel(gift: Gift | string, { maxFee, ...waiting }: FeeLimit & WaitOptions = {}): Promise<Payment> {
+  async cancel(gift: Gift | string, options: FeeLimit & WaitOptions = {}): Promise<Payment> {
     const code = typeof gift === "string" ? gift : gift.code;
+    const id = () => this.paymentId(code, "cancelGift");
+    return this.#core.spend({ id, signal: options.signal }, () => this.#cancel(code, options));
+  }
+
+  async #cancel(code: string, { maxFee, ...waiting }: FeeLimit & WaitOptions): Promise<Payment> {
     const found = await findGift(this.#core, code);
     if (found === undefined) throw unavailable("pending");
     await this.#core.sync();

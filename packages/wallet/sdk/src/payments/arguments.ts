@@ -110,5 +110,6 @@ export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): 
   throw new SdkError(
     "InvalidPayment",
     "the idempotency key must be a non-empty string; omit it to get a random key",
+    { data: { outcome: "unpaid" } },
   );
 }

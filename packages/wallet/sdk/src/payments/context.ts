@@ -5,6 +5,7 @@ import type { AccountSource } from "../sync/account-source.ts";
 import type { Intent } from "./intent.ts";
 import type { Payment, PaymentOwner } from "./payment.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
+import type { SpendingCall } from "./spending-call.ts";
 
 /** The wallet internals shared by merges, gifts, swaps and offline signing. */
 export interface PaymentContext extends PaymentOwner {
@@ -15,4 +16,6 @@ export interface PaymentContext extends PaymentOwner {
   readonly sync: () => Promise<void>;
   /** Sends a payment through the payment pipeline, as `OpenWallet.pay` does. */
   readonly pay: (intent: Intent, waiting: WaitOptions) => Promise<Payment>;
+  /** Runs the body of a public method that may send a payment. See `runSpendingCall`. */
+  readonly spend: <T>(call: SpendingCall, task: () => Promise<T>) => Promise<T>;
 }

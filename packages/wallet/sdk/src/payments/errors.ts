@@ -58,7 +58,7 @@ export function discarded(): SdkError {
   return new SdkError("UnknownPayment", message, { retryable: true });
 }
 
-export function cancelled(): SdkError {
+export function discardedWhileWaiting(): SdkError {
   return new SdkError(
     "UnknownPayment",
     "the payment was discarded while it was waiting for change, and was not sent",
@@ -68,7 +68,7 @@ export function cancelled(): SdkError {
 export function discardedDuringCall(): SdkError {
   return new SdkError(
     "UnknownPayment",
-    "the payment was discarded during this call, so the call did not send it",
+    "the payment was discarded or cancelled during this call, so the call stopped sending it",
   );
 }
 
@@ -87,11 +87,24 @@ export function notSendable(
   );
 }
 
-export function keyReused(): SdkError {
+/** @param data The outcome, if the journal's record describes the key's other payment. */
+export function keyReused(data: { readonly outcome?: "unpaid" } = {}): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",
     "the idempotency key was already used for a payment with different payees or amounts; use a new key for each payment",
+    { data },
   );
+}
+
+export function keyCancelled(): SdkError {
+  return new SdkError(
+    "IdempotencyKeyReused",
+    "the payment with this idempotency key was cancelled and can never be made; to pay, use a new key",
+  );
+}
+
+export function beingCancelled(): SdkError {
+  return outcomeUnknown("a cancellation is pending and this call sent nothing");
 }
 
 export function keyStoredWithOtherTerms(): SdkError {
@@ -99,6 +112,7 @@ export function keyStoredWithOtherTerms(): SdkError {
     "IdempotencyKeyReused",
     "the idempotency key belongs to an unpaid payment in this store with different payees or amounts; before you use a new key, " +
       "make sure that another device has not already made the requested payment with this key",
+    { data: { outcome: "unpaid" } },
   );
 }
 
@@ -107,6 +121,7 @@ export function keyContested(): SdkError {
     "IdempotencyKeyContested",
     "the ledger contains an output for this idempotency key, but does not show whether the account created it, so " +
       "this call did not send a payment. Scan all blocks (call recover, or omit firstBlock) and retry. If this error persists, check the account's activity before you use a new key",
+    { data: { outcome: "unknown" } },
   );
 }
 
@@ -120,7 +135,7 @@ export function seriesUnscanned(blockIndex: bigint): SdkError {
 
 export function outcomeUnknown(reason: string, cause?: unknown): SdkError {
   const advice = "so the payment's outcome is unknown; retry only with the same idempotency key";
-  return new SdkError("OutcomeUnknown", `${reason}, ${advice}`, { cause });
+  return new SdkError("OutcomeUnknown", `${reason}, ${advice}`, { cause, data: { outcome: "unknown" } });
 }
 
 export function insufficientFunds(

@@ -10,7 +10,7 @@ import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
-import { canonicalLeg, canonicalTerms, type Leg, type NamedTerms } from "./terms.ts";
+import { canonicalLeg, canonicalTerms, type Leg, lockNameOf, type NamedTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
 /** The domain separator that release 0.2 used to derive all of a payment's keys. */
@@ -54,7 +54,9 @@ export class PaymentKeys {
   readonly #termsTag: Uint8Array;
   readonly #changeSpendKey: Point;
 
-  constructor(account: AccountKeys, { id, terms }: NamedTerms) {
+  constructor(account: AccountKeys, payment: NamedTerms) {
+    const { terms } = payment;
+    const id = lockNameOf(payment);
     this.#account = account;
     this.#id = id;
     this.#termsTag = this.#derive(TAG_LENGTH, "terms", canonicalTerms(terms));

@@ -56,7 +56,10 @@ export async function* mergeSteps(
     const { inputs, ...step } = plan;
     let approved: Promise<Payment> | undefined;
     const approve = () => {
-      const pay = () => core.pay(mergeIntent(core, plan, defragId), waiting);
+      const pay = () => {
+        const intent = mergeIntent(core, plan, defragId);
+        return core.spend({ id: intent.id, signal: waiting.signal }, () => core.pay(intent, waiting));
+      };
       approved = approved?.catch(pay) ?? pay();
       return approved;
     };

@@ -6,15 +6,24 @@ import type { AccountKeys } from "../signing/account-keys.ts";
 import { signingRequestOf } from "../signing/signer-files.ts";
 import type { AttemptSummary } from "./journal/attempt.ts";
 import { findAttemptState } from "./journal/payment-keys-index.ts";
-import { outputsOf, type PaymentSummary, requireSameTerms, type VoidReason } from "./journal/state.ts";
+import {
+  isCancelled,
+  outputsOf,
+  type PaymentSummary,
+  requireSameTerms,
+  type VoidReason,
+} from "./journal/state.ts";
+import { findOutcome, type PaymentOutcome } from "./outcome.ts";
 import type { PaymentOutput } from "./outputs.ts";
-import { blockIndexOf, type Pipeline } from "./pipeline.ts";
+import type { Pipeline } from "./pipeline.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { type PaidOutput, type PaymentReceipt, paidOutputsOf, receiptsOf } from "./receipts.ts";
+import { runSpendingCall } from "./spending-call.ts";
+import { blockIndexOf } from "./submit/result.ts";
 import type { PaymentTerms } from "./terms.ts";
 
 /**
- * The status of a payment. `paid` is final. `void` is also final, unless the caller retries the payment with the same
+ * The status of a payment in detail. To decide whether to pay again, use `Payment.outcome`. `paid` is final. `void` is also final, unless the caller retries the payment with the same
  * idempotency key, or `OpenWallet.reconcile` finds such a retry in the ledger.
  */
 export type PaymentStatus =
@@ -35,8 +44,8 @@ export type PaymentStatus =
   /** A node rejected the transaction. The payment can be retried immediately, but only with the same idempotency key. */
   | { readonly state: "refused"; readonly result: string }
   /**
-   * The wallet has stopped sending the payment and released its inputs, because it was discarded or its newest
-   * transaction failed. However, one of its transactions had already left the wallet. Anyone who has that copy can
+   * The wallet has stopped sending the payment and released its inputs, because it was discarded, is being
+   * cancelled, or its newest transaction failed. However, one of its transactions had already left the wallet. Anyone who has that copy can
    * submit it until it expires. The status later becomes `void` or `paid`.
    */
   | { readonly state: "abandoned" }
@@ -55,7 +64,7 @@ export interface PaymentAttempt {
   /** The transaction hash in hex, or the hash of the transaction's prefix while it is unsigned. */
   readonly id: string;
   /**
-   * The state of this transaction. Use `Payment.status`, and never this field, to decide whether to pay again.
+   * The state of this transaction. Use `Payment.outcome`, and never this field, to decide whether to pay again.
    *
    * - `open`: it may still be included in a block.
    * - `paid`: it is the transaction that made the payment.
@@ -101,7 +110,13 @@ export class Payment implements PaymentTerms {
   readonly detail: string;
   readonly changeSubaddress: bigint | undefined;
   readonly createdAt: Date;
+  /** The id of the payment that this one cancels, if `OpenWallet.cancel` created it. Its amount is then 0. */
+  readonly cancels: string | undefined;
+  /** Whether the payment was made, may still be made, or is safe to give up. */
+  declare readonly outcome: PaymentOutcome;
   declare readonly status: PaymentStatus;
+  /** Whether the ledger contains a cancellation of this payment. If so, it is `void`, and its key can never pay. */
+  declare readonly isCancelled: boolean;
   /** The fee in smallest units, or undefined if another device built the transaction. */
   declare readonly fee: bigint | undefined;
   /** The fee that another device's transaction paid, in smallest units, if its memo records it. */
@@ -134,6 +149,7 @@ export class Payment implements PaymentTerms {
     this.detail = terms.detail;
     this.changeSubaddress = terms.changeSubaddress;
     this.createdAt = new Date(Number(createdAt));
+    this.cancels = record.cancels;
     this.#owner = owner;
     discardCounts.set(this, record.discards);
     Object.assign(this, progressOf(record));
@@ -183,7 +199,7 @@ export class Payment implements PaymentTerms {
    *
    * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void
    * and can be retried. `UnknownPayment` is not retryable if the payment was discarded while it was waiting for change.
-   * `IdempotencyKeyReused` or `IdempotencyKeyContested` if there is a conflict over its key.
+   * `IdempotencyKeyReused` or `IdempotencyKeyContested` if it was cancelled or there is a conflict over its key.
    * `StoredState` if a devnet is reverted. `OutcomeUnknown` if the wallet is closed first. Throws the signal's
    * reason if the signal aborts.
    * @example
@@ -194,10 +210,13 @@ export class Payment implements PaymentTerms {
    * ```
    */
   async confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
-    const record = await this.#owner.pipeline.ended(this.id, options);
-    requireSameTerms(record, this);
-    Object.assign(this, progressOf(record));
-    return blockIndexOf(record);
+    const { pipeline } = this.#owner;
+    return runSpendingCall(pipeline, { id: this.id, signal: options.signal }, async () => {
+      const record = await pipeline.ended(this.id, options);
+      requireSameTerms(record, this);
+      Object.assign(this, progressOf(record));
+      return blockIndexOf(record);
+    });
   }
 
   /**
@@ -216,7 +235,9 @@ export class Payment implements PaymentTerms {
 function progressOf(record: PaymentSummary) {
   const newest = record.attempts.at(-1);
   return {
+    outcome: findOutcome(record),
     status: statusOf(record),
+    isCancelled: isCancelled(record),
     fee: newest?.fee,
     externalFee: record.state.kind === "paid" ? record.state.fee : undefined,
     txHash: newest?.isSigned ? newest.id : undefined,

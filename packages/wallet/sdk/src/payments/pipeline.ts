@@ -1,19 +1,16 @@
 import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
-import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import {
-  cancelled,
-  discarded,
+  beingCancelled,
+  keyCancelled,
   keyReused,
   notSendable,
   outcomeUnknown,
   outputReserved,
-  rejected,
-  rejectedWithoutKey,
 } from "./errors.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
 import { SeriesLocks } from "./evidence/series.ts";
@@ -22,10 +19,8 @@ import { hasRequestedMemos, type Intent } from "./intent.ts";
 import { externalAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
 import {
-  failureOf,
-  isDiscardedSince,
+  isCancelled,
   needsTransaction,
-  newRecord,
   type PaymentRecord,
   requireNotDiscarded,
   requireSameTerms,
@@ -37,9 +32,16 @@ import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts"
 import { Reservations } from "./plan/reservations.ts";
 import type { PreparedPayment, SubmitOptions, WaitOptions } from "./prepared-payment.ts";
 import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
-import type { SubmissionState } from "./submit/submission-state.ts";
+import {
+  hasFinished,
+  isStale,
+  isWithdrawnElsewhere,
+  requireAccepted,
+  requireSubmitted,
+} from "./submit/result.ts";
+import type { SubmissionState, SubmissionTask } from "./submit/submission-state.ts";
 import { Tracker } from "./submit/tracker.ts";
-import type { RepeatOptions } from "./terms.ts";
+import { cancellationIdOf, type RepeatOptions } from "./terms.ts";
 
 /** The default number of blocks after which a transaction expires. */
 export const TOMBSTONE_DISTANCE = 50n;
@@ -90,6 +92,11 @@ export class Pipeline {
     this.planner = planner;
     this.drafter = drafter;
     this.settler = settler;
+    journal.subscribe(({ cancels, state }) => {
+      // If this write fails, the payment and its cancellation are both sent, and the ledger still accepts only one.
+      if (cancels !== undefined && state.kind === "pending")
+        journal.apply(cancels, { type: "cancelling" }).catch(() => {});
+    });
   }
 
   /** Syncs the account, then updates its open payments from the ledger. */
@@ -121,13 +128,14 @@ export class Pipeline {
       { ...known, terms: this.tracker.find(intent.id)?.state.intent?.terms ?? known.terms },
       intent.terms,
     );
+    if (known.state.kind !== "paid") await this.#reloadForSending(intent.id);
     const isOutdated = await this.#isOutdated(known, intent);
     const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";
     if (isUnsent && !isOutdated) requireAcceptableFee(known.attempts.at(-1)?.built.fee ?? 0n, intent);
     const outdatedId = isOutdated ? known.attempts.at(-1)?.id : undefined;
     const outdated = { outdatedId, replacesPending: known.state.kind === "pending" };
     if (!needsTransaction(known, outdated)) return known;
-    await this.resume();
+    this.tracker.resume();
     const request = { type: "prepared", ...outdated, ...(unsigned && { unsigned }) } as const;
     const draft = await this.drafter.draft(intent, request, this.tracker.closing);
     if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
@@ -138,37 +146,29 @@ export class Pipeline {
    * Sends a payment, or resumes an existing payment with the same id. Resolves when a node has accepted the payment or
    * it is in the ledger. A pending transaction is replaced if the intent has another fee, inputs or tombstone block.
    */
-  async pay(intent: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
+  async pay(request: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
     this.#requireSigner();
-    for (let hasReplaced = false; ; ) {
-      const known = await this.#known(intent, waiting.signal);
+    return this.tracker.call(request, waiting, async (waitForTurn) => {
+      let known = await this.#known(request, waiting.signal);
       if (known.state.kind === "paid") return known;
-      // A prepared transaction is reused only if no process has offered its inputs since.
-      if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
-      await this.reload();
-      if (!hasReplaced && requestsReplacement(intent, known)) {
-        hasReplaced = true;
-        await this.tracker.replace(intent, waiting);
+      // From now on, a discard or a cancellation also stops this call.
+      const intent = { ...request, discardsAtStart: request.discardsAtStart ?? known.discards };
+      // A replacement does not wait for its turn, because the earlier calls may be stuck with the old transaction.
+      const hasReplaced = await this.#replaceIfRequested(intent, known, waiting);
+      if (await waitForTurn()) {
+        known = await this.#known(intent, waiting.signal);
+        if (!hasReplaced) await this.#replaceIfRequested(intent, known, waiting);
       }
-      const submission = this.tracker.submission(intent.id, { intent });
-      this.tracker.resume();
-      // A concurrent call may be using the key without having stored anything yet.
-      const concurrent = submission.state.record ?? submission.state.intent;
-      if (concurrent !== undefined) requireSameTerms(newRecord(concurrent, 0n), intent.terms);
-      await this.tracker.accepted(submission, waiting, intent);
-      const { state } = submission;
-      // A stored transaction that turns out to be stale does not satisfy this request. A payment that has waited is
-      // never started again, because it may have been discarded.
-      const isStale =
-        submission.hasEnded && !state.hasBuilt && state.failure === undefined && state.ticket === undefined;
-      if (isStale && state.record?.state.kind !== "paid") continue;
-      if (await this.#hasJoinedDiscardedCall(state, intent)) continue;
-      const record = outcomeOf(state);
-      requireSameTerms(record, intent.terms);
-      // A concurrent call may have built the transaction with its own options.
-      const isBuiltForCall = hasReplaced || (state.intent === intent && state.builds.network !== undefined);
-      if (isBuiltForCall || !requestsReplacement(intent, record)) return record;
-    }
+      while (known.state.kind !== "paid") {
+        // A prepared transaction is reused only if no process has offered its inputs since.
+        if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
+        await this.#reloadForSending(intent.id);
+        const state = await this.#send(intent.id, { intent }, waiting);
+        if (!isStale(state)) return requireAccepted(state, intent.terms);
+        known = await this.#known(intent, waiting.signal);
+      }
+      return known;
+    });
   }
 
   /**
@@ -177,43 +177,18 @@ export class Pipeline {
    */
   async submit(id: string, waiting: SubmitOptions & RepeatOptions): Promise<PaymentRecord> {
     const { attempt: attemptId } = waiting;
-    const { discardsAtStart } = waiting;
-    // Another process may have recorded a rejection, which this submission must not erase.
-    const mustRead = this.tracker.find(id) === undefined || attemptId !== undefined;
-    const stored = mustRead ? await this.journal.read(id) : this.journal.open.get(id);
-    if (stored !== undefined && (await this.#spendsReserved(stored, attemptId))) throw outputReserved();
-    if (stored?.state.kind === "waiting") throw notSendable("the payment is still waiting for change");
-    const running = this.tracker.find(id);
-    if (attemptId !== undefined && stored !== undefined) {
-      if (stored.state.kind === "paid") return stored;
-      requireSendable(stored, attemptId);
-      const isStarting = running !== undefined && stored.state.kind !== "pending";
-      if (isStarting && running.state.attemptId !== attemptId) throw notSendable();
-    }
-    const started = running ?? this.tracker.submission(id, { attemptId, discardsAtStart });
-    await this.tracker.accepted(started, waiting);
-    const submission = started.state;
-    if (submission.record?.state.kind === "undecided") {
-      // Unlike the other outcomes, `undecided` depends on how much of the ledger the wallet has scanned.
-      const { record } = await this.settler.settle(submission.record, {
-        canRebuild: false,
-        isThorough: true,
-      });
-      return outcomeOf({ record });
-    }
-    // Another process may have withdrawn the payment while this process was only tracking it.
-    const wasWithdrawn = submission.failure === undefined && submission.record?.state.kind === "prepared";
-    if (running !== undefined && wasWithdrawn) return this.submit(id, waiting);
-    const { record } = submission;
-    if (record?.state.kind === "refused" && record.hasGeneratedId)
-      throw rejectedWithoutKey(record.state.result);
-    if (
-      attemptId !== undefined &&
-      record?.state.kind === "pending" &&
-      record.attempts.at(-1)?.id !== attemptId
-    )
-      throw outcomeUnknown("a concurrent call to pay has replaced this attempt");
-    return outcomeOf(submission);
+    return this.tracker.call({ id }, waiting, async (waitForTurn) => {
+      let stored = await this.#readSendable(id, attemptId);
+      const task = { attemptId, discardsAtStart: waiting.discardsAtStart ?? stored.discards };
+      if (stored.state.kind !== "paid" && (await waitForTurn()))
+        stored = await this.#readSendable(id, attemptId);
+      while (stored.state.kind !== "paid") {
+        const state = await this.#send(id, task, waiting);
+        if (!isWithdrawnElsewhere(state)) return requireSubmitted(await this.#recheck(state), attemptId);
+        stored = await this.#readSendable(id, attemptId);
+      }
+      return stored;
+    });
   }
 
   /**
@@ -231,7 +206,7 @@ export class Pipeline {
       detail: "",
     } as const;
     const record = await this.journal.apply({ id, terms }, { type: "adopted", attempt, isSent });
-    if (!record.allAttempts.some((known) => known.id === attempt.id)) throw keyReused();
+    if (!record.allAttempts.some((known) => known.id === attempt.id)) throw keyReused({ outcome: "unpaid" });
     this.tracker.resume();
     return record;
   }
@@ -255,7 +230,7 @@ export class Pipeline {
     let ended: PaymentRecord | undefined;
     const done = new AbortController();
     const unsubscribe = this.journal.subscribe((record) => {
-      if (record.id !== id || !hasOutcome(record)) return;
+      if (record.id !== id || !hasFinished(record)) return;
       ended ??= record;
       done.abort();
     });
@@ -265,7 +240,7 @@ export class Pipeline {
         const submission = this.tracker.find(id);
         const isTracked = submission !== undefined;
         const record = isTracked ? undefined : await this.journal.read(id);
-        if (record !== undefined && hasOutcome(record)) return record;
+        if (record !== undefined && hasFinished(record)) return record;
         signal?.throwIfAborted();
         if (closing.aborted) throw outcomeUnknown("the wallet was closed");
         if (record?.state.kind === "pending") this.tracker.resume();
@@ -291,6 +266,7 @@ export class Pipeline {
    */
   async #known(payment: Intent, signal: AbortSignal | undefined): Promise<PaymentRecord> {
     const record = await this.journal.findOrNew(payment);
+    if (isCancelled(record)) throw keyCancelled();
     requireNotDiscarded(record, payment);
     // Check the ledger now, because the stored record may be returned without a sync.
     if (record.state.kind !== "new") await this.#options.sync.checkLedger(signal);
@@ -298,12 +274,54 @@ export class Pipeline {
     return record;
   }
 
-  /** Returns whether a call failed only because it shared the submission of a repeated call that a discard cancelled. */
-  async #hasJoinedDiscardedCall(state: SubmissionState, own: Intent): Promise<boolean> {
-    const { intent, record, ticket } = state;
-    if (intent === own || intent?.discardsAtStart === undefined) return false;
-    if (record !== undefined || ticket !== undefined) return false;
-    return isDiscardedSince(await this.journal.findOrNew(own), intent);
+  /** Loads the open payments before one is sent. @throws SdkError `OutcomeUnknown` if it is being cancelled. */
+  async #reloadForSending(id: string): Promise<void> {
+    await this.reload();
+    const kind = this.journal.open.get(cancellationIdOf(id))?.state.kind;
+    if (kind === "pending" || kind === "waiting") throw beingCancelled();
+  }
+
+  /** Replaces a pending transaction if the intent requests that, and returns whether it did. */
+  async #replaceIfRequested(intent: Intent, known: PaymentRecord, waiting: WaitOptions): Promise<boolean> {
+    if (!requestsReplacement(intent, known)) return false;
+    await this.#reloadForSending(intent.id);
+    await this.tracker.replace(intent, waiting);
+    return true;
+  }
+
+  /** Runs a payment's submission, or a new one for `task`, until a node accepts the payment or the submission ends. */
+  async #send(id: string, task: SubmissionTask, waiting: WaitOptions): Promise<SubmissionState> {
+    const submission = this.tracker.submission(id, task);
+    this.tracker.resume();
+    await this.tracker.accepted(submission, waiting, task.intent);
+    return submission.state;
+  }
+
+  /**
+   * Returns the record of a payment that is paid or can be submitted.
+   *
+   * @throws SdkError `UnknownPayment`, `InvalidPayment`, `OutputReserved` or `OutcomeUnknown`.
+   */
+  async #readSendable(id: string, attemptId: string | undefined): Promise<PaymentRecord> {
+    // A running submission reads the record itself, so that a rejection in another process does not end it.
+    const tracked = attemptId === undefined && this.tracker.find(id) ? this.journal.open.get(id) : undefined;
+    const stored = tracked ?? (await this.journal.read(id));
+    const { kind } = stored.state;
+    if (kind === "paid") return stored;
+    if (kind === "waiting") throw notSendable("the payment is still waiting for change");
+    if (kind !== "pending") {
+      await this.#reloadForSending(id);
+      if (await this.planner.spendsReserved(stored, attemptId)) throw outputReserved();
+    }
+    if (attemptId !== undefined) requireSendable(stored, attemptId);
+    return stored;
+  }
+
+  /** Checks an `undecided` payment again. Unlike other results, it depends on how much of the ledger was scanned. */
+  async #recheck(state: SubmissionState): Promise<Partial<SubmissionState>> {
+    if (state.record?.state.kind !== "undecided") return state;
+    const { record } = await this.settler.settle(state.record, { canRebuild: false, isThorough: true });
+    return { record };
   }
 
   /** Returns whether `prepare` has to replace the stored transaction of a payment. */
@@ -316,7 +334,7 @@ export class Pipeline {
         hasOtherOptions(intent, record) ||
         intent.terms.changeSubaddress !== record.terms.changeSubaddress ||
         !hasRequestedMemos(record, intent, account) ||
-        this.#spendsReserved(record)
+        this.planner.spendsReserved(record)
       );
     }
     if (kind !== "pending" || !built || !("tx" in built)) return false;
@@ -325,59 +343,7 @@ export class Pipeline {
     return hasOutdatedFees(built, await network.networkState());
   }
 
-  /** Returns whether sending a stored transaction would break a reservation that any process has made since. */
-  async #spendsReserved(record: PaymentRecord, attemptId?: string): Promise<boolean> {
-    if (record.state.kind === "pending" || record.state.kind === "paid") return false;
-    await this.reload();
-    return this.planner.spendsReserved(record, attemptId);
-  }
-
   #requireSigner(): void {
     if (this.#options.signer === undefined) throw signerNeeded();
   }
-}
-
-function hasOutcome(record: PaymentRecord): boolean {
-  return record.state.kind === "paid" || failureOf(record) !== undefined;
-}
-
-/**
- * Returns a submission's record if the payment is pending or paid. Otherwise, throws the submission's error.
- */
-export function outcomeOf({
-  record,
-  failure,
-  ticket,
-  isOriginator,
-}: Partial<SubmissionState>): PaymentRecord {
-  if (record?.state.kind === "paid") return record;
-  // A retryable error would make the caller send the payment that was just cancelled.
-  if (ticket !== undefined && record?.state.kind === "void" && record.state.reason === "discarded")
-    throw cancelled();
-  if (failure !== undefined || record === undefined) throw failure?.error;
-  const { state } = record;
-  if (state.kind === "pending") return record;
-  // The call that has taken over may still send the payment, so the error must not invite a new one.
-  const isTakenOver =
-    ticket !== undefined && !isOriginator && !hasOutcome(record) && state.kind !== "abandoned";
-  if (isTakenOver || state.kind === "waiting")
-    throw outcomeUnknown("another call has taken over the payment");
-  if (state.kind === "refused") throw rejected(state.result);
-  if (state.kind === "abandoned" && record.attempts.at(-1)?.failure !== undefined) {
-    throw outcomeUnknown("the newest transaction failed, but an earlier one can still land");
-  }
-  if (state.kind === "abandoned")
-    throw outcomeUnknown("the payment was discarded after its transaction had left the wallet");
-  if (state.kind === "new") throw outcomeUnknown("the payment is missing from the journal");
-  if (state.kind !== "unsigned") throw failureOf(record) ?? discarded();
-  throw new SdkError(
-    "SpendKeyNeeded",
-    "the payment is not signed yet: send its signingRequest to the signer, and pass the response to acceptSigned",
-  );
-}
-
-/** Returns the index of the block that contains a finished payment. Throws the payment's error if it was not paid. */
-export function blockIndexOf(record: PaymentRecord): BlockIndex {
-  if (record.state.kind === "paid") return record.state.blockIndex;
-  throw failureOf(record);
 }

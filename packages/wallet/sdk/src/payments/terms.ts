@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
 
@@ -70,6 +70,8 @@ export interface NamedTerms {
   readonly keyImage?: Uint8Array | undefined;
   /** Whether the SDK generated the id. If so, a retry by the caller would be a new payment. */
   readonly hasGeneratedId?: boolean | undefined;
+  /** The idempotency key of the payment that this one cancels, by taking its lock. See cancel.ts. */
+  readonly cancels?: string | undefined;
 }
 
 /** An output that a payment's terms require, such as the output for a payee. The change output is not a leg. */
@@ -155,4 +157,30 @@ export function dependsOnKey({ purpose }: PaymentTerms): boolean {
  */
 export function idOfSpending(purpose: PaymentPurpose, keyImage: Uint8Array): string {
   return `${purpose} ${bytesToHex(keyImage)}`;
+}
+
+/** Returns the idempotency key from which a payment's lock is derived. */
+export function lockNameOf({ id, cancels }: Pick<NamedTerms, "id" | "cancels">): string {
+  return cancels ?? id;
+}
+
+/** Returns the id of the payment that cancels the payment `id`. */
+export function cancellationIdOf(id: string): string {
+  return `cancelPayment ${bytesToHex(blake2b256("mobilecoin-ts cancellation", utf8(id)))}`;
+}
+
+/** Returns whether `id` belongs to the payment `other`, or to its cancellation. */
+export function isSameOrCancels(id: string | undefined, other: string): boolean {
+  return id === other || (id?.startsWith("cancelPayment ") === true && id === cancellationIdOf(other));
+}
+
+/** Returns the terms of a cancellation. A caller's payment never has them, because its amount cannot be 0. */
+export function cancellationTermsOf(account: AccountKeys, tokenId: bigint): PaymentTerms {
+  return {
+    purpose: "pay",
+    tokenId,
+    amount: 0n,
+    recipients: [account.subaddress(CHANGE_SUBADDRESS)],
+    detail: "",
+  };
 }

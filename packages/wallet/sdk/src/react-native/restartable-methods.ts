@@ -1,5 +1,6 @@
 /** Defines what each wallet method does if its engine crashes during the call. */
 import { SdkError } from "../error.ts";
+import { attachOutcome, withOutcome } from "../payments/outcome.ts";
 import type { RepeatOptions } from "../payments/terms.ts";
 import type { ServedWallet } from "../worker/served-wallet.ts";
 import { copyData } from "./copy-data.ts";
@@ -56,16 +57,16 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     try {
       return await supervisor.run(attempt, signal);
     } catch (cause) {
-      if (signal?.aborted && cause === signal.reason) throw cause;
-      if (!wasInterrupted)
-        throw cause instanceof SdkError && cause.is("OutcomeUnknown")
-          ? unknownOutcome(id, cause, cause.message)
-          : cause;
-      const isUnsent = await supervisor
+      if (signal?.aborted && cause === signal.reason)
+        throw attachOutcome(cause, { outcome: "unknown", idempotencyKey: id });
+      if (!wasInterrupted) throw cause;
+      const outcome = await supervisor
         .run(({ methods }) => methods.payment(id))
-        .then((payment) => payment === undefined || payment.status.state === "void")
-        .catch(() => false);
-      throw isUnsent ? cause : unknownOutcome(id, cause);
+        .then((payment) => payment?.outcome ?? "unpaid")
+        .catch(() => "unknown");
+      throw outcome === "unpaid"
+        ? withOutcome(cause, { outcome, idempotencyKey: id })
+        : unknownOutcome(id, cause);
     }
   };
 
@@ -90,6 +91,10 @@ export function restartableMethods(supervisor: Supervisor): Methods {
     addressAt: saved((methods) => methods.addressAt),
     adopt: copying((id, ...rest) => sending(id, (methods) => methods.adopt(id, ...rest))),
     answerSignerRequest: repeated((methods) => methods.fulfillSignerRequest),
+    cancel: (payment, options) => {
+      const id = typeof payment === "string" ? payment : payment.id;
+      return sending(id, (methods) => methods.cancel(id, options), options?.signal);
+    },
     catchUp: repeated((methods) => methods.catchUp),
     checkPayment: repeated((methods) => methods.checkPayment),
     close: async () => {
@@ -189,15 +194,10 @@ function copying<Args extends unknown[], Result>(method: (...args: Args) => Prom
   return async (...args: Args) => method(...copyData(args));
 }
 
-export function unknownOutcome(
-  id: string,
-  cause: unknown,
-  message = "the wallet's WebView stopped, so the payment's outcome is unknown; retry only with the same idempotency key",
-): SdkError {
-  return new SdkError("OutcomeUnknown", `${message} (see \`data.idempotencyKey\`)`, {
-    cause,
-    data: { idempotencyKey: id },
-  });
+export function unknownOutcome(id: string, cause: unknown): SdkError {
+  const message =
+    "the wallet's WebView stopped, so the payment's outcome is unknown; retry only with the same idempotency key (see `data.idempotencyKey`)";
+  return new SdkError("OutcomeUnknown", message, { cause, data: { outcome: "unknown", idempotencyKey: id } });
 }
 
 export function signalIn(args: readonly unknown[]): AbortSignal | undefined {

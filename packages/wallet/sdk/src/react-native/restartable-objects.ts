@@ -1,5 +1,5 @@
 /** Lets payments and snapshots outlive the engine that returned them. */
-import { SdkError } from "../error.ts";
+import { findErrorOutcome } from "../payments/outcome.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { FromWorker } from "../worker/page-wallet.ts";
 import type { ReceivedSnapshot } from "../worker/sent-snapshot.ts";
@@ -63,8 +63,7 @@ async function snapshotAt(instance: Instance, blockCount: bigint): Promise<Recei
 
 /** Returns whether an error from `confirmed` describes the payment, as opposed to a failure to reopen the wallet. */
 function isVerdict(error: unknown, args: readonly unknown[]): boolean {
-  if (error instanceof SdkError) return !/^(?:WorkerUnavailable|NodeUnavailable|Store)/.test(error.code);
-  return signalIn(args)?.aborted === true;
+  return findErrorOutcome(error) !== undefined || signalIn(args)?.aborted === true;
 }
 
 function isPayment(copy: object): copy is FromWorker<Payment> {

@@ -206,7 +206,15 @@ export class Swaps {
    */
   async accept(
     offer: SwapOffer | Uint8Array,
-    { fill: wanted, maxFee, ...waiting }: FeeLimit & WaitOptions & { readonly fill?: AmountInput } = {},
+    options: FeeLimit & WaitOptions & { readonly fill?: AmountInput } = {},
+  ): Promise<Payment> {
+    const id = () => this.paymentId(offer, "swap", options);
+    return this.#core.spend({ id, signal: options.signal }, () => this.#accept(offer, options));
+  }
+
+  async #accept(
+    offer: SwapOffer | Uint8Array,
+    { fill: wanted, maxFee, ...waiting }: FeeLimit & WaitOptions & { readonly fill?: AmountInput },
   ): Promise<Payment> {
     const taken = readOffer(bytesOf(offer));
     const fill = readFill(taken, wanted);
@@ -249,9 +257,14 @@ export class Swaps {
    * for (const offer of await wallet.swaps.list()) await wallet.swaps.cancel(offer);
    * ```
    */
-  async cancel(
+  async cancel(offer: SwapOffer | Uint8Array, options: FeeLimit & WaitOptions = {}): Promise<Payment> {
+    const id = () => this.paymentId(offer, "cancelSwap");
+    return this.#core.spend({ id, signal: options.signal }, () => this.#cancel(offer, options));
+  }
+
+  async #cancel(
     offer: SwapOffer | Uint8Array,
-    { maxFee, ...waiting }: FeeLimit & WaitOptions = {},
+    { maxFee, ...waiting }: FeeLimit & WaitOptions,
   ): Promise<Payment> {
     const withdrawn = readOffer(bytesOf(offer));
     const { account, source, sync, pay } = this.#core;

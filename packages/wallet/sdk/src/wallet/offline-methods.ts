@@ -1,3 +1,4 @@
+import type { Intent } from "../payments/intent.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment } from "../payments/payment.ts";
 import {
@@ -43,8 +44,12 @@ export abstract class OfflineMethods extends JournalMethods {
    * ```
    */
   async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
-    const intent = this.#core.createIntent(to, options, this.#core.options.spendsUnverified);
-    const record = await prepareUnsigned(this.#core.context, intent, options.tombstoneDistance);
+    const {
+      context,
+      options: { spendsUnverified },
+    } = this.#core;
+    const prepare = (intent: Intent) => prepareUnsigned(context, intent, options.tombstoneDistance);
+    const record = await this.#core.spend(to, options, prepare, spendsUnverified);
     return this.#core.toPayment(record);
   }
 

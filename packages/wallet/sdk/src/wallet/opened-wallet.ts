@@ -1,6 +1,7 @@
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { Gifts } from "../gifts/gifts.ts";
 import { idempotencyKeyOf } from "../payments/arguments.ts";
+import { type CancelOptions, cancelPayment } from "../payments/cancel.ts";
 import { preparedPaymentOf } from "../payments/journal/attempt.ts";
 import { type MergeGoal, type MergeStep, mergeSteps } from "../payments/merge.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
@@ -43,7 +44,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * A retry that specifies a different `fee`, `inputs` or `tombstoneBlock` replaces a pending transaction.
    *
    * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the same
-   * errors as `Wallet.send`.
+   * errors as `Wallet.send`. `readOutcome` returns whether the payment may be made despite the error.
    * @example
    * ```ts
    * const payment = await wallet.pay(
@@ -54,7 +55,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * ```
    */
   async pay(to: Payee | readonly Payee[], options: PayOptions & WaitOptions = {}): Promise<Payment> {
-    return this.#core.context.pay(this.#core.createIntent(to, options), options);
+    return this.#core.spend(to, options, (intent) => this.#core.context.pay(intent, options));
   }
 
   /**
@@ -169,7 +170,9 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * ```
    */
   async prepare(to: Payee | readonly Payee[], options: PayOptions = {}): Promise<Payment> {
-    return this.#core.awaitPayment(this.#core.pipeline.prepare(this.#core.createIntent(to, options)));
+    return this.#core.spend(to, options, (intent) =>
+      this.#core.awaitPayment(this.#core.pipeline.prepare(intent)),
+    );
   }
 
   /**
@@ -180,7 +183,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    *   node.
    * - Another wallet instance built it. The store may be a backup, so the transaction may already have been sent.
    *
-   * @throws SdkError `InvalidPayment` if the payment may have been submitted; `UnknownPayment`. If the payment is waiting
+   * @throws SdkError `InvalidPayment` if the payment may have been submitted (see `cancel`); `UnknownPayment`. If the payment is waiting
    * in another wallet instance, this method syncs first and can throw any error from `sync`.
    * @example
    * ```ts
@@ -191,6 +194,32 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    */
   async discard(payment: Payment | string): Promise<Payment> {
     return this.#core.toPayment(await this.#core.pipeline.discard(idOf(payment)));
+  }
+
+  /**
+   * Cancels a payment or a gift's funding that may still land, or that has failed, so that its idempotency key can never
+   * pay on any device. It sends a transaction that conflicts with the payment and costs one fee (see `minimumFee`), and
+   * waits until the ledger contains one of the two. It returns the payment, whose `outcome` is then `unpaid`, or `paid` if
+   * the cancellation was too late. The call is idempotent.
+   *
+   * @throws SdkError `InvalidPayment` if the payment has not left the wallet (use `discard`), or if it is a merge, a claim,
+   * a swap or an adopted transaction. `UnknownPayment`, and the same errors as `pay`. An error's outcome is that of the
+   * payment, and not of its cancellation.
+   * @example
+   * ```ts
+   * const maxFee = await wallet.minimumFee();
+   * if (confirm(`Cancel for ${formatAmount({ value: maxFee, tokenId: 0n })}?`)) {
+   *   const { outcome } = await wallet.cancel("order-42", { maxFee });
+   *   console.log(outcome === "paid" ? "Too late: it was paid" : "Cancelled");
+   * }
+   * ```
+   */
+  async cancel(payment: Payment | string, options: CancelOptions = {}): Promise<Payment> {
+    const { context } = this.#core;
+    const id = idOf(payment);
+    return context.spend({ id, signal: options.signal }, () =>
+      this.#core.awaitPayment(cancelPayment(context, id, options)),
+    );
   }
 
   /**
@@ -208,7 +237,10 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * ```
    */
   async submit(payment: Payment | string, options: SubmitOptions = {}): Promise<Payment> {
-    return this.#core.toPayment(await this.#core.pipeline.submit(idOf(payment), options));
+    const id = idOf(payment);
+    return this.#core.context.spend({ id, signal: options.signal }, async () =>
+      this.#core.toPayment(await this.#core.pipeline.submit(id, options)),
+    );
   }
 
   /**

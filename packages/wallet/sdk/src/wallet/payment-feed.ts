@@ -19,6 +19,8 @@ export interface WalletWatcher {
    * second call delivers the transaction.
    */
   payment(payment: Payment, built: PreparedPayment | UnsignedPayment | undefined): void;
+  /** @internal Whether the watcher never passes a transaction on, so that the transaction does not leave the wallet. */
+  readonly isPrivate?: boolean;
 }
 
 interface FeedOptions {
@@ -64,7 +66,7 @@ export class PaymentFeed {
     if (!isSame) {
       const payment = this.#options.toPayment(record);
       for (const watcher of this.#watchers)
-        callListener(() => watcher.payment(payment, this.#exposeToWatchers(record)));
+        callListener(() => watcher.payment(payment, this.#deliver(record, watcher)));
       if (record.state.kind !== "pending" && this.#seenPending.delete(record.id))
         this.#exposeToWatchers(record);
       this.#options.events.emit({ type: "payment", payment });
@@ -72,9 +74,10 @@ export class PaymentFeed {
   }
 
   #replay(record: PaymentRecord, watcher: WalletWatcher): void {
-    const isPrivate = record.state.kind === "prepared" && record.attempts.at(-1)?.isExposed === false;
-    watcher.payment(this.#options.toPayment(record), isPrivate ? undefined : this.#exposeToWatchers(record));
-    if (!isPrivate) return;
+    const isWithheld =
+      !watcher.isPrivate && record.state.kind === "prepared" && record.attempts.at(-1)?.isExposed === false;
+    watcher.payment(this.#options.toPayment(record), isWithheld ? undefined : this.#deliver(record, watcher));
+    if (!isWithheld) return;
     // Another process may have discarded the payment since this process read it, so use the stored state.
     this.#options.journal
       .apply(record.id, { type: "exported" })
@@ -83,6 +86,13 @@ export class PaymentFeed {
           watcher.payment(this.#options.toPayment(stored), stored.attempts.at(-1)?.built);
       })
       .catch(() => {});
+  }
+
+  #deliver(
+    record: PaymentRecord,
+    { isPrivate }: WalletWatcher,
+  ): PreparedPayment | UnsignedPayment | undefined {
+    return isPrivate ? record.attempts.at(-1)?.built : this.#exposeToWatchers(record);
   }
 
   /**

@@ -10,6 +10,8 @@ import type { PaymentRecord, PaymentSummary } from "../payments/journal/state.ts
 import { type Payee, type PayOptions, payIntent } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
 import { Pipeline } from "../payments/pipeline.ts";
+import type { WaitOptions } from "../payments/prepared-payment.ts";
+import { runSpendingCall } from "../payments/spending-call.ts";
 import type { RepeatOptions } from "../payments/terms.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
@@ -105,6 +107,7 @@ export class WalletCore {
       pipeline,
       sync: () => pipeline.sync(),
       pay: (intent, waiting) => this.awaitPayment(pipeline.pay(intent, waiting)),
+      spend: (call, task) => runSpendingCall(pipeline, call, task),
     };
   }
 
@@ -161,6 +164,19 @@ export class WalletCore {
       spendsUnverified ? source.outputs.received(publicKey) : source.outputs.findByPublicKey(publicKey);
     const { discardsAtStart } = options;
     return { ...payIntent(account, [to].flat(), id, options, find), spendsUnverified, discardsAtStart };
+  }
+
+  /** Runs a spending call for the intent to pay `to`. Its errors have the payment's outcome, even if the intent is invalid. */
+  async spend<T>(
+    to: Payee | readonly Payee[],
+    options: PayOptions & WaitOptions,
+    task: (intent: Intent) => Promise<T>,
+    spendsUnverified = false,
+  ): Promise<T> {
+    const idempotencyKey = idempotencyKeyOf(options.idempotencyKey, this.options.random);
+    return this.context.spend({ id: idempotencyKey, signal: options.signal }, async () =>
+      task(this.createIntent(to, { ...options, idempotencyKey }, spendsUnverified)),
+    );
   }
 
   async awaitPayment(record: Promise<PaymentRecord>): Promise<Payment> {

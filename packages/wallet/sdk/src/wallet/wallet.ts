@@ -7,13 +7,15 @@ import { isGift } from "../gifts/gift.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { amountWithToken, readValue } from "../payments/arguments.ts";
 import { historyMemos, type Intent } from "../payments/intent.ts";
-import { blockIndexOf, outcomeOf, Pipeline } from "../payments/pipeline.ts";
+import { findOutcome, withOutcome } from "../payments/outcome.ts";
+import { Pipeline } from "../payments/pipeline.ts";
 import type {
   PaymentOptions,
   PreparedPayment,
   SubmittedPayment,
   WaitOptions,
 } from "../payments/prepared-payment.ts";
+import { blockIndexOf, requireAccepted } from "../payments/submit/result.ts";
 import type { Submission } from "../payments/submit/submission.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
@@ -203,23 +205,37 @@ export class Wallet {
   }
 
   async #accepted(submission: Submission, options: WaitOptions): Promise<SubmittedPayment> {
-    const { tracker } = this.#pipeline;
+    const { tracker, journal } = this.#pipeline;
     // A rebuild replaces the transaction, and a paid record keeps only the one that landed.
     const transaction = () => {
-      const built = outcomeOf(submission.state).attempts.at(-1)?.built;
+      const built = requireAccepted(submission.state).attempts.at(-1)?.built;
       if (built === undefined || !("tx" in built))
         throw new Error("a submitted payment must have a signed transaction");
       this.#submitted.set(built.tx, submission);
       return built;
     };
-    await tracker.accepted(submission, options);
+    const rethrow = (signal: AbortSignal | undefined) => (error: unknown) => {
+      if (signal?.aborted && error === signal.reason) throw error;
+      // A journal without a store forgets a payment once it has ended.
+      const record = journal.open.get(submission.id) ?? submission.state.record;
+      throw withOutcome(error, {
+        outcome: record ? findOutcome(record) : "unpaid",
+        idempotencyKey: undefined,
+      });
+    };
+    const accept = async (waitForTurn: () => Promise<boolean>) => {
+      await waitForTurn();
+      await tracker.accepted(submission, options);
+      return transaction();
+    };
+    const confirm = async (waiting: WaitOptions) => {
+      await tracker.ended(submission, waiting);
+      Object.assign(payment, transaction());
+      return blockIndexOf(requireAccepted(submission.state));
+    };
     const payment: SubmittedPayment = {
-      ...transaction(),
-      confirmed: async (waiting = {}) => {
-        await tracker.ended(submission, waiting);
-        Object.assign(payment, transaction());
-        return blockIndexOf(outcomeOf(submission.state));
-      },
+      ...(await tracker.call({ id: submission.id }, options, accept).catch(rethrow(options.signal))),
+      confirmed: (waiting = {}) => confirm(waiting).catch(rethrow(waiting.signal)),
     };
     return payment;
   }

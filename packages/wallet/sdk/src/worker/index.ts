@@ -5,6 +5,7 @@ export { LOCAL_NETWORK } from "../network/local-network-url.ts";
 export { mainnet } from "../network/mainnet.ts";
 export type { Network, Token } from "../network/network.ts";
 export { testnet } from "../network/testnet.ts";
+export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/outcome.ts";
 export { createIdempotencyKey } from "../payments/random-key.ts";
 export { openWallet } from "./open-wallet.ts";
 export type { PageSnapshot } from "./page-snapshot.ts";

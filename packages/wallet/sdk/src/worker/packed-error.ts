@@ -1,5 +1,6 @@
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../error.ts";
+import { attachOutcome, type ErrorOutcome, findErrorOutcome } from "../payments/outcome.ts";
 
 export interface PackedError<Packed> {
   readonly name: string;
@@ -7,6 +8,8 @@ export interface PackedError<Packed> {
   /** Set if the error is a `CodedError`. */
   readonly coded?: { readonly code: string; readonly data: ErrorData; readonly retryable: boolean };
   readonly cause?: Packed;
+  /** Set if the error has an outcome that is not part of its `data`. */
+  readonly outcome?: ErrorOutcome;
 }
 
 /** A copy of a `CodedError` thrown by a package other than the SDK. It keeps the original name, code and data. */
@@ -14,16 +17,23 @@ class RemoteError extends CodedError<string> {}
 
 export function packError<Packed>(error: Error, pack: (part: unknown) => Packed): PackedError<Packed> {
   const { name, message } = error;
+  const outcome = error instanceof SdkError ? undefined : findErrorOutcome(error);
   return {
     ...{ name, message },
     ...(error instanceof CodedError
       ? { coded: { code: error.code, data: error.data, retryable: error.retryable } }
       : {}),
     ...(error.cause === undefined ? {} : { cause: pack(error.cause) }),
+    ...(outcome && { outcome }),
   };
 }
 
-export function unpackError<Packed>(
+export function unpackError<Packed>(packed: PackedError<Packed>, unpack: (part: Packed) => unknown): Error {
+  const error = recreateError(packed, unpack);
+  return packed.outcome === undefined ? error : attachOutcome(error, packed.outcome);
+}
+
+function recreateError<Packed>(
   { name, message, coded, cause: packed }: PackedError<Packed>,
   unpack: (part: Packed) => unknown,
 ): Error {

@@ -21,7 +21,7 @@ import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
 import { PaymentKeys, type Stamp } from "../lock.ts";
 import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
-import { dependsOnKey, type Leg, legsOf, type NamedTerms } from "../terms.ts";
+import { cancellationTermsOf, dependsOnKey, type Leg, legsOf, type NamedTerms } from "../terms.ts";
 import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
 
 /**
@@ -57,7 +57,7 @@ interface Occupant {
   readonly stamp: Stamp | undefined;
 }
 
-type Finding = NonNullable<Verdict["paid"]> | "reused" | "contested" | { readonly skipped: TxOut };
+type Finding = NonNullable<Verdict["paid"]> | NonNullable<Verdict["key"]> | { readonly skipped: TxOut };
 
 /** Determines whether a payment's idempotency key has been used, by looking for its lock outputs in the ledger. */
 export class KeyEvidence {
@@ -173,9 +173,18 @@ export class KeyEvidence {
       const mayBeGenuine = stamp.isAuthentic || this.#recordsIndex(txOut, opened.sharedSecret, payload);
       return owned.maySpendIn(blockIndex) || (isRemote && mayBeGenuine) ? "contested" : thirdParty;
     }
-    if (stamp?.isAuthentic || owned.maySpendIn(blockIndex)) return "reused";
+    if (stamp?.isAuthentic || owned.maySpendIn(blockIndex))
+      return stamp !== undefined && this.#statesCancellation(payload) ? "cancelled" : "reused";
     // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
     return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? thirdParty : "contested";
+  }
+
+  #statesCancellation(memoPayload: Uint8Array): boolean {
+    const terms = cancellationTermsOf(this.#account, this.#payment.terms.tokenId);
+    return (
+      new PaymentKeys(this.#account, { ...this.#payment, terms }).readStamp(memoPayload)?.hasSameTerms ===
+      true
+    );
   }
 
   /** Returns whether a lock is change whose subaddress index has replaced its MAC. */

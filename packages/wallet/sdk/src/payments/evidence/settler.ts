@@ -70,6 +70,9 @@ export class Settler {
     }
     const event = { type: "observed", terms: record.terms, verdict, canRebuild: options.canRebuild } as const;
     const changes = transition(record, event) !== record;
+    // A sync skips a payment that has already failed. It is updated first, so that a crash cannot leave it out.
+    const cancelled = changes && record.cancels !== undefined && (await this.#journal.find(record.cancels));
+    if (cancelled) await this.settle(cancelled, { canRebuild: true, isThorough: true });
     // Otherwise a wallet that is killed now would reopen with its old balance and without the payment, until it syncs.
     if (changes && verdict.paid !== undefined) await this.#sync.saveIfQuick();
     return { verdict, record: changes ? await this.#journal.apply(record, event) : record };

@@ -18,7 +18,7 @@ import {
   type StoredOutput,
   toStoredOutput,
 } from "./record-fields.ts";
-import { isOpen, type PaymentState, type PaymentSummary } from "./state.ts";
+import { isCancelled, isOpen, type PaymentState, type PaymentSummary } from "./state.ts";
 
 /** The current record version. Older records are converted when they are read. */
 const VERSION = 3;
@@ -69,7 +69,9 @@ interface StoredRecord {
   /** The fee that the lock records, or 0 if it is unknown. */
   readonly paidFee: bigint;
   readonly discards: number;
+  readonly isWaitDiscarded: boolean;
   readonly isCancelled: boolean;
+  readonly cancels: string | undefined;
 }
 
 /** Fields 4, 5, 10 and 13 belong to older formats. Older releases decode them before they check the version. */
@@ -120,8 +122,10 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
   hasGeneratedId: f.bool(20),
   paidLock: f.bytes(21),
   discards: f.uint32(22),
-  isCancelled: f.bool(23),
+  isWaitDiscarded: f.bool(23),
   paidFee: f.uint64(24),
+  isCancelled: f.bool(25),
+  cancels: f.string(26, { optional: true }),
 });
 
 export function encodeRecord(record: PaymentSummary): Uint8Array {
@@ -150,6 +154,8 @@ export function encodeRecord(record: PaymentSummary): Uint8Array {
     })),
     keyImage: record.keyImage ?? new Uint8Array(0),
     hasGeneratedId: record.hasGeneratedId ?? false,
+    isCancelled: isCancelled(record),
+    cancels: record.cancels,
   });
 }
 
@@ -163,7 +169,7 @@ export function decodeRecord(
   bytes: Uint8Array,
 ): { readonly summary: PaymentSummary; readonly embedded?: readonly Attempt[] } {
   const stored = decodeSupported(bytes);
-  const { id, createdAt, revision, hasCollided, hasGeneratedId, discards, isCancelled } = stored;
+  const { id, createdAt, revision, hasCollided, hasGeneratedId, discards, isWaitDiscarded, cancels } = stored;
   const summary = {
     id,
     terms: { ...stored.terms, purpose: requireOneOf(PURPOSES, stored.terms.purpose) },
@@ -178,7 +184,8 @@ export function decodeRecord(
     generation: stored.generation === undefined ? undefined : Number(stored.generation),
     hasCollided,
     discards,
-    isCancelled,
+    isWaitDiscarded,
+    cancels,
     createdAt,
     revision,
   };
@@ -206,6 +213,7 @@ function readState(stored: StoredRecord): PaymentState {
       lock: splitKeys(stored.paidLock)[0],
       fee: stored.paidFee || undefined,
     };
+  if (stored.isCancelled) return { kind: "void", reason: "keyReused", isCancelled: true };
   if (voidReason !== "") return { kind: "void", reason: requireOneOf(VOID_REASONS, voidReason) };
   if (refusal !== undefined) return { kind: "refused", result: refusal };
   if (state === "waiting") return { kind: state, ticket: stored.ticket, leaseEnd: stored.leaseEnd };

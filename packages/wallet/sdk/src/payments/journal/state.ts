@@ -2,11 +2,12 @@
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import {
-  cancelled,
   discarded,
   discardedDuringCall,
+  discardedWhileWaiting,
   expired,
   interrupted,
+  keyCancelled,
   keyContested,
   keyReused,
   keyStoredWithOtherTerms,
@@ -49,7 +50,8 @@ export type PaymentState =
    */
   | { readonly kind: "abandoned" }
   | { readonly kind: "undecided" }
-  | { readonly kind: "void"; readonly reason: VoidReason }
+  /** `isCancelled` means that the other payment of the reason `keyReused` is a cancellation. */
+  | { readonly kind: "void"; readonly reason: VoidReason; readonly isCancelled?: true }
   | {
       readonly kind: "paid";
       readonly blockIndex: BlockIndex;
@@ -85,10 +87,10 @@ export interface PaymentSummary extends NamedTerms {
    * required outputs.
    */
   readonly hasCollided: boolean;
-  /** The number of times that a caller has discarded the payment, even if it had already stopped. */
+  /** The number of times that a caller has discarded or cancelled the payment, even if it had already stopped. */
   readonly discards: number;
   /** Whether the payment was discarded while it was waiting for change, and has not been reopened since. */
-  readonly isCancelled: boolean;
+  readonly isWaitDiscarded: boolean;
   /** Milliseconds since the Unix epoch. */
   readonly createdAt: bigint;
   /** The record's revision number, which increases with every change to a field other than `discards`. */
@@ -112,9 +114,10 @@ export interface Verdict {
   readonly failures: ReadonlyMap<string, AttemptFailure>;
   /**
    * The idempotency key conflict, if any. A conflict means that the ledger contains the key's lock output, and this
-   * account may have created it. However, the transaction that created it did not make the requested payment.
+   * account may have created it. However, the transaction that created it did not make the requested payment. `cancelled`
+   * is the kind of reuse in which that transaction is a cancellation.
    */
-  readonly key?: "reused" | "contested";
+  readonly key?: "reused" | "cancelled" | "contested";
   /** The third-party outputs that have taken this payment's first lock keys, one per lock generation. */
   readonly skipped?: readonly TxOut[];
   /**
@@ -179,6 +182,8 @@ export type PaymentEvent =
       readonly rejectedId?: string | undefined;
     }
   | { readonly type: "discarded" }
+  /** A cancellation of the payment is being sent, so the wallet stops sending the payment itself. */
+  | { readonly type: "cancelling" }
   /**
    * The payment was checked against the ledger. If `canRebuild` is set, a pending payment stays open as long as a new
    * transaction could complete it.
@@ -191,7 +196,7 @@ export type PaymentEvent =
     };
 
 export function newRecord(
-  { id, terms, keyImage, hasGeneratedId }: NamedTerms,
+  { id, terms, keyImage, hasGeneratedId, cancels }: NamedTerms,
   createdAt: bigint,
 ): PaymentRecord {
   const state = { kind: "new" } as const;
@@ -200,13 +205,14 @@ export function newRecord(
     terms,
     keyImage,
     hasGeneratedId,
+    cancels,
     state,
     attempts: [],
     allAttempts: [],
     generation: undefined,
     hasCollided: false,
     discards: 0,
-    isCancelled: false,
+    isWaitDiscarded: false,
     createdAt,
     revision: 0,
   };
@@ -223,14 +229,15 @@ export function transition(record: PaymentRecord, event: PaymentEvent): PaymentR
   if ("terms" in event) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
   const isDiscard = event.type === "discarded";
-  const discards = record.discards + Number(isDiscard);
+  const stopsCalls = isDiscard || (event.type === "cancelling" && changes !== undefined);
+  const discards = record.discards + Number(stopsCalls);
   if (changes === undefined) return isDiscard ? { ...record, discards } : record;
   const { state = record.state, attempts = record.attempts } = changes;
   const isStopped = state.kind === "void" || state.kind === "abandoned" || state.kind === "undecided";
-  const isCancelled = isDiscard ? record.state.kind === "waiting" : record.isCancelled && isStopped;
+  const isWaitDiscarded = isDiscard ? record.state.kind === "waiting" : record.isWaitDiscarded && isStopped;
   const wasPending = record.state.kind === "pending";
   const allAttempts = recordAttempts(record.allAttempts, record.attempts, attempts, wasPending);
-  return { ...record, ...changes, allAttempts, discards, isCancelled, revision: record.revision + 1 };
+  return { ...record, ...changes, allAttempts, discards, isWaitDiscarded, revision: record.revision + 1 };
 }
 
 type Changes = Partial<PaymentRecord> | undefined;
@@ -313,6 +320,9 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     }
     case "discarded":
       return discard(record, "discarded");
+    case "cancelling":
+      if (state.kind !== "pending" && state.kind !== "refused") return discard(record, "discarded");
+      return { state: { kind: "abandoned" }, attempts: exposed(attempts) };
     case "observed":
       return observe(record, event);
   }
@@ -385,7 +395,8 @@ export function isDiscardedSince({ state, discards }: PaymentSummary, call: Repe
 
 /** Checks that a call may reopen a payment. @throws SdkError `UnknownPayment` if `isDiscardedSince` is true. */
 export function requireNotDiscarded(record: PaymentSummary, call: RepeatOptions): void {
-  if (isDiscardedSince(record, call)) throw record.isCancelled ? cancelled() : discardedDuringCall();
+  if (isDiscardedSince(record, call))
+    throw record.isWaitDiscarded ? discardedWhileWaiting() : discardedDuringCall();
 }
 
 /** Returns whether a payment is still in the wait that `ticket` identifies. */
@@ -424,8 +435,10 @@ function observe(
   // A recovery scan can show that the output which holds a contested lock was forged.
   const isLockSkipped = (verdict.skipped?.length ?? 0) > (record.generation ?? 0);
   const isDecided =
-    record.state.kind === "undecided" && (key === undefined ? isLockSkipped : key === "reused");
-  if (!isOpen(record) && !isDecided) return undefined;
+    record.state.kind === "undecided" && (key === undefined ? isLockSkipped : key !== "contested");
+  // A payment that has already failed also records its cancellation, which rules out a retry on any device.
+  const isNewlyCancelled = key === "cancelled" && record.state.kind !== "new" && !isCancelled(record);
+  if (!isOpen(record) && !isDecided && !isNewlyCancelled) return undefined;
   const attempts = record.attempts.map((attempt) => {
     const failure = attempt.failure ?? failures.get(attempt.id);
     return failure === attempt.failure ? attempt : { ...attempt, failure };
@@ -437,6 +450,8 @@ function observe(
     hasCollided: record.hasCollided || reasons.includes("outputTaken"),
   };
   const progress = attempts.every((attempt, i) => attempt === record.attempts[i]) ? undefined : changes;
+  if (isNewlyCancelled && !(isOpen(record) && reasons.includes(undefined)))
+    return { ...changes, state: { kind: "void", reason: "keyReused", isCancelled: true } };
   // Only the newest attempt is ever proposed.
   const newest = reasons.at(-1);
   if (newest === undefined || record.state.kind === "waiting") return progress;
@@ -457,13 +472,18 @@ export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): vo
   const isUnused =
     record.state.kind === "void" && record.state.reason === "interrupted" && record.generation === undefined;
   if (!isReplaceable && !isUnused && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
-    throw record.state.kind === "paid" ? keyReused() : keyStoredWithOtherTerms();
+    throw record.state.kind === "paid" ? keyReused({ outcome: "unpaid" }) : keyStoredWithOtherTerms();
   }
 }
 
 /** Returns whether a payment is open, meaning that its outcome is not final yet. */
 export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boolean {
   return kind !== "new" && kind !== "paid" && kind !== "void" && kind !== "undecided";
+}
+
+/** Returns whether the ledger contains a cancellation of a payment. */
+export function isCancelled({ state }: Pick<PaymentRecord, "state">): boolean {
+  return state.kind === "void" && state.isCancelled === true;
 }
 
 /**
@@ -492,11 +512,12 @@ export function outputsOf({ state, attempts }: PaymentSummary): readonly Recorde
 }
 
 /** Returns the error for a payment that ended without being paid, or undefined in any other state. */
-export function failureOf({ state, isCancelled }: PaymentRecord): SdkError | undefined {
+export function failureOf({ state, isWaitDiscarded }: PaymentRecord): SdkError | undefined {
   if (state.kind === "undecided") return keyContested();
   if (state.kind !== "void") return undefined;
-  // A retryable error would make the caller send the payment that was cancelled.
-  if (isCancelled && state.reason !== "keyReused") return cancelled();
+  if (state.isCancelled) return keyCancelled();
+  // A retryable error would make the caller send the payment that was discarded.
+  if (isWaitDiscarded && state.reason !== "keyReused") return discardedWhileWaiting();
   return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded, interrupted }[
     state.reason
   ]();

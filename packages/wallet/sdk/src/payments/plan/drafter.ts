@@ -6,7 +6,7 @@ import type { NetworkState, PaymentReads } from "../../network/ledger-access.ts"
 import { signerNeeded } from "../../signing/account-keys.ts";
 import { isLocal, signerCall } from "../../signing/transaction-signer.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
-import { keyContested, keyReused, outputReserved } from "../errors.ts";
+import { keyCancelled, keyContested, keyReused, outputReserved } from "../errors.ts";
 import type { SeriesLocks } from "../evidence/series.ts";
 import type { Settler } from "../evidence/settler.ts";
 import type { Intent } from "../intent.ts";
@@ -233,7 +233,8 @@ export class Drafter {
       { ...known, terms: intent.terms, generation: known.generation ?? 0 },
       { canRebuild: true, isThorough: true },
     );
-    if (verdict.key !== undefined) throw verdict.key === "reused" ? keyReused() : keyContested();
+    if (verdict.key !== undefined)
+      throw { reused: keyReused, cancelled: keyCancelled, contested: keyContested }[verdict.key]();
     const series = record.state.kind === "paid" ? undefined : intent.series;
     return {
       record,

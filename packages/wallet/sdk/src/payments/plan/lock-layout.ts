@@ -9,7 +9,7 @@ import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { TransactionSigner } from "../../signing/transaction-signer.ts";
 import { type LockKeyPair, PaymentKeys, TAG_LENGTH } from "../lock.ts";
 import { isRandomKey } from "../random-key.ts";
-import { canonicalLeg, type Leg } from "../terms.ts";
+import { canonicalLeg, type Leg, lockNameOf } from "../terms.ts";
 import type { PaymentPlan } from "./planner.ts";
 
 export interface LockChoice {
@@ -72,7 +72,7 @@ export function lockLayoutOf(
   const variant = isStable ? keys.variantOf(memoFingerprint(payer, plan, legs)) : payer.random(TAG_LENGTH);
   // A gift's change memo has no room for a stamp, and only a stamp can select new keys after a collision.
   const isGift = intent.terms.purpose === "fundGift";
-  const isChange = room <= 0 || (isRandomKey(intent.id) && !(isGift && hasCollided));
+  const isChange = room <= 0 || (isRandomKey(lockNameOf(intent)) && !(isGift && hasCollided));
   const hasStamp = supports(blockVersion(network.blockVersion), "encryptedMemos") && !(isGift && isChange);
   const legacyKey =
     isLegacyLockFree && !isChange && room > 1 ? legacyLockOf(payer.account, keys, intent.terms) : undefined;

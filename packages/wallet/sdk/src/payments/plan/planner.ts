@@ -19,6 +19,7 @@ import type { Intent } from "../intent.ts";
 import { type Attempt, spentKeyImages } from "../journal/attempt.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
 import { isRandomKey } from "../random-key.ts";
+import { isSameOrCancels, lockNameOf } from "../terms.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
@@ -101,11 +102,11 @@ export class Planner {
     this.#options = options;
   }
 
-  /** Returns whether an output is reserved, ignoring any reservation held by the payment with this id. */
+  /** Returns whether an output is reserved, ignoring any reservation of the payment `id` or of the one that it cancels. */
   isReserved(output: WalletTxOut, id?: string): boolean {
     const { reservations, earmarks } = this.#options;
     const holder = reservations.holderOf(output);
-    return (holder !== undefined && holder.id !== id) || earmarks?.has(output) === true;
+    return (holder !== undefined && !isSameOrCancels(id, holder.id)) || earmarks?.has(output) === true;
   }
 
   /** Returns the outputs that coin selection may use, oldest first. */
@@ -134,7 +135,7 @@ export class Planner {
   /** @param created The spending transaction's outputs. If the holder shares one, the transaction is its signed form. */
   #isHeldOffline(input: WalletTxOut, id: string, created: Attempt["outputs"] = []): boolean {
     const holder = this.#options.reservations.findOfflineHolder(input);
-    if (holder === undefined || holder.id === id) return false;
+    if (holder === undefined || isSameOrCancels(id, holder.id)) return false;
     const held = holder.attempts.flatMap(({ outputs }) => outputs);
     return !held.some(({ publicKey }) => created.some((output) => equalBytes(output.publicKey, publicKey)));
   }
@@ -167,7 +168,7 @@ export class Planner {
   /** Returns the id of another pending payment that has reserved one of these outputs. */
   pendingHolderOf(inputs: readonly PaymentInput[], id: string | undefined): string | undefined {
     const holders = inputs.map((input) => this.#options.reservations.holderOf(input));
-    return holders.find((holder) => holder?.state.kind === "pending" && holder.id !== id)?.id;
+    return holders.find((holder) => holder?.state.kind === "pending" && !isSameOrCancels(id, holder.id))?.id;
   }
 
   /**
@@ -260,7 +261,11 @@ export class Planner {
             ...this.#candidates(intent, options),
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
             locks:
-              intent.isUnkeyed || isRandomKey(intent.id) ? 0 : terms.changeSubaddress === undefined ? 1 : 2,
+              intent.isUnkeyed || isRandomKey(lockNameOf(intent))
+                ? 0
+                : terms.changeSubaddress === undefined
+                  ? 1
+                  : 2,
             otherInputs: taken === undefined ? 0 : 1,
             targetOutputCount: this.#options.targetOutputCount,
           })

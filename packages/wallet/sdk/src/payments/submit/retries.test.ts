@@ -85,7 +85,10 @@ test("a payment that a node has seen does not go back to prepared", async () => 
   await using wallet = await walletOf(shop, ledger, store);
   await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "Rejected" });
   vi.spyOn(ledger, "propose").mockRejectedValueOnce(unreached);
-  await expect(wallet.pay(invoice, key)).rejects.toBe(unreached);
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({
+    code: "NodeUnavailable",
+    data: { outcome: "unknown", idempotencyKey: "order-1" },
+  });
   expect((await wallet.payment("order-1"))?.status.state).toBe("refused");
 });
 

@@ -3,8 +3,11 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, CodedError, pause } from "@mobilecoin-ts/runtime";
 import { outcomeUnknown } from "../errors.ts";
 import type { Intent } from "../intent.ts";
+import { newRecord, requireSameTerms } from "../journal/state.ts";
 import type { WaitOptions } from "../prepared-payment.ts";
+import type { PaymentTerms } from "../terms.ts";
 import { Leases } from "./leases.ts";
+import { isStale } from "./result.ts";
 import { type StepOptions, Submission, type SubmissionContext } from "./submission.ts";
 import { isAnswered, type SubmissionTask } from "./submission-state.ts";
 
@@ -20,13 +23,29 @@ export interface TrackerOptions extends SubmissionContext {
   readonly tracksInBackground: boolean;
 }
 
+/** A call that sends a payment. Its terms are undefined if it sends a stored transaction. */
+interface Call {
+  readonly id: string;
+  readonly terms?: PaymentTerms;
+}
+
+interface QueuedCall {
+  readonly terms: PaymentTerms | undefined;
+  readonly finished: Promise<void>;
+  hasResult: boolean;
+  /** The submission that the call last ran. */
+  submission?: Submission;
+}
+
 /** Runs and tracks this process's payment submissions. Each payment has at most one submission. */
 export class Tracker {
   readonly leases: Leases;
   readonly #options: TrackerOptions;
   readonly #submissions = new Map<string, Submission>();
-  /** The calls that are waiting for a node to accept each submission, oldest first. */
-  readonly #waiters = new Map<Submission, Set<{ readonly intent: Intent | undefined }>>();
+  /** The calls in progress for each payment, oldest first. */
+  readonly #calls = new Map<string, Set<QueuedCall>>();
+  /** The signal of the call that last ran each submission. */
+  readonly #lastSignals = new WeakMap<Submission, AbortSignal>();
   readonly #background = new Map<Submission, Promise<void>>();
   readonly #closing = new AbortController();
 
@@ -60,6 +79,13 @@ export class Tracker {
     return this.#submissions.get(id);
   }
 
+  /** Returns whether this process may still send a payment, whatever the journal has stored so far. */
+  isBusy(id: string): boolean {
+    const mayStart = ({ hasResult, submission }: QueuedCall) =>
+      !hasResult && (submission === undefined || isStale(submission.state));
+    return this.find(id) !== undefined || [...(this.#calls.get(id) ?? [])].some(mayStart);
+  }
+
   /** Returns the payment's in-progress submission, or creates one for `task` if there is none. */
   submission(id: string, task: SubmissionTask): Submission {
     const submission =
@@ -77,6 +103,47 @@ export class Tracker {
   }
 
   /**
+   * Runs one call that sends a payment. The calls for a payment take turns, so a concurrent retry cannot override the limits
+   * of an earlier call. After the last one, the submission continues in the background. If the call that ran it has aborted,
+   * it is cancelled instead, unless a later call takes it over or a node may have accepted the payment.
+   *
+   * @param task Must await `waitForTurn` before it calls `accepted`. That function returns whether there were earlier calls.
+   * @throws SdkError `IdempotencyKeyReused` if an earlier call has other terms, or `OutcomeUnknown` if the wallet is closed.
+   */
+  async call<T>(
+    { id, terms }: Call,
+    options: WaitOptions,
+    task: (waitForTurn: () => Promise<boolean>) => Promise<T>,
+  ): Promise<T> {
+    const calls = this.#calls.get(id) ?? new Set<QueuedCall>();
+    const earlier = [...calls];
+    const claimed = earlier.find((other) => other.terms !== undefined)?.terms;
+    if (claimed && terms) requireSameTerms(newRecord({ id, terms: claimed }, 0n), terms);
+    const { promise: finished, resolve: finish } = Promise.withResolvers<void>();
+    const call = { terms, finished, hasResult: false };
+    this.#calls.set(id, calls.add(call));
+    try {
+      return await task(async () => {
+        for (const other of earlier) await abortable(other.finished, this.#combineSignals(options));
+        return earlier.length > 0;
+      });
+    } catch (error) {
+      throw this.closing.aborted && error === this.closing.reason
+        ? outcomeUnknown("the wallet was closed")
+        : error;
+    } finally {
+      call.hasResult = true;
+      // Only a call with terms can take over a submission that may have to build a transaction.
+      const isWanted = () => [...calls].some((other) => !other.hasResult && other.terms !== undefined);
+      await this.#cancelIfAborted(id, isWanted).finally(() => {
+        calls.delete(call);
+        if (calls.size === 0) this.#leave(id);
+        finish();
+      });
+    }
+  }
+
+  /**
    * Replaces a pending payment's transaction with one that has the options of a caller's retry.
    *
    * @throws SdkError `OutcomeUnknown` if the build fails, because the earlier transaction is still pending. Throws the
@@ -85,9 +152,7 @@ export class Tracker {
   async replace(intent: Intent, options: WaitOptions): Promise<void> {
     const signal = this.#combineSignals(options);
     const submission = this.submission(intent.id, { isResumed: true });
-    const replaced = submission.replace(intent, signal);
-    if (!this.#waiters.has(submission)) this.#track(submission);
-    await abortable(replaced, signal).catch((error: unknown) => {
+    await abortable(submission.replace(intent, signal), signal).catch((error: unknown) => {
       options.signal?.throwIfAborted();
       const reason = error instanceof CodedError ? ` (${error.code})` : "";
       throw outcomeUnknown(
@@ -98,42 +163,25 @@ export class Tracker {
   }
 
   /**
-   * Runs a submission until a node accepts the payment or the submission ends. Transactions are built from the `intent`
-   * of the call that has waited longest, so a concurrent retry cannot override that call's limits.
+   * Runs a submission until a node accepts the payment or the submission ends. Use it only during the turn of a `call`.
    *
-   * The submission is cancelled if its last waiting caller aborts, but only if no node could have accepted the payment
-   * yet.
-   *
+   * @param intent The source of any transaction that is built from now on.
    * @throws SdkError `OutcomeUnknown`, or the signal's reason.
    */
   async accepted(submission: Submission, options: WaitOptions, intent?: Intent): Promise<void> {
     const signal = this.#combineSignals(options);
-    const waiter = { intent };
-    const waiters = this.#waiters.get(submission) ?? new Set();
-    if (intent !== undefined && waiters.size === 0) submission.retryWith(intent);
-    this.#waiters.set(submission, waiters.add(waiter));
-    try {
-      await this.#run(submission, () => isAnswered(submission.state), {
-        ...options,
-        signal,
-        untilAccepted: true,
-      });
-      const { replacement } = submission.state;
-      if (typeof replacement === "object" && !submission.hasEnded) throw replacement.error;
-    } catch (error) {
-      throw this.closing.aborted && error === this.closing.reason
-        ? outcomeUnknown("the wallet was closed")
-        : error;
-    } finally {
-      waiters.delete(waiter);
-      const [next] = waiters;
-      if (next === undefined) {
-        this.#waiters.delete(submission);
-        await this.#release(submission, signal);
-      } else if (signal.aborted && next.intent !== undefined && submission.state.intent === intent) {
-        submission.retryWith(next.intent);
-      }
-    }
+    if (intent !== undefined) submission.retryWith(intent);
+    this.#lastSignals.set(submission, signal);
+    const [call] = this.#calls.get(submission.id) ?? [];
+    if (call !== undefined) call.submission = submission;
+    await this.#run(submission, () => isAnswered(submission.state), {
+      ...options,
+      signal,
+      untilAccepted: true,
+    });
+    const { replacement } = submission.state;
+    if (typeof replacement === "object" && !submission.hasEnded) throw replacement.error;
+    this.#lastSignals.delete(submission);
   }
 
   /** Runs a submission until it ends. Throws the same errors as `accepted`. */
@@ -154,14 +202,23 @@ export class Tracker {
     return AbortSignal.any([this.closing, signal ?? this.closing]);
   }
 
-  /** Cancels a submission for which no caller is waiting any longer, or continues it in the background. */
-  async #release(submission: Submission, signal: AbortSignal): Promise<void> {
-    const isWanted = () => this.#waiters.has(submission);
-    const cancelled = signal.aborted ? submission.cancel(signal.reason, isWanted) : undefined;
+  async #cancelIfAborted(id: string, isWanted: () => boolean): Promise<void> {
+    const submission = this.find(id);
+    const signal = submission && this.#lastSignals.get(submission);
+    if (submission === undefined || !signal?.aborted || isWanted()) return;
+    const cancelled = submission.cancel(signal.reason, isWanted);
     // If the wallet is closing, do not wait for a proposal in progress, because the caller receives no guaranteed
     // outcome anyway.
-    if (cancelled !== undefined && !this.closing.aborted) await cancelled;
-    if (!isWanted() && this.find(submission.id) === submission) this.#track(submission);
+    if (!this.closing.aborted) await cancelled;
+  }
+
+  /** Continues a payment's submission in the background after its last call. */
+  #leave(id: string): void {
+    this.#calls.delete(id);
+    const submission = this.find(id);
+    if (submission === undefined) return;
+    this.#lastSignals.delete(submission);
+    this.#track(submission);
   }
 
   async #run(submission: Submission, isEnough: () => boolean, options: StepOptions): Promise<void> {

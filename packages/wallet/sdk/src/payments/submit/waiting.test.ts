@@ -7,6 +7,7 @@ import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import { readOutcome } from "../outcome.ts";
 import { Drafter } from "../plan/drafter.ts";
 
 const shop = AccountKey.random();
@@ -183,30 +184,46 @@ test("a retry resumes the payment of a killed process, subject to its own author
   expect(await (await restarted.pay(invoice, key)).confirmed()).toBe(3n);
 });
 
-test.each([
-  [false, "first limit"],
-  [true, "second limit"],
-])(
-  "a joined payment is authorized by the oldest call that still waits (first aborted: %s)",
-  async (aborts, message) => {
-    const stop = new AbortController();
-    const deny = (reason: string) => () => Promise.reject(new Error(reason));
-    const { result } = await startWaiting({ ...key, signal: stop.signal, authorize: deny("first limit") });
-    using drafts = vi.spyOn(Drafter.prototype, "draft");
-    const retry = expect(wallet.pay(invoice, { ...key, authorize: deny("second limit") })).rejects.toThrow(
-      message,
-    );
-    // A build that is running during the abort still has the first call's options.
-    await expect.poll(() => drafts).toHaveResolved();
-    if (aborts) {
-      stop.abort();
-      await result;
-    }
-    await releaseChange();
-    await Promise.all([result, retry]);
-    expect(countTransactions()).toBe(1);
-  },
-);
+test("concurrent calls take turns, and each is authorized by its own callback", async () => {
+  const deny = (reason: string) => () => Promise.reject(new Error(reason));
+  const { result } = await startWaiting({ ...key, authorize: deny("first limit") });
+  const retry = wallet.pay(invoice, { ...key, authorize: deny("second limit") }).catch((error) => error);
+  await releaseChange();
+  expect([await result, await retry]).toMatchObject([
+    { message: "first limit" },
+    { message: "second limit" },
+  ]);
+  // The second call could still have sent the payment when the first one failed.
+  expect([await result, await retry].map((error) => readOutcome(error).outcome)).toEqual([
+    "unknown",
+    "unpaid",
+  ]);
+  expect(countTransactions()).toBe(1);
+});
+
+test("a queued call takes over the wait of a call that aborts", async () => {
+  const stop = new AbortController();
+  const authorize = () => Promise.reject(new Error("first limit"));
+  const { result } = await startWaiting({ ...key, signal: stop.signal, authorize });
+  const retry = wallet.pay(invoice, key);
+  stop.abort();
+  await result;
+  expect(await readStatus()).toEqual({ state: "waiting" });
+  // A build that is running during the abort still has the first call's options.
+  using drafts = vi.spyOn(Drafter.prototype, "draft");
+  await expect.poll(() => drafts).toHaveResolved();
+  await releaseChange();
+  expect(await (await retry).confirmed()).toBe(3n);
+});
+
+test("a wait ends if all of its calls abort together", async () => {
+  const stop = new AbortController();
+  const { result } = await startWaiting({ ...key, signal: stop.signal });
+  const retry = wallet.pay(invoice, { ...key, signal: stop.signal }).catch((error) => error);
+  stop.abort();
+  await Promise.all([result, retry]);
+  expect(await readStatus()).toEqual(interrupted);
+});
 
 test("a payment without a key reports no failure if a retry by its id has sent it", async () => {
   await using other = await open();

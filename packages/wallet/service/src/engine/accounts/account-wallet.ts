@@ -144,6 +144,8 @@ export class AccountWallet {
     });
     this.#savePhase = BigInt(Buffer.from(this.index.key, "base64url").readUInt8());
     wallet.watch({
+      // Clients receive a transaction only through `wallet.transaction`.
+      isPrivate: true,
       output: ({ output }) => {
         const txo: OwnTxo = output;
         this.txos.put(txo);

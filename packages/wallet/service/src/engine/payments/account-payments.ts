@@ -48,12 +48,6 @@ import { toUnknownOutcome } from "./unknown-outcome.ts";
 /** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
 
-/** The error codes of a request that was not sent, because another payment has its key or its gift. */
-const CONFLICT_ERRORS: ReadonlySet<string> = new Set(["IdempotencyKeyReused", "GiftUnavailable"]);
-
-/** The states of a payment that may have been sent and has not failed. */
-const SENT_STATES: ReadonlySet<string> = new Set(["underWay", "refused", "abandoned", "undecided", "paid"]);
-
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
   /** Splits an account's outputs if its pool is short. It never throws. */
@@ -216,16 +210,17 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   /** Throws the error of a call that sends a payment, with a warning if the payment may be made nevertheless. */
   async #reportFailure(error: unknown, idempotencyKey: string): Promise<never> {
-    if (error instanceof SdkError && CONFLICT_ERRORS.has(error.code)) throw error;
-    const maySucceed = await this.opened.wallet.payment(idempotencyKey).then(
+    const isUnpaid = await this.opened.wallet.payment(idempotencyKey).then(
       (payment) =>
-        payment?.status.state === "void"
-          ? !this.#context.finality.isPastHorizon(this.opened, idempotencyKey)
-          : SENT_STATES.has(payment?.status.state ?? ""),
+        payment?.status.state === "void" && !payment.isCancelled
+          ? this.#context.finality.isPastHorizon(this.opened, idempotencyKey)
+          : (payment?.outcome ?? "unpaid") === "unpaid",
       // An unreadable journal does not show that nothing was sent.
-      () => true,
+      () => false,
     );
-    if (!maySucceed) throw error;
+    const isOtherRequest =
+      error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
+    if (isUnpaid || isOtherRequest) throw error;
     // The error is still complete without the log's id.
     const log = await this.#findLog(idempotencyKey).catch(() => undefined);
     throw toUnknownOutcome(error, { ...log, idempotencyKey });

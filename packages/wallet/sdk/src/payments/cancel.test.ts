@@ -1,0 +1,120 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../error.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
+import { createIdempotencyKey } from "./random-key.ts";
+
+const shop = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+/** Polls quickly, and never proposes a transaction again, so that each fate applies to a known transaction. */
+const polling = { pollInterval: 1, resubmitInterval: 1e9 };
+const key = { idempotencyKey: "order-1", ...polling };
+const cancelled = { outcome: "unpaid", isCancelled: true, status: { state: "void", reason: "keyReused" } };
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+});
+
+test("a cancellation spends the only output of a pending payment, and its key never pays on any store", async () => {
+  ledger.fates.push("forgotten");
+  await using wallet = await walletOf(shop, ledger);
+  const payment = await wallet.pay(invoice, key);
+  expect(await wallet.cancel(payment, polling)).toMatchObject(cancelled);
+  expect(await wallet.cancel(payment, polling)).toMatchObject(cancelled);
+  expect((await wallet.sync()).balance().total).toBe(5n * MOB - FEE);
+
+  const error = { code: "IdempotencyKeyReused", data: { outcome: "unpaid" }, message: /was cancelled/ };
+  await expect(payment.confirmed()).rejects.toMatchObject(error);
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject(error);
+  await using other = await walletOf(shop, ledger);
+  await expect(other.pay(invoice, key)).rejects.toThrow(error.message);
+  expect(ledger.proposed).toHaveLength(2);
+});
+
+test("the outcome stays unknown until the ledger decides, and a payment that lands first is paid", async () => {
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.pay(invoice, key);
+  const result = wallet.cancel("order-1", polling);
+  await expect.poll(() => ledger.proposed.length).toBe(2);
+  expect(await wallet.payment("order-1")).toMatchObject({
+    outcome: "unknown",
+    status: { state: "abandoned" },
+  });
+  await expect(wallet.pay(invoice, key)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+
+  ledger.fates.push("appended");
+  await ledger.propose(ledger.proposed[0]!);
+  expect(await result).toMatchObject({ outcome: "paid", isCancelled: false });
+  expect((await wallet.sync()).balance().total).toBe(4n * MOB - FEE);
+});
+
+test("a failed payment is marked as cancelled after a restart, so that a copy of the store cannot pay it", async () => {
+  ledger.fate = "forgotten";
+  const store = memoryStore();
+  {
+    await using wallet = await walletOf(shop, ledger, store);
+    await wallet.pay(invoice, { ...key, tombstoneBlock: 3n });
+    ledger.fund(invoice.to, [1n]);
+    await wallet.sync();
+    expect(await wallet.cancel("order-1", { untilAccepted: true })).toMatchObject({ isCancelled: false });
+  }
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed.at(-1)!);
+  await using wallet = await walletOf(shop, ledger, store);
+  await wallet.sync();
+  expect(await wallet.payment("order-1")).toMatchObject(cancelled);
+});
+
+test("a cancellation over Fog has the usual two outputs, and keeps funds on the payment's subaddress", async () => {
+  const network = await MemoryFogNetwork.create();
+  network.fund(invoice.to, Array<bigint>(40).fill(1n));
+  const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  network.fund(account.defaultSubaddress, [9n * MOB]);
+  network.fund(account.subaddress(5n), [2n * MOB]);
+  network.fates.push("rejected");
+  await using wallet = await openWallet({ account, network: network.fog });
+  const idempotencyKey = createIdempotencyKey();
+  await expect(wallet.pay(invoice, { idempotencyKey, from: 5n })).rejects.toMatchObject({ code: "Rejected" });
+  expect(await wallet.cancel(idempotencyKey, polling)).toMatchObject(cancelled);
+  expect(network.proposed.at(-1)?.prefix.outputs).toHaveLength(2);
+  const bySubaddress = (await wallet.sync()).balancesBySubaddress();
+  expect([0n, 5n].map((index) => bySubaddress.get(index)?.get(0n)?.total)).toEqual([
+    9n * MOB,
+    2n * MOB - FEE,
+  ]);
+});
+
+test("a cancellation that is not approved or reaches no node reports the payment's own outcome", async () => {
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.pay(invoice, key);
+  const data = { outcome: "unknown", idempotencyKey: "order-1" };
+  await expect(wallet.cancel("order-1", { maxFee: FEE - 1n })).rejects.toMatchObject({
+    code: "FeeTooHigh",
+    data,
+  });
+  expect((await wallet.payment("order-1"))?.status.state).toBe("underWay");
+  vi.spyOn(ledger, "propose").mockRejectedValue(
+    new SdkError("NodeUnavailable", "down", { data: { taken: "no" } }),
+  );
+  await expect(wallet.cancel("order-1")).rejects.toMatchObject({ code: "NodeUnavailable", data });
+});
+
+test("an unsent payment and a transaction without a lock cannot be cancelled", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.prepare(invoice, key);
+  await expect(wallet.cancel("order-1")).rejects.toThrow("discard it instead");
+  const built = await wallet.transaction("order-1");
+  if (built === undefined || !("tx" in built)) throw new Error("the payment must be signed");
+  await wallet.adopt("copy", built.tx, { isSent: false });
+  await expect(wallet.cancel("copy")).rejects.toThrow("cannot cancel this transaction");
+  expect(ledger.proposed).toEqual([]);
+});

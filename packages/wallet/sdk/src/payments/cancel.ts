@@ -1,0 +1,117 @@
+/**
+ * A cancellation is an ordinary payment of 0 to the account itself that has another payment's lock. The ledger accepts a
+ * lock once, so at most one of the two lands, and the idempotency key never pays afterwards. The cancellation has its own
+ * record, but only the evidence for the cancelled payment's key decides the result. See "Cancelling" in docs/adr/0009.
+ */
+import { SdkError } from "../error.ts";
+import { withChangeIndex } from "../sync/change-index.ts";
+import { readValue } from "./arguments.ts";
+import type { PaymentContext } from "./context.ts";
+import { keyContested, outcomeUnknown } from "./errors.ts";
+import { historyMemos, type Intent } from "./intent.ts";
+import { isCancelled, isOpen, liveAttempts, type PaymentRecord } from "./journal/state.ts";
+import { findOutcome } from "./outcome.ts";
+import type { PayOptions } from "./payee.ts";
+import type { WaitOptions } from "./prepared-payment.ts";
+import { blockIndexOf } from "./submit/result.ts";
+import { cancellationIdOf, cancellationTermsOf, dependsOnKey } from "./terms.ts";
+
+export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">, WaitOptions {
+  /** @internal Whether to return as soon as a node has accepted the cancellation. */
+  readonly untilAccepted?: boolean;
+}
+
+/** Implements `OpenWallet.cancel`. */
+export async function cancelPayment(
+  core: PaymentContext,
+  id: string,
+  { maxFee, authorize, untilAccepted, ...waiting }: CancelOptions,
+): Promise<PaymentRecord> {
+  const { pipeline } = core;
+  const { signal } = waiting;
+  const before = await examine(core, id, signal);
+  if (before.isDecided) return before.record;
+  requireSent(before.record);
+  const intent = {
+    ...(await createCancellation(core, before.record)),
+    maxFee: readValue(maxFee, before.record.terms.tokenId, "maxFee"),
+    authorize,
+  };
+  let failure: unknown = outcomeUnknown("the ledger does not show the cancellation yet");
+  try {
+    await pipeline.pay(intent, waiting);
+    if (untilAccepted) return await pipeline.journal.read(id);
+    blockIndexOf(await pipeline.ended(intent.id, waiting));
+  } catch (error) {
+    signal?.throwIfAborted();
+    failure = error;
+  }
+  // The cancellation also fails if the payment has landed first. If this check fails, the first error is the relevant one.
+  const after = await examine(core, id, signal).catch(() => signal?.throwIfAborted());
+  if (after?.isDecided) return after.record;
+  if (!(failure instanceof SdkError)) throw failure;
+  const { code, message, retryable, cause } = failure;
+  // The caller needs the outcome of the payment, and not that of its cancellation.
+  const { outcome: _, ...data } = failure.data;
+  throw new SdkError(code, `the cancellation did not complete: ${message}`, { data, retryable, cause });
+}
+
+/**
+ * Returns a payment's current record, and whether the ledger already contains its lock.
+ *
+ * @throws SdkError `UnknownPayment`, `InvalidPayment`, `IdempotencyKeyContested`, and any error from a sync.
+ */
+async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSignal | undefined) {
+  const { journal, settler } = pipeline;
+  const stored = await journal.read(id);
+  if (stored.state.kind === "paid" || isCancelled(stored)) return { record: stored, isDecided: true };
+  requireLock(stored);
+  await pipeline.sync(signal && { signal });
+  const { record, verdict } = await settler.settle(await journal.read(id), {
+    canRebuild: true,
+    isThorough: true,
+  });
+  if (verdict.key === "contested") throw keyContested();
+  return { record, isDecided: record.state.kind === "paid" || verdict.key !== undefined };
+}
+
+function requireLock({ terms, cancels }: PaymentRecord): void {
+  if (dependsOnKey(terms) && cancels === undefined) return;
+  throw new SdkError(
+    "InvalidPayment",
+    "cannot cancel this transaction, because only payments and gifts that this wallet built have a key that a cancellation can take; wait until it is confirmed or expires",
+  );
+}
+
+function requireSent(record: PaymentRecord): void {
+  const isUnsent =
+    record.state.kind === "waiting" ? liveAttempts(record).length === 0 : findOutcome(record) === "unpaid";
+  if (isOpen(record) && isUnsent)
+    throw new SdkError(
+      "InvalidPayment",
+      "this payment has not been sent; discard it instead, which costs no fee",
+    );
+}
+
+/**
+ * Returns the intent that cancels a payment. If the payment named a subaddress for its change, the cancellation's change
+ * goes there too, and it spends only from there or from where the payment spent. No other subaddress loses funds.
+ */
+async function createCancellation(
+  { account, source }: PaymentContext,
+  record: PaymentRecord,
+): Promise<Intent> {
+  const { id, terms, allAttempts } = record;
+  const { changeSubaddress } = terms;
+  const { keyImages = [], inputs = [] } = allAttempts.at(-1) ?? {};
+  const outputs = await source.outputs.load([...keyImages, ...inputs]);
+  const spent = [...keyImages.map((key) => outputs.find(key)), ...inputs.map((key) => outputs.received(key))];
+  const sources = new Set([changeSubaddress, ...spent.map((output) => output?.subaddressIndex)]);
+  return {
+    id: cancellationIdOf(id),
+    cancels: id,
+    terms: { ...cancellationTermsOf(account, terms.tokenId), changeSubaddress },
+    isSelectable: ({ subaddressIndex }) => changeSubaddress === undefined || sources.has(subaddressIndex),
+    memoBuilder: () => withChangeIndex(historyMemos(account), changeSubaddress),
+  };
+}

@@ -1,0 +1,83 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../error.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { Wallet } from "../wallet/wallet.ts";
+import { packError, unpackError } from "../worker/packed-error.ts";
+import { readOutcome } from "./outcome.ts";
+
+const shop = AccountKey.random();
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const key = { idempotencyKey: "order-1", ...QUICKLY };
+const unreached = new SdkError("NodeUnavailable", "down", { data: { taken: "no" }, retryable: true });
+
+const outcomeOf = (call: Promise<unknown>) => call.then(() => undefined, readOutcome);
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+});
+
+test("a payment that reached no node is unpaid until its transaction leaves the wallet", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  vi.spyOn(ledger, "propose").mockRejectedValue(unreached);
+  expect(await outcomeOf(wallet.pay(invoice, key))).toEqual({ outcome: "unpaid", idempotencyKey: "order-1" });
+  expect((await wallet.payment("order-1"))?.outcome).toBe("unpaid");
+  await wallet.transaction("order-1");
+  expect(await outcomeOf(wallet.submit("order-1"))).toEqual({
+    outcome: "unknown",
+    idempotencyKey: "order-1",
+  });
+});
+
+test("every later error of a rejected payment is unknown, until its transaction expires", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  ledger.fate = "rejected";
+  const { outcome, idempotencyKey = "" } =
+    (await outcomeOf(wallet.pay(invoice, { tombstoneBlock: 3n }))) ?? {};
+  expect([outcome, idempotencyKey]).toEqual(["unknown", expect.stringMatching(/^generated-/)]);
+  const retry = (payee = invoice) => outcomeOf(wallet.pay(payee, { idempotencyKey, maxFee: 1n }));
+  expect(await retry()).toEqual({ outcome: "unknown", idempotencyKey });
+  expect(await retry({ ...invoice, amount: -1n })).toEqual({ outcome: "unknown", idempotencyKey });
+  // The journal's record does not describe a request with other terms.
+  expect(await retry({ ...invoice, amount: 2n })).toEqual({ outcome: "unpaid", idempotencyKey });
+  ledger.fund(invoice.to, [1n]);
+  expect(await retry()).toEqual({ outcome: "unpaid", idempotencyKey });
+});
+
+test("a callback's error and a signal's reason are thrown unchanged, and have an outcome in another thread too", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const denied = new Error("over the limit");
+  await expect(wallet.pay(invoice, { ...key, authorize: () => Promise.reject(denied) })).rejects.toBe(denied);
+  const copy = unpackError(packError(denied, String), String);
+  expect(readOutcome(copy)).toEqual({ outcome: "unpaid", idempotencyKey: "order-1" });
+
+  const signal = AbortSignal.abort(new SdkError("OutcomeUnknown", "stopped"));
+  await expect(wallet.pay(invoice, { ...key, signal })).rejects.toBe(signal.reason);
+  expect(readOutcome(signal.reason)).toEqual({ outcome: "unknown", idempotencyKey: "order-1" });
+  // The same reason now belongs to two payments.
+  expect(await outcomeOf(wallet.pay(invoice, { signal }))).toEqual({ outcome: "unknown" });
+});
+
+test("invalid arguments of any spending call are unpaid", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const calls = [
+    () => wallet.pay(invoice, { idempotencyKey: "" }),
+    () => wallet.pay({ to: "ann", amount: MOB }),
+    () => wallet.prepareUnsigned(invoice, { tombstoneDistance: 0n }),
+    () => wallet.gifts.create(0n),
+    () => wallet.gifts.claim("ann"),
+    () => wallet.swaps.accept(new Uint8Array(3)),
+  ];
+  for (const call of calls) expect((await outcomeOf(call()))?.outcome).toBe("unpaid");
+});
+
+test("a wallet without a store reports the outcome without a key", async () => {
+  const wallet = new Wallet({ account: shop, ledger });
+  expect(await outcomeOf(wallet.send({ ...invoice, amount: 9n * MOB }))).toEqual({ outcome: "unpaid" });
+  ledger.fate = "rejected";
+  expect(await outcomeOf(wallet.send(invoice))).toEqual({ outcome: "unknown" });
+});

@@ -1,0 +1,109 @@
+/**
+ * The one answer to "can this payment still land?". Payments and the errors of spending calls report it, and apps only
+ * display it. The worker and React Native entry points export this module, so it must not import cryptography.
+ */
+import { SdkError } from "../error.ts";
+import type { PaymentSummary } from "./journal/state.ts";
+
+/**
+ * Whether a payment was made.
+ *
+ * - `paid`: the ledger contains the payment.
+ * - `unknown`: the payment may be in the ledger, now or later. Do not pay it under another idempotency key.
+ * - `unpaid`: the payment cannot land unless some device requests it again. This covers the requests that were made
+ *   through this store, so keep using the idempotency key if another device or a lost store may have used it.
+ */
+export type PaymentOutcome = "paid" | "unknown" | "unpaid";
+
+/** What an error means for the payment of the call that threw it. */
+export interface ErrorOutcome {
+  readonly outcome: PaymentOutcome;
+  /** The payment's id, with which a retry cannot pay twice. It is undefined if the call failed before it had one. */
+  readonly idempotencyKey: string | undefined;
+}
+
+/** Returns a payment's outcome. */
+export function findOutcome({ state, attempts }: Pick<PaymentSummary, "state" | "attempts">): PaymentOutcome {
+  switch (state.kind) {
+    case "paid":
+      return "paid";
+    case "new":
+    case "void":
+      return "unpaid";
+    case "prepared":
+    case "unsigned":
+      // Anyone who has a copy of a transaction can submit it.
+      return attempts.some(({ isExposed, failure }) => isExposed && failure === undefined)
+        ? "unknown"
+        : "unpaid";
+    case "waiting":
+    case "pending":
+    case "refused":
+    case "abandoned":
+    case "undecided":
+      return "unknown";
+  }
+}
+
+const UNKNOWN: ErrorOutcome = { outcome: "unknown", idempotencyKey: undefined };
+
+/** The outcomes of errors that must be thrown unchanged, such as a signal's reason or the error of a callback. */
+const attached = new WeakMap<object, ErrorOutcome>();
+
+/**
+ * Returns what the error of a spending call, or of `Payment.confirmed`, means for its payment. The outcome is `unknown`
+ * if the error does not show it. An `SdkError` also has both fields in its `data`.
+ *
+ * @example
+ * ```ts
+ * import { parseAmount, readOutcome } from "mobilecoin-ts/sdk";
+ *
+ * try {
+ *   await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") });
+ * } catch (error) {
+ *   const { outcome, idempotencyKey } = readOutcome(error);
+ *   console.log(outcome === "unpaid" ? "Nothing was paid" : `Retry only with the key ${idempotencyKey}`);
+ * }
+ * ```
+ */
+export function readOutcome(error: unknown): ErrorOutcome {
+  return findErrorOutcome(error) ?? UNKNOWN;
+}
+
+/** Works like `readOutcome`, but returns undefined if the error has no outcome. */
+export function findErrorOutcome(error: unknown): ErrorOutcome | undefined {
+  if (typeof error !== "object" || error === null) return undefined;
+  if (attached.has(error) || !(error instanceof SdkError)) return attached.get(error);
+  const { outcome, idempotencyKey } = error.data;
+  if (outcome !== "paid" && outcome !== "unknown" && outcome !== "unpaid") return undefined;
+  return { outcome, idempotencyKey: typeof idempotencyKey === "string" ? idempotencyKey : undefined };
+}
+
+/**
+ * Returns an error for which `readOutcome` returns `result`. An `SdkError` is copied, because concurrent calls can fail
+ * with the same one.
+ */
+export function withOutcome(error: unknown, result: ErrorOutcome): unknown {
+  if (!(error instanceof SdkError)) return attachOutcome(error, result);
+  const { code, message, cause, retryable, stack } = error;
+  const { idempotencyKey: _, ...data } = error.data;
+  const { outcome, idempotencyKey } = result;
+  const copy = new SdkError(code, message, {
+    cause,
+    retryable,
+    data: { ...data, outcome, ...(idempotencyKey !== undefined && { idempotencyKey }) },
+  });
+  return Object.assign(copy, { stack });
+}
+
+/** Works like `withOutcome`, but returns the same object. If several calls throw it, it keeps only what they agree on. */
+export function attachOutcome<Thrown>(error: Thrown, result: ErrorOutcome): Thrown {
+  if (typeof error !== "object" || error === null) return error;
+  const { outcome, idempotencyKey } = attached.get(error) ?? result;
+  const isSamePayment = idempotencyKey === result.idempotencyKey;
+  attached.set(
+    error,
+    isSamePayment ? { idempotencyKey, outcome: outcome === result.outcome ? outcome : "unknown" } : UNKNOWN,
+  );
+  return error;
+}

@@ -1,0 +1,60 @@
+import { CodedError } from "@mobilecoin-ts/runtime";
+import type { Journal } from "./journal/journal.ts";
+import { attachOutcome, type ErrorOutcome, findErrorOutcome, findOutcome, withOutcome } from "./outcome.ts";
+import type { Tracker } from "./submit/tracker.ts";
+
+/** The payment of a spending call. */
+export interface SpendingCall {
+  /** The payment's id, or a function that derives it from the call's arguments and throws if they are invalid. */
+  readonly id: string | (() => string | Promise<string>);
+  readonly signal?: AbortSignal | undefined;
+}
+
+interface Payments {
+  readonly journal: Journal;
+  readonly tracker: Tracker;
+}
+
+/** Runs a call that may send a payment, and adds the payment's outcome and id to any error that it throws. */
+export async function runSpendingCall<T>(
+  payments: Payments,
+  { id, signal }: SpendingCall,
+  task: () => Promise<T>,
+): Promise<T> {
+  try {
+    return await task();
+  } catch (error) {
+    // A caller that has aborted must not wait for the store or the network, and must receive its own reason.
+    if (signal?.aborted && error === signal.reason)
+      throw attachOutcome(error, {
+        outcome: "unknown",
+        idempotencyKey: typeof id === "string" ? id : undefined,
+      });
+    throw withOutcome(error, await examineFailure(payments, id, error));
+  }
+}
+
+async function examineFailure(
+  { journal, tracker }: Payments,
+  findId: SpendingCall["id"],
+  error: unknown,
+): Promise<ErrorOutcome> {
+  let id: string;
+  try {
+    id = typeof findId === "string" ? findId : await findId();
+  } catch (cause) {
+    const isInvalid = cause instanceof CodedError && !cause.retryable;
+    return { outcome: isInvalid ? "unpaid" : "unknown", idempotencyKey: undefined };
+  }
+  // An error states its own outcome if the journal's record does not describe the request.
+  const stated = findErrorOutcome(error);
+  if (stated !== undefined && (stated.idempotencyKey ?? id) === id)
+    return { outcome: stated.outcome, idempotencyKey: id };
+  const outcome = await journal.find(id).then(
+    (record) => (record === undefined ? "unpaid" : findOutcome(record)),
+    // An unreadable journal does not show that nothing was sent.
+    () => "unknown" as const,
+  );
+  // A concurrent call may send the payment without having stored anything yet.
+  return { outcome: outcome === "unpaid" && tracker.isBusy(id) ? "unknown" : outcome, idempotencyKey: id };
+}
