@@ -1,4 +1,5 @@
 import { discardWaiting, payEqualAmounts, submitOneAttempt } from "./actors/attempts.ts";
+import { payAndCancel } from "./actors/cancels.ts";
 import type { Cast } from "./actors/cast.ts";
 import { exchangeGift } from "./actors/gifts.ts";
 import type { Invoices } from "./actors/invoices.ts";
@@ -78,6 +79,7 @@ function operationsOf(cast: Cast): Action[] {
     equalAmounts: [() => payEqualAmounts(cast)],
     exactAttempt: [bySigner(submitOneAttempt)],
     waiting: [() => discardWaiting(cast)],
+    cancels: [() => payAndCancel(cast)],
     series: [() => paySeries(cast)],
     gifts: [() => exchangeGift(cast)],
     swaps: [() => (random.once(3) ? makeOffer(cast) : acceptOffer(cast))],

@@ -317,6 +317,33 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
   },
   {
+    // A cancellation takes a lock of its own instead of the payment's.
+    name: "cancellation-misses-lock",
+    violates: "falseVoid",
+    edits: [
+      { file: `${SDK}/payments/terms.ts`, find: "return cancels ?? id;", replace: "return id;" },
+      {
+        file: `${SDK}/payments/cancel.ts`,
+        find: "blockIndexOf(await pipeline.ended(intent.id, waiting));",
+        replace: `blockIndexOf(await pipeline.ended(intent.id, waiting));
+          const verdict = { key: "cancelled", failures: { get: () => "outputTaken" } };
+          return await pipeline.journal.apply(id, { type: "observed", terms: before.record.terms, verdict });`,
+      },
+    ],
+  },
+  {
+    // A payment that a node rejected is reported as unpaid, although the node may have forwarded it.
+    name: "rejected-is-unpaid",
+    violates: "paidTwice",
+    edits: [
+      {
+        file: `${SDK}/payments/outcome.ts`,
+        find: "  switch (state.kind) {",
+        replace: 'if (state.kind === "refused") return "unpaid"; switch (state.kind) {',
+      },
+    ],
+  },
+  {
     // A ring is sorted, but its membership proofs keep their original order.
     name: "unsorted-proofs",
     violates: "invalidTransaction",

@@ -46,6 +46,7 @@ const FEATURE_ODDS = {
   spendsUnverified: 3,
   upgrade: 10,
   series: 10,
+  cancels: 5,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;

@@ -64,7 +64,7 @@ export async function discardWaiting(cast: Cast): Promise<void> {
       if (world.random.once(2)) await world.sleepUpTo(1);
       const { value } = await session.start(intent, "discard", () => session.wallet.discard(payment));
       if (value?.status.state === "void" && value.status.reason === "discarded")
-        world.history.cancelled.push(intent);
+        world.history.discarded.push(intent);
       return;
     }
   };

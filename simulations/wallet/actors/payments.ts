@@ -172,8 +172,8 @@ export async function payWithoutKey(session: Session, invoices: Invoices): Promi
 }
 
 /**
- * Runs the retry loop from the SDK's README. Each call is a new payment, so only the error's `retryable` flag prevents
- * a double payment.
+ * Runs the retry loop from the SDK's README. Each call is a new payment, so only the error's `retryable` flag and its
+ * outcome prevent a double payment.
  */
 async function retryWithoutKey(
   session: Session,
@@ -184,9 +184,13 @@ async function retryWithoutKey(
   session.request(intent);
   for (let attempt = 0; attempt < MAX_SEND_ATTEMPTS; attempt++) {
     const call = async () => (await send()).confirmed();
-    const { value: blockIndex, retryable } = await session.attempt(`${label} "${intent.key}"`, call);
+    const {
+      value: blockIndex,
+      retryable,
+      isUnpaid,
+    } = await session.attempt(`${label} "${intent.key}"`, call);
     if (blockIndex !== undefined) session.recordPaid(intent, blockIndex);
-    if (!retryable) return;
+    if (!retryable && !isUnpaid) return;
   }
 }
 

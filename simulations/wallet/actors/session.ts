@@ -1,5 +1,13 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-import type { Clock, FogAccess, LedgerAccess, OpenWallet, Payment, Snapshot } from "@mobilecoin-ts/sdk";
+import {
+  type Clock,
+  type FogAccess,
+  type LedgerAccess,
+  type OpenWallet,
+  type Payment,
+  readOutcome,
+  type Snapshot,
+} from "@mobilecoin-ts/sdk";
 import type { BalanceReport, Exposure, Property } from "../oracle/history.ts";
 import { describeIntent, type Intent } from "../oracle/intent.ts";
 import type { World } from "../world/world.ts";
@@ -22,8 +30,18 @@ interface SessionParts {
 
 /** The result of a call, or the code of the error that it threw. */
 export type Outcome<T> =
-  | { readonly value: T; readonly code?: undefined; readonly retryable?: undefined }
-  | { readonly value?: undefined; readonly code: string; readonly retryable?: boolean };
+  | {
+      readonly value: T;
+      readonly code?: undefined;
+      readonly retryable?: undefined;
+      readonly isUnpaid?: undefined;
+    }
+  | {
+      readonly value?: undefined;
+      readonly code: string;
+      readonly retryable?: boolean;
+      readonly isUnpaid?: boolean;
+    };
 
 /** The error codes that, according to the documentation, guarantee that a payment can never land. */
 const VOID_CODES = ["TombstonePassed", "SpentByAnotherPayment"];
@@ -76,7 +94,11 @@ export class Session {
         return { code: "unexpected" };
       }
       this.log(`${label} throws ${error.code}`);
-      return { code: error.code, retryable: error.retryable };
+      return {
+        code: error.code,
+        retryable: error.retryable,
+        isUnpaid: readOutcome(error).outcome === "unpaid",
+      };
     }
   }
 
@@ -89,7 +111,7 @@ export class Session {
     const outcome = await this.attempt(`${label} "${intent.key}"`, call);
     const { code = "" } = outcome;
     if (KEY_ERROR_CODES.includes(code)) this.#recordKeyError(intent.key, code, intent, fullyScanned);
-    if (VOID_CODES.includes(code)) {
+    if (outcome.isUnpaid || VOID_CODES.includes(code)) {
       this.world.history.voids.push({ by: this.parts.name, intents: [intent], txHash: undefined, exposed });
     }
     return outcome;
@@ -170,13 +192,18 @@ export class Session {
     return this.world.history.intentsOfPayment(id, this.parts.store);
   }
 
-  #record({ id, status, txHash }: Payment, intents: readonly Intent[], exposed: readonly Exposure[]): void {
+  #record(
+    { id, status, txHash, isCancelled }: Payment,
+    intents: readonly Intent[],
+    exposed: readonly Exposure[],
+  ): void {
     const key = intents[0]?.key;
     this.log(`"${key ?? id.slice(0, 16)}" is ${Object.values(status).join(" ")}`);
     if (key === undefined) return;
     const report = { by: this.parts.name, intents };
     if (status.state === "paid") this.world.history.paid.push({ ...report, blockIndex: status.blockIndex });
     if (status.state === "void") this.world.history.voids.push({ ...report, txHash, exposed });
+    if (isCancelled) this.world.history.cancelled.add(key);
     if (status.state === "undecided") this.#recordKeyError(key, "undecided", undefined, 0n);
   }
 

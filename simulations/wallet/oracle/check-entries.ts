@@ -215,6 +215,9 @@ function* checkTerms(entry: HistoryEntry, landed: LandedTx, terms: Terms): Itera
         .sort()
         .join();
     yield* compare("list of payees", describe(listed), describe(payees));
+  } else if (terms.kind === "cancellation") {
+    yield* compare("kind", kind, "selfTransfer");
+    yield* compare("amount", amount.value, 0n);
   } else if (terms.kind === "swap" || terms.kind === "offer") {
     yield* compare("kind", kind, "swap");
     yield* compare("amount", amount.value, -gainOf(landed, amount.tokenId));

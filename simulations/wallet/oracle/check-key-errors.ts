@@ -3,12 +3,12 @@ import type { TxOut } from "@mobilecoin-ts/transaction";
 import { fogUserOf } from "../world/fog-hints.ts";
 import { UNTRACKED, VIEW_LOOKALIKE } from "../world/parties.ts";
 import type { Forgery, History, KeyErrorReport, Violation } from "./history.ts";
-import { fulfills } from "./intent.ts";
+import { fulfills, isCancellation } from "./intent.ts";
 import { type LedgerFacts, listOutputKeys, openOutput } from "./read-ledger.ts";
 
 /**
  * Checks that the wallet rejected an idempotency key only for a valid reason: either the key was already used with
- * different terms, or its series has a payment that the wallet cannot find, or a view-key holder interfered in a way
+ * different terms or cancelled, or its series has a payment that the wallet cannot find, or a view-key holder interfered in a way
  * that is an accepted limitation.
  */
 export function* checkKeyErrors(history: History, facts: LedgerFacts): Iterable<Violation> {
@@ -25,6 +25,9 @@ export function* checkKeyErrors(history: History, facts: LedgerFacts): Iterable<
 
 function isReused(report: KeyErrorReport, history: History, { transactions }: LedgerFacts): boolean {
   const isCertain = report.code === "IdempotencyKeyReused";
+  const cancellation = transactions.find(({ tx, spent }) => spent.length > 0 && isCancellation(tx.prefix));
+  const isCancelled = cancellation !== undefined && history.isCancelRequested(report.key);
+  if (isCancelled && (isCertain || isUnscanned(cancellation.blockIndex, report))) return true;
   if (report.otherTerms === "none") return false;
   if (report.otherTerms === "sameStore" && isCertain) return true;
   const others = history.intentsOf(report.key).filter((intent) => intent !== report.intent);

@@ -80,9 +80,21 @@ export function* checkVoid({ voids }: History, { transactions }: LedgerFacts): I
 }
 
 /** Checks that no transaction left a wallet for a payment that was discarded while it waited for change. */
-export function* checkCancelled({ cancelled, exposures }: History): Iterable<Violation> {
-  for (const { key, terms } of cancelled) {
+export function* checkDiscarded({ discarded, exposures }: History): Iterable<Violation> {
+  for (const { key, terms } of discarded) {
     if (exposures.some(({ prefix }) => paysExactly(prefix, terms.legs)))
       yield { property: "falseVoid", message: `"${key}" was discarded while it waited, but it was sent` };
+  }
+}
+
+/** Checks that a key that was reported as cancelled never paid, although the final phase requests it again. */
+export function* checkCancelled(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
+  for (const key of history.cancelled) {
+    const landed = transactions.find((one) => fulfillsAny(one, history.intentsOf(key)));
+    if (landed !== undefined)
+      yield {
+        property: "falseVoid",
+        message: `"${key}" was cancelled, but it landed in block ${landed.blockIndex}`,
+      };
   }
 }

@@ -3,7 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { decryptMemo, maskedAmountEquals, type TxOut, type TxPrefix } from "@mobilecoin-ts/transaction";
 import { GIFT, isOwn, PAYEES } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
-import { fulfills, type Intent, paysExactly } from "./intent.ts";
+import { fulfills, type Intent, isCancellation, paysExactly } from "./intent.ts";
 import { type LedgerFacts, openOutput } from "./read-ledger.ts";
 
 const MAX_PAYEES = 15;
@@ -84,11 +84,12 @@ function hasPublicAmount(txOut: TxOut, { feeTokenId }: TxPrefix): boolean {
 function isChangeLock(txOut: TxOut, prefix: TxPrefix, { requests }: History): boolean {
   if (!isOwn(openOutput(txOut)?.holder)) return false;
   const rest = { ...prefix, outputs: prefix.outputs.filter((other) => other !== txOut) };
-  return requests.some(
-    ({ intent, intent: { terms } }) =>
-      terms.kind === "transfer" &&
-      (hasRandomKey(intent) || terms.legs.length === MAX_PAYEES) &&
-      paysExactly(rest, terms.legs),
+  return requests.some(({ intent, intent: { terms } }) =>
+    terms.kind === "cancellation"
+      ? hasRandomKey({ key: terms.of, terms }) && isCancellation(rest)
+      : terms.kind === "transfer" &&
+        (hasRandomKey(intent) || terms.legs.length === MAX_PAYEES) &&
+        paysExactly(rest, terms.legs),
   );
 }
 

@@ -170,7 +170,9 @@ export class History {
   readonly series: TransferIntent[] = [];
   readonly authorizations: Authorization[] = [];
   /** The payments that were discarded while they waited for change, and were not requested again. */
-  readonly cancelled: TransferIntent[] = [];
+  readonly discarded: TransferIntent[] = [];
+  /** The idempotency keys that a wallet reported as cancelled. */
+  readonly cancelled = new Set<string>();
   /** The payments of the `Wallet` class, which does not use its program's store. */
   readonly unjournaled: TransferIntent[] = [];
   /** Maps each wallet-generated payment ID to the key of its intent. */
@@ -194,6 +196,11 @@ export class History {
   /** Returns the intents that were requested through `store` for the payment with this ID. */
   intentsOfPayment(id: string | undefined, store: string): Intent[] {
     return id === undefined ? [] : this.intentsOf(this.keysByPaymentId.get(id) ?? id, store);
+  }
+
+  /** Returns whether a program has tried to cancel the payment with this key. */
+  isCancelRequested(key: string): boolean {
+    return this.requests.some(({ intent: { terms } }) => terms.kind === "cancellation" && terms.of === key);
   }
 
   /** Returns whether the wallet that built a transaction recorded it in its program's store. */

@@ -1,13 +1,17 @@
 /** The model, which defines what a caller requested and which transactions fulfill each request. */
-import type { Amount, TxPrefix } from "@mobilecoin-ts/transaction";
+import { type Amount, decryptMemo, type TxOut, type TxPrefix } from "@mobilecoin-ts/transaction";
 import { isOwn } from "../world/parties.ts";
 import { describeLeg, type LandedTx, type Leg, openOutput } from "./read-ledger.ts";
+
+const SENDER_MEMO_FAMILY = 1;
 
 export type Terms =
   /** A payment, a batch, a burn or the funding of a gift. */
   | { readonly kind: "transfer"; readonly legs: readonly Leg[] }
   /** Moves one output into the account: a gift claim, or the cancellation of a gift or an offer. */
   | { readonly kind: "collect"; readonly keyImage: string }
+  /** Cancels the payment whose idempotency key is `of`. A run cancels at most one key. */
+  | { readonly kind: "cancellation"; readonly of: string }
   | { readonly kind: "merge"; readonly total: Amount }
   /** Accepts an offer. The fee is deducted from `gets`. */
   | { readonly kind: "swap"; readonly keyImage: string; readonly gets: Amount; readonly pays: Amount }
@@ -46,6 +50,15 @@ export function paysExactly({ outputs }: TxPrefix, legs: readonly Leg[]): boolea
   return rest.every((one) => isOwn(one?.holder));
 }
 
+/** Returns whether a transaction pays only the account, and has a payee output of 0, which has a sender memo. */
+export function isCancellation(prefix: TxPrefix): boolean {
+  const isEmptyPayee = (txOut: TxOut) => {
+    const opened = openOutput(txOut);
+    return opened?.value === 0n && decryptMemo(txOut.eMemo, opened.sharedSecret)[0] === SENDER_MEMO_FAMILY;
+  };
+  return paysExactly(prefix, []) && prefix.outputs.some(isEmptyPayee);
+}
+
 export function fulfills(landed: LandedTx, terms: Terms): boolean {
   const { prefix } = landed.tx;
   switch (terms.kind) {
@@ -53,6 +66,8 @@ export function fulfills(landed: LandedTx, terms: Terms): boolean {
       return landed.spent.length > 0 && paysExactly(prefix, terms.legs);
     case "collect":
       return landed.keyImages.includes(terms.keyImage) && paysExactly(prefix, []);
+    case "cancellation":
+      return isCancellation(prefix);
     case "merge":
       return paysExactly(prefix, []) && sumOf(landed.spent, terms.total.tokenId) === terms.total.value;
     case "swap":

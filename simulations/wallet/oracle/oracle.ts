@@ -4,7 +4,7 @@ import { checkEntries } from "./check-entries.ts";
 import { checkHints } from "./check-hints.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkLookups } from "./check-lookups.ts";
-import { checkCancelled, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
+import { checkCancelled, checkDiscarded, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
 import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
 import { checkProofs } from "./check-proofs.ts";
 import { checkSeries } from "./check-series.ts";
@@ -20,7 +20,8 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
     ...checkSpending(history, facts),
     ...checkPaid(history, facts),
     ...checkVoid(history, facts),
-    ...checkCancelled(history),
+    ...checkDiscarded(history),
+    ...checkCancelled(history, facts),
     ...checkSeries(history, facts),
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
