@@ -211,7 +211,8 @@ export class Session {
     const { history } = this.world;
     const { name: by, store, custody, access } = this.parts;
     const wallet = { isViewOnly: custody !== "spendKey", usesFog: !("blocks" in access), fullyScanned };
-    const anywhere = history.intentsOf(key).length > 1 ? "anywhere" : "none";
+    const anywhere =
+      history.intentsOf(key).length > 1 || history.isCancelRequested(key) ? "anywhere" : "none";
     const otherTerms = history.intentsOf(key, store).length > 1 ? "sameStore" : anywhere;
     history.keyErrors.push({ by, key, code, otherTerms, intent, ...wallet });
   }

@@ -4,7 +4,7 @@ import { createTxOut, fakeFogHint, formatMemo, type TxPrefix } from "@mobilecoin
 import { PaymentKeys } from "../../../packages/wallet/sdk/src/payments/lock.ts";
 import { type Invoices, isGift } from "../actors/invoices.ts";
 import { oldChangeKey, oldLegKey } from "../actors/old-release.ts";
-import { paysExactly, sumOf, type TransferIntent } from "../oracle/intent.ts";
+import { isCancellation, paysExactly, sumOf, type TransferIntent } from "../oracle/intent.ts";
 import { type Leg, openOutput } from "../oracle/read-ledger.ts";
 import { BLOCK_VERSION } from "../world/fixtures.ts";
 import { hintFor } from "../world/fog-hints.ts";
@@ -91,7 +91,11 @@ export class ViewKeyHolder {
     const { random } = this.#world;
     const intent = this.#world.history.requests
       .map((request) => request.intent)
-      .find(({ terms }) => terms.kind === "transfer" && paysExactly(prefix, terms.legs));
+      .find(({ terms }) =>
+        terms.kind === "cancellation"
+          ? isCancellation(prefix)
+          : terms.kind === "transfer" && paysExactly(prefix, terms.legs),
+      );
     const copies = prefix.outputs.flatMap((txOut) => {
       const opened = openOutput(txOut);
       return opened?.holder === CHANGE ? [{ txOut, value: opened.value, tokenId: opened.tokenId }] : [];
@@ -100,7 +104,8 @@ export class ViewKeyHolder {
     if (lock === undefined) return;
     const externalOutputs = prefix.outputs.filter((txOut) => !isOwn(openOutput(txOut)?.holder));
     const counterfeits = externalOutputs.map((txOut) => counterfeitOf(txOut, this.#world));
-    this.#submit(intent?.key ?? "", lock, random.pick([[], [], others, counterfeits]), true);
+    const key = intent?.terms.kind === "cancellation" ? intent.terms.of : intent?.key;
+    this.#submit(key ?? "", lock, random.pick([[], [], others, counterfeits]), true);
   }
 
   #submit(key: string, lock: ForgedOutput, others: readonly ForgedOutput[], isReplay: boolean): void {

@@ -3,7 +3,7 @@ import type { TxOut } from "@mobilecoin-ts/transaction";
 import { fogUserOf } from "../world/fog-hints.ts";
 import { UNTRACKED, VIEW_LOOKALIKE } from "../world/parties.ts";
 import type { Forgery, History, KeyErrorReport, Violation } from "./history.ts";
-import { fulfills, isCancellation } from "./intent.ts";
+import { fulfills } from "./intent.ts";
 import { type LedgerFacts, listOutputKeys, openOutput } from "./read-ledger.ts";
 
 /**
@@ -25,12 +25,11 @@ export function* checkKeyErrors(history: History, facts: LedgerFacts): Iterable<
 
 function isReused(report: KeyErrorReport, history: History, { transactions }: LedgerFacts): boolean {
   const isCertain = report.code === "IdempotencyKeyReused";
-  const cancellation = transactions.find(({ tx, spent }) => spent.length > 0 && isCancellation(tx.prefix));
-  const isCancelled = cancellation !== undefined && history.isCancelRequested(report.key);
-  if (isCancelled && (isCertain || isUnscanned(cancellation.blockIndex, report))) return true;
   if (report.otherTerms === "none") return false;
   if (report.otherTerms === "sameStore" && isCertain) return true;
   const others = history.intentsOf(report.key).filter((intent) => intent !== report.intent);
+  if (history.isCancelRequested(report.key))
+    others.push({ key: report.key, terms: { kind: "cancellation", of: report.key } });
   const landed = transactions.find((one) => others.some(({ terms }) => fulfills(one, terms)));
   return landed !== undefined && (isCertain || isUnscanned(landed.blockIndex, report));
 }

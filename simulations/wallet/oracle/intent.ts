@@ -50,11 +50,14 @@ export function paysExactly({ outputs }: TxPrefix, legs: readonly Leg[]): boolea
   return rest.every((one) => isOwn(one?.holder));
 }
 
-/** Returns whether a transaction pays only the account, and has a payee output of 0, which has a sender memo. */
+/** Returns whether a transaction pays only the account, and has a payee output of 0. */
 export function isCancellation(prefix: TxPrefix): boolean {
   const isEmptyPayee = (txOut: TxOut) => {
     const opened = openOutput(txOut);
-    return opened?.value === 0n && decryptMemo(txOut.eMemo, opened.sharedSecret)[0] === SENDER_MEMO_FAMILY;
+    if (opened?.value !== 0n) return false;
+    const memo = decryptMemo(txOut.eMemo, opened.sharedSecret);
+    // A view-only wallet blanks its sender memos. The memo of a lock is never blank.
+    return memo[0] === SENDER_MEMO_FAMILY || memo.every((byte) => byte === 0);
   };
   return paysExactly(prefix, []) && prefix.outputs.some(isEmptyPayee);
 }
@@ -67,7 +70,7 @@ export function fulfills(landed: LandedTx, terms: Terms): boolean {
     case "collect":
       return landed.keyImages.includes(terms.keyImage) && paysExactly(prefix, []);
     case "cancellation":
-      return isCancellation(prefix);
+      return landed.spent.length > 0 && isCancellation(prefix);
     case "merge":
       return paysExactly(prefix, []) && sumOf(landed.spent, terms.total.tokenId) === terms.total.value;
     case "swap":
