@@ -90,6 +90,7 @@ export type {
 } from "./payments/prepared-payment.ts";
 export { createIdempotencyKey } from "./payments/random-key.ts";
 export type { PaidOutput, PaymentReceipt, ReceiptStatus } from "./payments/receipts.ts";
+export type { SweepOptions } from "./payments/sweep.ts";
 export type { PaymentPurpose, PaymentTerms } from "./payments/terms.ts";
 export type { UnsignedPayment } from "./payments/unsigned-payment.ts";
 export { type PlanScanOptions, planScan, type ScanPlan } from "./scan/plan-scan.ts";

@@ -20,6 +20,7 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       "amount in MOB (or the token's unit), such as 12.5; optional if the payment request includes one",
     )
     .addOption(new Option("--all", "send the token's whole balance, minus fees").conflicts("amount"))
+    .option("--reserve <decimal>", "with --all, the amount that stays in the account after all fees")
     .option("--token <id>", "token id (default: the payment request's, or 0, which is MOB)", parseTokenId)
     .option(
       "--idempotency-key <key>",
@@ -36,6 +37,7 @@ export function addSendCommand(program: Command, context: CommandContext): void 
         "mobilecoin send --from alice --to mob:///b58/<code> --amount 1",
         "mobilecoin send --from alice --to bob --amount 3 --idempotency-key invoice-1042",
         "mobilecoin send --network testnet --from alice --to bob --all",
+        "mobilecoin send --from shop --to vault --all --reserve 100 --idempotency-key vault-2027-01",
       ),
     )
     .action(async (options: SendOptions) =>

@@ -157,6 +157,13 @@ describe("mobilecoin send", () => {
     });
   });
 
+  test("leaves a reserve, but only with --all", async () => {
+    await expect(send("1", "--reserve", "1")).rejects.toThrow("--reserve requires --all");
+    await expect(sweep("--reserve", "10")).rejects.toThrow("nothing to send after the fee and the reserve");
+    expect((await sweep("--reserve", "2.5")).out).toMatch(/^Paid 7.4996 MOB/);
+    expect((await balance()).out).toBe("2.5 MOB\n");
+  });
+
   test("notes that a sweep keeps the amount of its key", async () => {
     ledger.fate = "forgotten";
     await send("1", ...KEY, "--no-wait");

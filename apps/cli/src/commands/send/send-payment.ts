@@ -20,13 +20,15 @@ import { formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-fl
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
-import { type ApprovedPayment, type PaymentOrder, reviewPayment, SWEEP_AGAIN } from "./review-payment.ts";
+import { reviewPayment } from "./review-payment.ts";
+import { sweepBalance } from "./sweep-balance.ts";
 
 export interface SendOptions extends WalletOptions {
   readonly from: string;
   readonly to: string;
   readonly amount?: string;
   readonly all?: boolean;
+  readonly reserve?: string;
   readonly maxFee?: string;
   readonly yes?: boolean;
   readonly token?: bigint;
@@ -55,10 +57,11 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const { address: to, paymentRequestId } = recipient;
   const { amount, tokenId } = amountToPay(options, recipient);
   const maxFee = options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId);
+  const reserve =
+    options.reserve === undefined ? {} : { reserve: parseTokenAmount(options.reserve, tokenId) };
   const isConfirmed = checkConfirmation(scope, options);
   const order = {
     to,
-    amount,
     tokenId,
     maxFee,
     idempotencyKey,
@@ -75,29 +78,21 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       const { wallet, signal } = session;
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId) };
       const syncedBlocks = wallet.blockCount;
-      const approved = await reviewPayment(scope, session, order);
-      session.approve();
-      const limits = { ...waiting, ...(approved.maxFee !== undefined && { maxFee: approved.maxFee }) };
-      if (approved.merges > 0) await mergeOutputs(wallet, approved, tokenId, limits);
-      const payee = {
-        to,
-        amount: approved.amount,
-        tokenId,
-        ...(paymentRequestId !== undefined && { paymentRequestId }),
-      };
-      let payment = await wallet.pay(payee, { idempotencyKey, ...limits }).catch(async (cause: unknown) => {
-        if (
-          amount === "all" &&
-          isUnaffordable(cause) &&
-          (await wallet.payment(idempotencyKey)) !== undefined
-        ) {
-          throw new CliError("the payment was not sent", {
-            cause: formatFees(cause, tokenId),
-            advice: SWEEP_AGAIN,
-          });
-        }
+      const request = paymentRequestId === undefined ? {} : { paymentRequestId };
+      const fail = (cause: unknown): never => {
         throw explain(formatFees(cause, tokenId), options, idempotencyKey);
-      });
+      };
+      let payment: Payment;
+      if (amount === "all") {
+        payment = await sweepBalance(scope, session, order, { ...waiting, ...request, ...reserve }, fail);
+      } else {
+        const maxFee = await reviewPayment(scope, session, order, amount);
+        session.approve();
+        const limits = { ...waiting, ...(maxFee !== undefined && { maxFee }) };
+        payment = await wallet
+          .pay({ to, amount, tokenId, ...request }, { idempotencyKey, ...limits })
+          .catch(fail);
+      }
       const { status } = payment;
       const alreadyPaid = status.state === "paid" && status.blockIndex < syncedBlocks;
       let blockIndex: bigint | undefined;
@@ -113,7 +108,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
             `note: to confirm this payment, repeat the command without --no-wait and with ${idempotencyKeyFlag(idempotencyKey)}\n`,
           );
       } catch (cause) {
-        throw explain(formatFees(cause, tokenId), options, idempotencyKey);
+        fail(cause);
       }
       const sweepBlock = amount === "all" && options.wait ? blockIndex : undefined;
       // Another command with the same key can confirm the payment before this wallet has scanned its block.
@@ -125,28 +120,6 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         terminal.err.write(`note: ${formatTokenAmount(total, tokenId)} remains in the account\n`);
     },
   );
-}
-
-/** Merges outputs until one transaction can pay the amount, but not more often than was approved. */
-async function mergeOutputs(
-  wallet: OpenWallet,
-  { amount, merges }: ApprovedPayment,
-  tokenId: bigint,
-  limits: Parameters<OpenWallet["merge"]>[1],
-): Promise<void> {
-  let remaining = merges;
-  try {
-    for await (const step of wallet.merge({ amount, tokenId }, limits)) {
-      if (remaining-- === 0) return;
-      await step.approve();
-    }
-  } catch (cause) {
-    throw new CliError("stopped while merging the account's outputs", {
-      ...(cause instanceof CliError ? { exitCode: cause.exitCode } : { cause: formatFees(cause, tokenId) }),
-      advice:
-        "the recipient was not paid, but each completed merge cost a fee; repeat the command to continue",
-    });
-  }
 }
 
 /**
@@ -188,7 +161,10 @@ function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: S
 }
 
 /** Returns the amount and token from the options and the payment request. @throws CliError if they conflict */
-function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrder, "amount" | "tokenId"> {
+function amountToPay(
+  options: SendOptions,
+  request: Recipient,
+): { readonly amount: bigint | "all"; readonly tokenId: bigint } {
   const tokenId = request.tokenId ?? options.token ?? MOB;
   const requested =
     request.amount === undefined ? "" : `, for ${formatTokenAmount(request.amount, tokenId)},`;
@@ -206,6 +182,10 @@ function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrde
       advice: "omit --all to pay the requested amount; nothing was paid",
     });
   }
+  if (options.reserve !== undefined)
+    throw new CliError("--reserve requires --all", {
+      advice: "replace --amount with --all, or omit --reserve; nothing was paid",
+    });
   const amount = options.amount === undefined ? request.amount : parseTokenAmount(options.amount, tokenId);
   if (amount === undefined) {
     throw new CliError("no amount was specified", {
@@ -221,11 +201,6 @@ function amountToPay(options: SendOptions, request: Recipient): Pick<PaymentOrde
   if (amount === 0n)
     throw new CliError("the amount must be greater than zero", { advice: "nothing was paid" });
   return { amount, tokenId };
-}
-
-function isUnaffordable(error: unknown): boolean {
-  const isUnpaid = error instanceof SdkError && readOutcome(error).outcome === "unpaid";
-  return isUnpaid && (error.code === "FeeTooHigh" || error.code === "InsufficientFunds");
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */

@@ -59,3 +59,17 @@ test("merging stops if it cannot reach the goal", async () => {
   const steps = wallet.merge({ amount: 8n * MOB });
   await expect(steps.next()).rejects.toMatchObject({ code: "InsufficientFunds" });
 });
+
+test.each([
+  ["merges", Array<bigint>(8).fill(MOB)],
+  ["dust", [...Array<bigint>(3).fill(MOB), ...Array<bigint>(5).fill(1000n)]],
+])("maxSpendable is the largest amount that has a quote on a small ledger, with %s", async (_, values) => {
+  const ledger = ledgerOfStrangers(26);
+  ledger.fund(alice.defaultSubaddress, values);
+  await using wallet = await walletOf(alice, ledger);
+  const { atOnce, afterMerging } = await wallet.maxSpendable();
+  expect(atOnce).toBe(3n * MOB - FEE);
+  await wallet.quote({ ...invoice, amount: afterMerging });
+  const tooMuch = wallet.quote({ ...invoice, amount: afterMerging + 1n });
+  await expect(tooMuch).rejects.toMatchObject({ code: "NotEnoughMixins" });
+});

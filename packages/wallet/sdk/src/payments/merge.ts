@@ -1,16 +1,17 @@
 import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
-import { DefragmentationMemoBuilder, MAX_INPUTS } from "@mobilecoin-ts/transaction";
+import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountInput, amountWithToken, readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import type { Payment } from "./payment.ts";
-import { mergingFor, mostInputs } from "./plan/coin-selection.ts";
 import { sumOf } from "./plan/inputs.ts";
-import { minimumFeeOf, requireAcceptableFee } from "./plan/planner.ts";
-import { stateForRings } from "./plan/rings.ts";
+import { requireRingMembers } from "./plan/mixins.ts";
+import { planMerges } from "./plan/output-planner.ts";
+import { requireAcceptableFee } from "./plan/planner.ts";
 import type { FeeLimit, WaitOptions } from "./prepared-payment.ts";
+import type { PaymentTerms } from "./terms.ts";
 
 export interface MergeGoal {
   /** The amount to be paid once merging is complete, excluding the fee for that payment. */
@@ -50,8 +51,8 @@ export async function* mergeSteps(
 ): AsyncGenerator<MergeStep, void> {
   const defragId = readU64le(core.random(8));
   for (;;) {
-    await waitForPendingMerges(core, waiting);
-    const plan = await planMerge(core, goal, maxFee);
+    await waitForPending(core, ({ purpose }) => purpose === "merge", waiting);
+    const plan = await planMerge(core, goal, { maxFee, signal: waiting.signal });
     if (plan === undefined) return;
     const { inputs, ...step } = plan;
     let approved: Promise<Payment> | undefined;
@@ -69,67 +70,77 @@ export async function* mergeSteps(
   }
 }
 
-interface MergePlan extends Pick<MergeStep, "stepsLeft" | "tokenId" | "amount" | "fee"> {
+export interface NextMerge extends Pick<MergeStep, "stepsLeft" | "tokenId" | "amount" | "fee"> {
   readonly inputs: readonly WalletTxOut[];
 }
 
-/** Waits for pending merges, including those of other processes. If a merge fails, a replacement is planned. */
-async function waitForPendingMerges({ pipeline }: PaymentContext, waiting: WaitOptions): Promise<void> {
+/** Waits until the selected payments that are pending now, including those of other processes, have landed or failed. */
+export async function waitForPending(
+  { pipeline }: PaymentContext,
+  isSelected: (terms: PaymentTerms) => boolean,
+  waiting: WaitOptions,
+): Promise<void> {
   await pipeline.resume();
   for (const { id, terms, state } of [...pipeline.journal.open.values()]) {
-    if (terms.purpose === "merge" && state.kind === "pending") await pipeline.ended(id, waiting);
+    if (isSelected(terms) && state.kind === "pending") await pipeline.ended(id, waiting);
   }
 }
 
+interface MergeOptions {
+  readonly maxFee: AmountInput | undefined;
+  readonly signal: AbortSignal | undefined;
+  /** Whether to spend the inputs of prepared payments if that saves a merge. By default, they are the last resort. */
+  readonly isCheapest?: boolean;
+}
+
 /**
- * Plans the next merge.
+ * Returns the next merge, or undefined if the goal is reached.
  *
  * @throws SdkError `UnknownToken` or `InsufficientFunds`. `InsufficientFunds` is also thrown if the merge fee exceeds
  * the value that merging adds.
  */
-function planMerge(core: PaymentContext, goal: MergeGoal, feeLimit: AmountInput | undefined) {
+export function planMerge(core: PaymentContext, goal: MergeGoal, options: MergeOptions) {
   const { value: amount, tokenId } = amountWithToken(goal.amount, goal.tokenId);
-  const maxFee = readValue(feeLimit, tokenId, "maxFee");
-  const { outputs = MAX_INPUTS } = goal;
+  const maxFee = readValue(options.maxFee, tokenId, "maxFee");
   const { drafter, planner } = core.pipeline;
-  return drafter.exclusively(async (): Promise<MergePlan | undefined> => {
+  return drafter.exclusively(async (): Promise<NextMerge | undefined> => {
     const { blockCount } = core.source.outputs;
-    const free = planner.available(tokenId);
-    const unused = new Set(planner.listUnused(tokenId));
-    const network = await stateForRings(core.network, blockCount);
-    planner.consensusHeight = network.blockCount;
-    const fee = minimumFeeOf(network, tokenId);
-    const limit = mostInputs(network.txOutCount);
-    const maxOutputs = Math.min(outputs, limit);
-    const largest = free
+    const conditions = await planner.readConditions(tokenId);
+    const { fee, txOutCount } = conditions;
+    const largest = planner
+      .available(tokenId)
       .filter(({ amount: { value } }) => value > 0n)
-      .sort((a, b) => (a.amount.value > b.amount.value ? -1 : 1));
-    const target = amount + fee;
-    if (sumOf(largest.slice(0, maxOutputs)) >= target) return undefined;
+      .sort((a, b) => Number(b.amount.value - a.amount.value));
+    const unused = new Set(planner.listUnused(tokenId));
     const listValues = (group: readonly WalletTxOut[]) => group.map(({ amount: { value } }) => value);
-    for (const group of [largest.filter((output) => unused.has(output)), largest]) {
-      const merging = mergingFor(listValues(group), target, fee, limit, maxOutputs);
-      if (merging === undefined) continue;
+    const plans = [largest.filter((output) => unused.has(output)), largest].flatMap((group) => {
+      const plan = planMerges(listValues(group), amount + fee, conditions, { maxInputs: goal.outputs });
+      return plan === undefined ? [] : [{ stepsLeft: plan.merges, inputs: group.slice(0, plan.inputs) }];
+    });
+    const fewest = Math.min(...plans.map(({ stepsLeft }) => stepsLeft));
+    if (fewest === 0) return undefined;
+    const plan = plans.find(({ stepsLeft }) => stepsLeft === fewest || !options.isCheapest);
+    if (plan !== undefined) {
       requireAcceptableFee(fee, { maxFee });
-      const inputs = group.slice(0, limit);
-      return { stepsLeft: merging.merges, inputs, tokenId, amount: sumOf(inputs), fee };
+      return { ...plan, tokenId, amount: sumOf(plan.inputs), fee };
     }
+    if (largest.length > 0) requireRingMembers(RING_SIZE, txOutCount);
     const error = insufficientFunds(
       "the balance does not cover the amount and the fees for merging",
       { tokenId, amount, fee },
       listValues(largest),
     );
     throw planner.explainShortfall(error, { terms: { tokenId, amount } }, blockCount);
-  });
+  }, options.signal);
 }
 
 /**
  * Returns the intent for a merge. It creates the merged output and a zero-value decoy output. Both go to the change
  * subaddress, where wallets trust their memos (MCIP 61).
  */
-function mergeIntent(
+export function mergeIntent(
   { random }: PaymentContext,
-  { inputs, tokenId, amount, fee }: MergePlan,
+  { inputs, tokenId, amount, fee }: NextMerge,
   defragId: bigint,
 ): Intent {
   return {

@@ -223,7 +223,8 @@ interface Target {
   readonly paymentId?: bigint | undefined;
 }
 
-function readTarget(text: string): Target {
+/** Decodes a payee's code. @throws SdkError `InvalidPayment`; AccountError if it cannot be decoded. */
+export function readTarget(text: string): Target {
   const content = readPrintable(text);
   if (content.kind === "publicAddress") return { address: content.address };
   if (content.kind === "paymentRequest") {

@@ -2,7 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
-import { ledgerOfStrangers } from "../testing/people.ts";
+import { FEE, ledgerOfStrangers } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { account, invoice, MOB } from "./testing/funded-ledger.ts";
 import { SimulatedPhone } from "./testing/simulated-phone.ts";
@@ -113,4 +113,18 @@ test("a call that a hung WebView never received does not send a payment that was
   phone.view.terminate();
   expect(await result).toMatchObject(CANCELLED);
   expect(ledger.proposed).toEqual([]);
+});
+
+test("a restart continues a sweep with its original amount", async () => {
+  const { ledger, wallet, restartWithChange } = await open();
+  const approve = vi.fn();
+  const { defaultSubaddress } = AccountKey.fromRootEntropy(account.rootEntropy);
+  ledger.fund(defaultSubaddress, Array<bigint>(6).fill(MOB));
+  const sweep = wallet.sweep(invoice.to, { approve, reserve: MOB / 2n });
+  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 30_000 });
+  ledger.fund(defaultSubaddress, [20n * MOB]);
+  await restartWithChange();
+  const amount = 11n * MOB - MOB / 2n - 2n * FEE;
+  expect((await sweep).amount).toBe(amount);
+  expect(approve.mock.calls).toMatchObject([[{ amount, merges: 1 }], [{ amount, merges: 0 }]]);
 });

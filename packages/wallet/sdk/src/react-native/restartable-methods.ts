@@ -165,6 +165,14 @@ export function restartableMethods(supervisor: Supervisor): Methods {
       offer: once(({ swaps }) => swaps.offer),
       reserve: repeated(({ swaps }) => swaps.reserve),
     },
+    sweep: copying(async (to, options) => {
+      const idempotencyKey = await keyOf(options);
+      return sending(
+        idempotencyKey,
+        (methods, repeat) => methods.sweep(to, { ...options, ...repeat, idempotencyKey }),
+        options?.signal,
+      );
+    }),
     sync: repeated((methods) => methods.sync),
     trackSubaddresses: saved((methods) => methods.trackSubaddresses),
     transaction: repeated((methods) => methods.transaction),

@@ -12,8 +12,8 @@ import { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { insufficientFunds } from "../payments/errors.ts";
-import { mergingFor, mostInputs } from "../payments/plan/coin-selection.ts";
 import { credentialsOf } from "../payments/plan/inputs.ts";
+import { planMerges } from "../payments/plan/output-planner.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { ringsOf, stateForRings } from "../payments/plan/rings.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
@@ -81,7 +81,7 @@ function noSingleOutput(
   txOutCount: bigint,
 ): SdkError {
   const values = free.map(({ amount }) => amount.value);
-  const merging = mergingFor(values, value, fee, mostInputs(txOutCount), 1);
+  const merging = planMerges(values, value, { fee, txOutCount }, { maxInputs: 1 });
   const data = { tokenId, outputs: free.length };
   if (merging === undefined) {
     return insufficientFunds(
@@ -93,6 +93,6 @@ function noSingleOutput(
   return new SdkError(
     "WouldNeedDefragmentation",
     "no single output covers the offered amount; call `merge` with `outputs: 1` first",
-    { data: { ...data, ...merging, mergeFee: fee } },
+    { data: { ...data, merges: merging.merges, mergeAmount: merging.mergeAmount, mergeFee: fee } },
   );
 }

@@ -1,3 +1,4 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { Gifts } from "../gifts/gifts.ts";
 import { idempotencyKeyOf } from "../payments/arguments.ts";
@@ -6,9 +7,12 @@ import { preparedPaymentOf } from "../payments/journal/attempt.ts";
 import { type MergeGoal, type MergeStep, mergeSteps } from "../payments/merge.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment } from "../payments/payment.ts";
+import { computeMaxPayment, planSweep } from "../payments/plan/output-planner.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
-import { type MaxSpendable, maxSpendableOf, type Quote, quoteOf } from "../payments/plan/quote.ts";
+import { type MaxSpendable, type Quote, quoteOf } from "../payments/plan/quote.ts";
 import type { FeeLimit, SubmitOptions, WaitOptions } from "../payments/prepared-payment.ts";
+import { type SweepOptions, Sweeps } from "../payments/sweep.ts";
+import { signerNeeded } from "../signing/account-keys.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import { OfflineMethods } from "./offline-methods.ts";
 import { type OpenedWalletOptions, WalletCore } from "./wallet-core.ts";
@@ -21,6 +25,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   readonly gifts: Gifts;
   /** Offers and accepts exchanges of one token for another. */
   readonly swaps: Swaps;
+  readonly #sweeps: Sweeps;
   #isClosed = false;
 
   constructor(options: OpenedWalletOptions) {
@@ -29,6 +34,15 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
     this.#core = core;
     this.gifts = new Gifts(core.context);
     this.swaps = new Swaps(core.context, core.earmarks);
+    this.#sweeps = new Sweeps({
+      ...core.context,
+      records: options.records,
+      createIntent: (payee, payOptions) => core.createIntent(payee, payOptions),
+      requireSigner: (tokenId) => {
+        if (options.signer === undefined) throw signerNeeded();
+        this.#requireVerified(tokenId);
+      },
+    });
   }
 
   /** Resumes tracking the pending payments in the store. `openWallet` calls this. */
@@ -120,17 +134,57 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * @example
    * ```ts
    * const { atOnce } = await wallet.maxSpendable();
-   * await wallet.pay({ to: recipient, amount: { value: atOnce, tokenId: 0n } }, { idempotencyKey: "sweep-2027-01" });
+   * await wallet.pay({ to: recipient, amount: { value: atOnce, tokenId: 0n } }, { idempotencyKey: "order-42" });
    * ```
    */
   async maxSpendable(tokenId = 0n): Promise<MaxSpendable> {
     await this.#core.pipeline.sync({});
+    this.#requireVerified(tokenId);
+    const { planner } = this.#core.pipeline;
+    const conditions = await planner.readConditions(tokenId);
+    const values = planner.available(tokenId).map(({ amount }) => amount.value);
+    return {
+      atOnce: computeMaxPayment(values, conditions),
+      afterMerging: planSweep(values, conditions).amount,
+    };
+  }
+
+  /** Throws the signer's failure if it has left the balance of a token in doubt. */
+  #requireVerified(tokenId: bigint): void {
     const { signerFailure, source } = this.#core.sync;
     if (signerFailure && source.outputs.unverified.some(({ amount }) => amount.tokenId === tokenId))
       throw signerFailure;
-    const fee = await this.minimumFee(tokenId);
-    const values = this.#core.pipeline.planner.available(tokenId).map(({ amount }) => amount.value);
-    return maxSpendableOf(values, fee);
+  }
+
+  /**
+   * Pays the spendable balance of one token to an address, however many outputs hold it. It waits for pending payments,
+   * merges outputs as needed, and then resolves like `pay`. Gifts, offers and dust that costs more than it adds stay in
+   * the account.
+   *
+   * The first call fixes the amount for its idempotency key. A retry with that key continues the sweep, so it never pays
+   * twice and never adds later deposits to the amount.
+   *
+   * @throws SdkError `InsufficientFunds` if there is nothing to sweep, or the balance no longer covers the fixed amount.
+   * `IdempotencyKeyReused` if the key has another payee or token, or was used by a payment that this store lacks. Any
+   * error from `pay` or `approve`.
+   * @example
+   * ```ts
+   * const payment = await wallet.sweep(recipient, {
+   *   idempotencyKey: "cold-storage-2027-01",
+   *   reserve: parseAmount("100 MOB"),
+   *   approve: ({ amount, total, tokenId }) => {
+   *     const fees = formatAmount({ value: total - amount, tokenId });
+   *     if (!confirm(`Send ${formatAmount({ value: amount, tokenId })} for ${fees}?`)) throw new Error("declined");
+   *   },
+   * });
+   * await payment.confirmed();
+   * ```
+   */
+  async sweep(to: PublicAddress | string, options: SweepOptions = {}): Promise<Payment> {
+    const id = idempotencyKeyOf(options.idempotencyKey, this.#core.options.random);
+    return this.#core.context.spend({ id, signal: options.signal }, () =>
+      this.#sweeps.run(to, options, id).catch((error: unknown) => this.#core.rethrow(error)),
+    );
   }
 
   /**

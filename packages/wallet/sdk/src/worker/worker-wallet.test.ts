@@ -206,3 +206,12 @@ test("closing the wallet during a proposal reports that the outcome is unknown",
   response.reject(new Error("the connection was closed"));
   await paying;
 });
+
+test("a page approves a sweep", async () => {
+  await using wallet = await open();
+  const decline = () => Promise.reject(new Error("declined"));
+  await expect(wallet.sweep(invoice.to, { approve: decline })).rejects.toThrow("declined");
+  const approve = vi.fn();
+  const { amount } = await wallet.sweep(invoice.to, { reserve: MOB, approve });
+  expect(approve.mock.calls).toMatchObject([[{ amount, total: 5n * MOB }]]);
+});

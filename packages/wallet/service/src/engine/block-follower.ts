@@ -2,6 +2,7 @@
  * Every account is either active or idle. An idle account has scanned at least `#idleBlockCount` blocks and has no other
  * work, so polls and status reports check only the active accounts. An account reports any new work through `activate`.
  */
+
 import { setImmediate } from "node:timers/promises";
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import {
@@ -11,6 +12,7 @@ import {
   type NetworkState,
   SdkError,
 } from "@mobilecoin-ts/sdk";
+import type { Conditions } from "@mobilecoin-ts/sdk/internal";
 import { createTurns, read } from "../database/program.ts";
 import type { AccountWallet } from "./accounts/account-wallet.ts";
 import type { ManagedAccount, ManagedAccountContext } from "./accounts/managed-account.ts";
@@ -67,6 +69,7 @@ export class BlockFollower {
   #state: NetworkState | undefined;
   #storeProblem: string | undefined;
   #local = 0n;
+  #txOutCount = 0n;
   #idleBlockCount = 0n;
   #publishedBlockCount = 0n;
   #late: Promise<void> | undefined;
@@ -103,9 +106,9 @@ export class BlockFollower {
     return { local: served < known ? served : known, network: known };
   }
 
-  /** The last known transaction fee for each token, keyed by token id. */
-  get minimumFees(): ReadonlyMap<bigint, bigint> {
-    return this.#state?.minimumFees ?? new Map();
+  /** Returns the last known size of the ledger and the fee of a token, which is 0 if it is unknown. */
+  readConditions(tokenId: bigint): Conditions {
+    return { fee: this.#state?.minimumFees.get(tokenId) ?? 0n, txOutCount: this.#txOutCount };
   }
 
   /** The reason why the stored funds may not be the network's, if there is one. */
@@ -118,6 +121,7 @@ export class BlockFollower {
 
   async networkState(): Promise<NetworkState> {
     this.#state = await this.#options.network.networkState();
+    this.#txOutCount = this.#state.txOutCount;
     this.#monitor.noteResponse(this.#state.blockCount);
     return this.#state;
   }
@@ -203,6 +207,7 @@ export class BlockFollower {
   async #poll(): Promise<boolean> {
     const heights = await this.readHeights();
     this.#local = heights.blockCount;
+    this.#txOutCount = heights.txOutCount;
     if (this.#mayBeReverted(this.#idleBlockCount)) this.#activateAll(this.#local);
     this.#reviewActive();
     if (this.#idleBlockCount < this.#local) {

@@ -20,6 +20,7 @@ import type {
   PaymentHold,
   ServiceOrder,
   SubmitOptions,
+  SweepOrder,
   TransactionLog,
 } from "./types/payments.ts";
 import type { AssignedAddress, AuditEntries, WalletReads } from "./types/reads.ts";
@@ -333,6 +334,13 @@ export interface ServiceAccount extends AccountLists {
    * instances.
    */
   pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog>;
+  /**
+   * Merges the account's outputs and pays their value to one address, as `OpenWallet.sweep` does. Returns the log of
+   * the payment; each merge has its own log. The output pool and automatic merging are paused during the call.
+   *
+   * @throws WalletServiceError `ViewOnly`, `SpendSubaddressRequired`, and any error from `pay`.
+   */
+  sweep(order: SweepOrder, options?: Pick<SubmitOptions, "signal">): Promise<TransactionLog>;
 
   /**
    * Claims a gift code or a legacy transfer code. The account receives the gift's value minus the fee. The call is safe

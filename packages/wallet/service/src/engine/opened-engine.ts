@@ -134,12 +134,13 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
         })
         .catch(onFailure);
     });
+    const readConditions = (tokenId: bigint) => this.#follower.readConditions(tokenId);
     const queries = new Queries({
       finality,
       tables,
       feed,
       accounts,
-      fees: () => this.#follower.minimumFees,
+      readConditions,
       findChainProblem: () => this.#follower.chainProblem,
     });
     const walletStore: Store = {
@@ -149,7 +150,12 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       update: (name, change) => writer.flush().then(() => store.update(name, change)),
       close: async () => {},
     };
-    const pool = new OutputPool(options.pool, () => this.#follower.minimumFees);
+    const pool = new OutputPool({
+      sizes: options.pool,
+      merging: options.merging,
+      readConditions,
+      findCreators: (ids) => writer.flush().then(() => read(connection, queries.logs.findCreated(ids))),
+    });
     const { signal } = this.#closing;
     this.#options = options;
     this.#context = {
@@ -164,7 +170,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       throttle: (id) => this.#follower.throttle(id),
       onActivity: (id) => this.#follower.activate(id),
       onFailure,
-      refillPool: (id) => pool.refill(this.account(id), signal, true).catch(onFailure),
+      refillPool: (id, next) => pool.refill(this.account(id), signal, next).catch(onFailure),
+      pausePool: (id) => pool.pause(this.account(id)),
       save: (account) => this.#save(account),
     };
     this.audit = audit;
@@ -180,7 +187,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     });
     this.#feed = feed;
     this.#balanceChecks = new BalanceChecks(options);
-    const merging = new AutoMerging(options.merging, async function* (id) {
+    const merging = new AutoMerging(options.merging, pool, async function* (id) {
       await writer.flush();
       yield* stream(connection, queries.logs.listMerges(id));
     });

@@ -133,6 +133,8 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
       return runStored(context, built.log, async () => built);
     },
     pay: (order, options) => runOrder(context, account, order, (checked) => account.pay(checked, options)),
+    // The limits of an API key do not cover the merges of a sweep.
+    sweep: operatorOnly,
     async register(transaction) {
       // The payees of a caller-built transaction cannot be checked, because only the builder knows who its outputs pay.
       if (transaction.origin === "caller")

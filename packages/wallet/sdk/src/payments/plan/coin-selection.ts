@@ -5,6 +5,7 @@ import type { UnverifiedTxOut } from "../../sync/wallet-tx-out.ts";
 import { insufficientFunds } from "../errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
+import { countInputSlots, MAX_VALUE, planMerges } from "./output-planner.ts";
 
 /**
  * The default target number of unspent outputs per token. It equals the input limit of a transaction, so the whole balance can
@@ -21,8 +22,6 @@ const TARGET_OUTPUT_COUNT = MAX_INPUTS;
  * proof, they can fill that one.
  */
 const FAST_PROOF_SIZE = 8;
-
-const MAX_VALUE = (1n << 64n) - 1n;
 
 export interface InputChoiceOptions {
   /** The token's unspent outputs that no other payment has reserved, oldest first. */
@@ -74,7 +73,7 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
   } = options;
   const target = amount + fee - sumOf(fixed);
   if (target <= 0n) return fixed;
-  const limit = Math.max(1, mostInputs(txOutCount) - otherInputs - fixed.length);
+  const limit = Math.max(1, countInputSlots(txOutCount) - otherInputs - fixed.length);
   const isCandidate = (output: UnverifiedTxOut) => output.amount.value > 0n && !fixed.includes(output);
   const preferred = free.filter(isCandidate);
   let candidates = preferred;
@@ -86,7 +85,9 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     values = candidates.map((output) => output.amount.value);
     narrow = selectInputs(values, target, limit);
   }
-  const merging = narrow.result === "wouldNeedDefragmentation" && mergingFor(values, target, mergeFee, limit);
+  const merging =
+    narrow.result === "wouldNeedDefragmentation" &&
+    planMerges(values, target, { fee: mergeFee, txOutCount }, { otherInputs: otherInputs + fixed.length });
   // If the only problem is that the ledger has too few outputs, let ring selection report that error later.
   const selection = merging === undefined ? selectInputs(values, target, MAX_INPUTS - otherInputs) : narrow;
   if (selection.result === "selected") {
@@ -102,12 +103,12 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
       spendable,
     );
   }
-  const { merges, mergeAmount } = merging;
+  const { merges, inputs, mergeAmount } = merging;
   const again = merges === 1 ? "" : `; ${merges} such merges are needed`;
   throw new SdkError(
     "WouldNeedDefragmentation",
     `the amount is spread over more than the ${limit} outputs that one payment can spend; first pay ` +
-      `${formatTokenAmount(mergeAmount, tokenId)} to yourself, which merges ${limit} outputs into one and costs ` +
+      `${formatTokenAmount(mergeAmount, tokenId)} to yourself, which merges ${inputs} outputs into one and costs ` +
       `${formatTokenAmount(mergeFee, tokenId)}${again}`,
     { data: { ...data, merges, mergeAmount, mergeFee } },
   );
@@ -159,41 +160,4 @@ function smallest(outputs: readonly UnverifiedTxOut[], count: number): readonly 
     if (found.length > count) found.pop();
   }
   return found;
-}
-
-/** Returns the maximum number of inputs that a payment can have, given the number of outputs in the ledger. */
-export function mostInputs(txOutCount: bigint): number {
-  return Math.min(MAX_INPUTS, Math.max(1, Number(txOutCount / BigInt(RING_SIZE))));
-}
-
-/**
- * Plans the merge transactions needed before `target` can be paid. Each merge combines up to `limit` of the largest
- * outputs. Merging stops once `inputs` outputs (default: `limit`) cover the target. Returns undefined if the target
- * cannot be reached after merge fees.
- */
-export function mergingFor(
-  values: readonly bigint[],
-  target: bigint,
-  fee: bigint,
-  limit: number,
-  inputs = limit,
-) {
-  const descending = values.toSorted((a, b) => ascending(b, a));
-  const sum = (from: number, to: number) => descending.slice(from, to).reduce((a, b) => a + b, 0n);
-  let payable = sum(0, inputs);
-  let merging = sum(0, limit);
-  let mergeAmount: bigint | undefined;
-  for (let merges = 1, next = limit; ; merges++, next += limit - 1) {
-    const merged = merging - fee < MAX_VALUE ? merging - fee : MAX_VALUE;
-    mergeAmount ??= merged;
-    const payableThen = merged + sum(next, next + inputs - 1);
-    if (payableThen <= payable) return undefined;
-    if (payableThen >= target) return { merges, mergeAmount };
-    payable = payableThen;
-    merging = merged + sum(next, next + limit - 1);
-  }
-}
-
-function ascending(a: bigint, b: bigint): number {
-  return Number(a > b) - Number(a < b);
 }

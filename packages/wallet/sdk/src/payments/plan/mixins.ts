@@ -18,6 +18,14 @@ export function txOutCountFor(indices: readonly bigint[]): bigint {
   return indices.reduce((count, index) => (index < count ? count : index + 1n), 0n);
 }
 
+/** Checks that the ledger has enough outputs for a transaction's rings. @throws SdkError `NotEnoughMixins`. */
+export function requireRingMembers(members: number, txOutCount: bigint): void {
+  const needed = BigInt(members);
+  if (txOutCount >= needed) return;
+  const message = `the payment's rings need ${needed} outputs, but the ledger has only ${txOutCount}`;
+  throw new SdkError("NotEnoughMixins", message, { data: { found: txOutCount, needed } });
+}
+
 /**
  * Selects the mixins (decoys) for each real input: ten distinct global indexes, drawn uniformly from the whole ledger.
  * Selecting by age or amount would reveal the real input.
@@ -36,16 +44,7 @@ export function chooseMixins(
     const message = `the ledger is behind: its ${txOutCount} outputs do not include all of the payment's inputs; retry later`;
     throw new SdkError("NotEnoughMixins", message, { data: { found: txOutCount }, retryable: true });
   }
-  const needed = BigInt(realIndices.length * RING_SIZE + others.length);
-  if (txOutCount < needed) {
-    throw new SdkError(
-      "NotEnoughMixins",
-      `the payment's rings need ${needed} outputs, but the ledger has only ${txOutCount}`,
-      {
-        data: { found: txOutCount, needed },
-      },
-    );
-  }
+  requireRingMembers(realIndices.length * RING_SIZE + others.length, txOutCount);
   const taken = new Set([...realIndices, ...others]);
   return realIndices.map(() => {
     const mixins: bigint[] = [];

@@ -24,6 +24,7 @@ import { chooseInputs } from "./coin-selection.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 import { randomBelow } from "./mixins.ts";
+import type { Conditions } from "./output-planner.ts";
 import type { Reservations } from "./reservations.ts";
 import { stateForRings } from "./rings.ts";
 import { classifyShortfall, isShortfall } from "./shortfall.ts";
@@ -214,6 +215,17 @@ export class Planner {
       .unspent(terms.tokenId)
       .filter((out) => isSelectable(out) && !earmarks?.has(out));
     return sumOf(unspent) < terms.amount ? [] : unspent;
+  }
+
+  /**
+   * Returns the conditions for planning merges in a token. Call it after a sync.
+   *
+   * @throws SdkError `UnknownToken`, and any error from `stateForRings`.
+   */
+  async readConditions(tokenId: bigint): Promise<Conditions> {
+    const network = await stateForRings(this.#options.network, this.#options.ledger.owned.blockCount);
+    this.consensusHeight = network.blockCount;
+    return { fee: minimumFeeOf(network, tokenId), txOutCount: network.txOutCount };
   }
 
   /** Starts the network reads for an intent. Call it before the sync, and use the result after it. */

@@ -1,7 +1,8 @@
-import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
+import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import type { Intent } from "../intent.ts";
 import type { Pipeline } from "../pipeline.ts";
+import { requireRingMembers } from "./mixins.ts";
 
 /** The current cost of a payment. All amounts are in smallest units of its token. */
 export interface Quote {
@@ -18,6 +19,10 @@ export interface Quote {
   readonly total: bigint;
 }
 
+export function createQuote({ tokenId, amount, fee, merges }: Omit<Quote, "total">): Quote {
+  return { tokenId, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
+}
+
 /**
  * Returns the quote for an intent.
  *
@@ -25,19 +30,18 @@ export interface Quote {
  */
 export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: Intent): Promise<Quote> {
   const { tokenId, amount } = intent.terms;
-  const quote = (fee: bigint, merges: number): Quote => {
-    return { tokenId, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
-  };
   // A quote needs no Fog keys, so the payee's Fog operator does not learn of it.
   const reads = planner.prefetch(intent, { addresses: [] });
   await drafter.refresh();
   const { blockCount } = ledger.owned;
   try {
-    return quote((await planner.plan(intent, { reads })).fee, 0);
+    const { fee, inputs, network } = await planner.plan(intent, { reads });
+    requireRingMembers(inputs.length * RING_SIZE, network.txOutCount);
+    return createQuote({ tokenId, amount, fee, merges: 0 });
   } catch (cause) {
     const error = planner.explainShortfall(cause, intent, blockCount);
     if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
-    return quote(error.data.mergeFee, error.data.merges);
+    return createQuote({ tokenId, amount, fee: error.data.mergeFee, merges: error.data.merges });
   }
 }
 
@@ -47,25 +51,4 @@ export interface MaxSpendable {
   readonly atOnce: bigint;
   /** The maximum after merging outputs. Only merges that add more value than they cost in fees are counted. */
   readonly afterMerging: bigint;
-}
-
-const MAX_VALUE = (1n << 64n) - 1n;
-
-/**
- * Returns the largest payable amounts, with and without merging. `values` are the output values, and `fee` is the cost
- * of each transaction. The calculation merges the largest outputs first, and stops when a merge no longer adds more
- * value than it costs.
- */
-export function maxSpendableOf(values: readonly bigint[], fee: bigint): MaxSpendable {
-  const descending = values.toSorted((a, b) => Number(b > a) - Number(b < a));
-  const sum = (from: number, to: number) => descending.slice(from, to).reduce((a, b) => a + b, 0n);
-  const payable = (held: bigint) => (held <= fee ? 0n : held - fee > MAX_VALUE ? MAX_VALUE : held - fee);
-  let held = sum(0, MAX_INPUTS);
-  const atOnce = payable(held);
-  for (let next = MAX_INPUTS; next < descending.length; next += MAX_INPUTS - 1) {
-    const merged = payable(held) + sum(next, next + MAX_INPUTS - 1);
-    if (merged <= held) break;
-    held = merged;
-  }
-  return { atOnce, afterMerging: payable(held) };
 }

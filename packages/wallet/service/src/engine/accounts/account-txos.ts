@@ -1,4 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { Conditions } from "@mobilecoin-ts/sdk/internal";
 import type { TokenBalance, TxoStatus } from "../engine.ts";
 import type { Totals } from "../store/tables.ts";
 import { type OwnTxo, stateOf } from "../views/own-txo.ts";
@@ -101,7 +102,7 @@ export class AccountTxos {
    * has held.
    */
   balances(
-    fees: ReadonlyMap<bigint, bigint>,
+    readConditions: (tokenId: bigint) => Conditions,
     totals: Totals,
     subaddress?: { readonly index: bigint; readonly totals: Totals },
   ): ReadonlyMap<bigint, TokenBalance> {
@@ -115,7 +116,7 @@ export class AccountTxos {
           id,
           sheet.balance(
             id,
-            fees.get(id),
+            readConditions(id),
             tokens.find(({ tokenId }) => tokenId === id),
           ),
         ]),

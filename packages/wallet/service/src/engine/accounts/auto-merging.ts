@@ -2,6 +2,7 @@ import { SdkError } from "@mobilecoin-ts/sdk";
 import type { ServiceAccount } from "../engine.ts";
 import type { LogRecord } from "../views/log-record.ts";
 import type { ManagedAccount } from "./managed-account.ts";
+import { isPayingItself, type OutputPool } from "./output-pool.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
@@ -22,12 +23,21 @@ export type MergingLimits = ReadonlyMap<bigint, MergingLimit>;
 /** Merges the outputs that accounts have received, within the operator's limits. */
 export class AutoMerging {
   readonly #limits: MergingLimits;
+  readonly #pool: OutputPool;
   readonly #listMerges: (accountId: string) => AsyncIterable<LogRecord>;
   readonly #busy = new Set<string>();
 
-  /** @param listMerges Lists an account's merges, most recently submitted first. */
-  constructor(limits: MergingLimits, listMerges: (accountId: string) => AsyncIterable<LogRecord>) {
+  /**
+   * @param pool No merge is sent while the account's pool is paused.
+   * @param listMerges Lists an account's merges, most recently submitted first.
+   */
+  constructor(
+    limits: MergingLimits,
+    pool: OutputPool,
+    listMerges: (accountId: string) => AsyncIterable<LogRecord>,
+  ) {
     this.#limits = limits;
+    this.#pool = pool;
     this.#listMerges = listMerges;
   }
 
@@ -52,6 +62,7 @@ export class AutoMerging {
     try {
       for await (const step of account.opened.wallet.merge(goal, { signal })) {
         if ((await this.#feesOfDay(account, tokenId)) + step.fee > limit.dailyFees) return;
+        if (this.#pool.isPaused(account)) return;
         await step.approve();
       }
     } catch (error) {
@@ -73,9 +84,10 @@ export class AutoMerging {
 
 /**
  * Returns whether an account needs a merge: its balance covers the `payable` amount, but it cannot pay that amount in
- * one transaction.
+ * one transaction. The inputs of a pending split are missing from the balance, so it has to land first.
  */
-function isDue(account: ServiceAccount, tokenId: bigint, { payable }: MergingLimit): boolean {
+function isDue(account: ManagedAccount, tokenId: bigint, { payable }: MergingLimit): boolean {
+  if (isPayingItself(account, tokenId)) return false;
   const balance = account.balances().get(tokenId);
   return balance !== undefined && balance.maxSpendable < payable && balance.unspent > payable;
 }

@@ -1,3 +1,4 @@
+import { type Conditions, computeMaxPayment } from "@mobilecoin-ts/sdk/internal";
 import { type Amount, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { TokenBalance } from "../engine.ts";
 import { SortedValues } from "./sorted-values.ts";
@@ -40,11 +41,14 @@ export class BalanceSheet {
     return this.#tokens.keys();
   }
 
-  /** Returns a token's balance, given its transaction fee and the sums over its history. */
-  balance(tokenId: bigint, fee = 0n, { spent, secreted } = { spent: 0n, secreted: 0n }): TokenBalance {
+  /** Returns a token's balance, given the network's conditions and the sums over its history. */
+  balance(
+    tokenId: bigint,
+    conditions: Conditions,
+    { spent, secreted } = { spent: 0n, secreted: 0n },
+  ): TokenBalance {
     const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
     const { unverified, unspent, pending, orphaned } = sums;
-    const payable = spendable.largest(MAX_INPUTS) - fee;
     return {
       unverified,
       unspent,
@@ -52,7 +56,7 @@ export class BalanceSheet {
       spent,
       secreted,
       orphaned,
-      maxSpendable: payable > 0n ? payable : 0n,
+      maxSpendable: computeMaxPayment(spendable.largest(MAX_INPUTS), conditions),
     };
   }
 

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { SortedValues } from "./sorted-values.ts";
 
-test("returns the sum of the largest values after any additions and removals", () => {
+test("returns the largest values after any additions and removals", () => {
   const values = fc.array(fc.bigInt({ min: 0n, max: 50n }), { minLength: 1, maxLength: 1500 });
   fc.assert(
     fc.property(values, fc.nat({ max: 20 }), fc.nat({ max: 3 }), (added, count, retained) => {
@@ -11,7 +11,7 @@ test("returns the sum of the largest values after any additions and removals", (
       const left = added.filter((_, i) => i % 4 <= retained);
       for (const [i, value] of added.entries()) if (i % 4 > retained) sorted.remove(value);
       left.sort((a, b) => Number(b - a));
-      expect(sorted.largest(count)).toBe(left.slice(0, count).reduce((sum, value) => sum + value, 0n));
+      expect(sorted.largest(count)).toEqual(left.slice(0, count));
     }),
     { numRuns: 50 },
   );

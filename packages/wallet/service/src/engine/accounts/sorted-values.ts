@@ -26,17 +26,14 @@ export class SortedValues {
     if (chunk.length === 0) this.#chunks.splice(index, 1);
   }
 
-  /** Returns the sum of the `count` largest values. */
-  largest(count: number): bigint {
-    let sum = 0n;
-    let left = count;
+  /** Returns the `count` largest values, in descending order. */
+  largest(count: number): readonly bigint[] {
+    const values: bigint[] = [];
     for (const chunk of this.#chunks) {
-      for (const value of chunk) {
-        if (left-- === 0) return sum;
-        sum += value;
-      }
+      if (values.length === count) break;
+      values.push(...chunk.slice(0, count - values.length));
     }
-    return sum;
+    return values;
   }
 
   /**

@@ -8,7 +8,14 @@ import {
   SdkError,
   type UnsignedPayment,
 } from "@mobilecoin-ts/sdk";
-import { keyImagesOf, type Tx, type TxOut, type TxPrefix, txHash } from "@mobilecoin-ts/transaction";
+import {
+  type Amount,
+  keyImagesOf,
+  type Tx,
+  type TxOut,
+  type TxPrefix,
+  txHash,
+} from "@mobilecoin-ts/transaction";
 import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { AccountListMethods, type ListSource } from "../../compat/sync-lists.ts";
 import type { Read } from "../../database/program.ts";
@@ -22,6 +29,7 @@ import type {
   ServiceAccount,
   ServiceOrder,
   SubmitOptions,
+  SweepOrder,
   TransactionLog,
   Txo,
 } from "../engine.ts";
@@ -43,6 +51,7 @@ import {
   keyOfClaim,
   keyOfTransaction,
 } from "./payment-ids.ts";
+import { requireSweepable, runSweep } from "./sweep.ts";
 import { toUnknownOutcome } from "./unknown-outcome.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
@@ -50,8 +59,10 @@ const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNe
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
-  /** Splits an account's outputs if its pool is short. It never throws. */
-  readonly refillPool: (accountId: string) => Promise<void>;
+  /** Splits an account's outputs if its pool is short, so that the `next` payment remains possible. It never throws. */
+  readonly refillPool: (accountId: string, next: readonly Amount[]) => Promise<void>;
+  /** Stops an account's splits and automatic merges until the result is disposed. */
+  readonly pausePool: (accountId: string) => Promise<Disposable>;
 }
 
 /** A payment's idempotency key, the caller's comment, and the call to the wallet. */
@@ -112,9 +123,20 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     if (!canSign(this)) throw viewOnly();
     using _hold = this.#hold(order.idempotencyKey);
     const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    if (order.inputs === undefined) await this.#context.refillPool(this.id);
+    const amounts = order.payees.map(({ amount }) => amount);
+    if (order.inputs === undefined) await this.#context.refillPool(this.id, amounts);
     return await this.#signed(idempotencyKey, comment, (wallet) =>
       wallet.pay(payees, { ...options, ...(signal && { signal }) }),
+    ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
+  }
+
+  async sweep(order: SweepOrder, { signal }: Pick<SubmitOptions, "signal"> = {}): Promise<TransactionLog> {
+    requireSweepable(this);
+    using _hold = this.#hold(order.idempotencyKey);
+    const { idempotencyKey } = await this.#walletOrder({ ...order, payees: [] });
+    using _pause = await this.#context.pausePool(this.id);
+    return await this.#logged(idempotencyKey, order.comment, (wallet) =>
+      runSweep(wallet, order, idempotencyKey, signal),
     ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
   }
 

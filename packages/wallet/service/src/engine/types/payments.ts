@@ -1,4 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import type { Quote } from "@mobilecoin-ts/sdk";
 import type { Amount, BlockIndex, Tx, TxOut } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { Page } from "./page.ts";
@@ -27,6 +28,18 @@ export interface ServiceOrder {
   /** Whether `build` should leave the transaction unsigned even if the account has a spend key. */
   readonly isUnsigned?: boolean;
   readonly authorize?: Authorize;
+}
+
+/** An order to pay an account's whole balance of one token to one address. Amounts are in smallest units. */
+export interface SweepOrder extends Pick<ServiceOrder, "idempotencyKey" | "comment"> {
+  readonly to: PublicAddress;
+  readonly tokenId: bigint;
+  /** The balance that remains after all fees. Defaults to 0. */
+  readonly reserve?: bigint;
+  /** The highest acceptable fee for each transaction. */
+  readonly maxFee?: bigint;
+  /** Receives the amount and all remaining fees before anything is sent, and rejects the sweep by throwing. */
+  readonly approve?: (quote: Quote) => Promise<void>;
 }
 
 /**

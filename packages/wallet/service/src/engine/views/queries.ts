@@ -1,6 +1,8 @@
 /** The reads that the APIs make, as programs over the tables and the accounts' unspent outputs. */
+
 import { CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { Conditions } from "@mobilecoin-ts/sdk/internal";
 import type { Listing, Read } from "../../database/program.ts";
 import { BATCH_SIZE, Window } from "../../database/table.ts";
 import type { OpenedAccount } from "../accounts/account-wallet.ts";
@@ -43,8 +45,8 @@ export interface QueryContext {
   readonly finality: FailureFinality;
   /** The accounts by id, in the order in which they were added. */
   readonly accounts: ReadonlyMap<string, OpenedAccount>;
-  /** Returns the transaction fee for each token, keyed by token id. */
-  readonly fees: () => ReadonlyMap<bigint, bigint>;
+  /** Returns the last known fee of a token, and the size of the ledger. */
+  readonly readConditions: (tokenId: bigint) => Conditions;
   /** Returns the reason why the stored funds may not be the network's, if there is one. */
   readonly findChainProblem: () => Error | undefined;
 }
@@ -92,14 +94,14 @@ export class Queries {
   balances(accountId: string): ReadonlyMap<bigint, TokenBalance> {
     this.#requireChain();
     const { txos, index } = this.account(accountId).opened;
-    return txos.balances(this.#context.fees(), index.totals);
+    return txos.balances(this.#context.readConditions, index.totals);
   }
 
   *balancesOf(accountId: string, subaddressIndex: bigint): Read<ReadonlyMap<bigint, TokenBalance>> {
     this.#requireChain();
     const { txos, index } = this.account(accountId).opened;
     const totals = yield* readTotals(this.#context.tables, index.key, subaddressIndex);
-    return txos.balances(this.#context.fees(), index.totals, { index: subaddressIndex, totals });
+    return txos.balances(this.#context.readConditions, index.totals, { index: subaddressIndex, totals });
   }
 
   *findTxo(by: TxoKey): Read<Txo | undefined> {

@@ -1,0 +1,7 @@
+export {
+  type Conditions,
+  computeMaxPayment,
+  isPoolShort,
+  type PoolSize,
+  planSplits,
+} from "./payments/plan/output-planner.ts";

@@ -1,0 +1,142 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import {
+  type Conditions,
+  computeMaxPayment,
+  MAX_VALUE,
+  type PoolOutput,
+  planMerges,
+  planSplits,
+  planSweep,
+} from "./output-planner.ts";
+
+const sum = (values: readonly bigint[]) => values.reduce((total, value) => total + value, 0n);
+const descending = (values: readonly bigint[]) => values.toSorted((a, b) => Number(b - a));
+const countSlots = (txOutCount: bigint) => Math.min(16, Number(txOutCount / 11n));
+
+/** Pays an amount as a wallet does, by planning again after each merge. Returns undefined if there is no plan. */
+function follow(values: readonly bigint[], amount: bigint, { fee, txOutCount }: Conditions) {
+  let held = descending(values);
+  const { merges } = planMerges(held, amount + fee, { fee, txOutCount }) ?? {};
+  if (merges === undefined) return undefined;
+  for (let left = merges; left > 0; left--, txOutCount += 2n) {
+    const plan = planMerges(held, amount + fee, { fee, txOutCount })!;
+    expect(plan.merges).toBe(left);
+    expect(plan.inputs).toBeLessThanOrEqual(countSlots(txOutCount));
+    expect(plan.mergeAmount).toBe(sum(held.slice(0, plan.inputs)) - fee);
+    held = descending([plan.mergeAmount, ...held.slice(plan.inputs)]);
+  }
+  expect(sum(held.slice(0, countSlots(txOutCount)))).toBeGreaterThanOrEqual(amount + fee);
+  return { merges, left: sum(held) - amount - fee };
+}
+
+describe("merging", () => {
+  const value = fc.oneof(fc.bigInt({ min: 0n, max: 9n }), fc.bigInt({ min: 0n, max: 500n }));
+  const values = fc.array(value, { maxLength: 70, size: "max" });
+  const conditions = fc.record({
+    fee: fc.bigInt({ min: 1n, max: 40n }),
+    txOutCount: fc.bigInt({ min: 5n, max: 200n }),
+  });
+
+  test("the maximum is payable by following the plan, and one unit more is not", () => {
+    fc.assert(
+      fc.property(values, conditions, (values, conditions) => {
+        const { amount, merges } = planSweep(values, conditions);
+        if (amount > 0n) expect(follow(values, amount, conditions)?.merges).toBe(merges);
+        expect(follow(values, amount + 1n, conditions)).toBeUndefined();
+        const atOnce = computeMaxPayment(values, conditions);
+        if (atOnce > 0n) expect(follow(values, atOnce, conditions)?.merges).toBe(0);
+        expect(follow(values, atOnce + 1n, conditions)?.merges).not.toBe(0);
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  test("a sweep pays the most that leaves its reserve", () => {
+    fc.assert(
+      fc.property(values, conditions, fc.bigInt({ min: 1n, max: 3000n }), (values, conditions, reserve) => {
+        const { amount, merges } = planSweep(values, conditions, reserve);
+        if (amount > 0n) {
+          const result = follow(values, amount, conditions);
+          expect(result?.merges).toBe(merges);
+          expect(result?.left).toBeGreaterThanOrEqual(reserve);
+        }
+        expect(follow(values, amount + 1n, conditions)?.left ?? 0n).toBeLessThan(reserve);
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  test("counts the outputs that each merge adds to the ledger", () => {
+    const values = Array<bigint>(6).fill(100n);
+    expect(planSweep(values, { fee: 1n, txOutCount: 41n })).toEqual({ amount: 597n, merges: 2 });
+    expect(planSweep(values, { fee: 1n, txOutCount: 42n })).toEqual({ amount: 598n, merges: 1 });
+  });
+
+  test("leaves dust, and limits the amount and its fee to 64 bits", () => {
+    const conditions = { fee: 15n, txOutCount: 1000n };
+    expect(planSweep([1000n, ...Array<bigint>(60).fill(1n)], conditions)).toEqual({
+      amount: 1000n,
+      merges: 0,
+    });
+    const huge = Array<bigint>(40).fill(MAX_VALUE / 20n);
+    expect(planSweep(huge, conditions)).toEqual({ amount: MAX_VALUE - 15n, merges: 1 });
+  });
+});
+
+describe("splitting", () => {
+  const conditions = { fee: 1n, txOutCount: 1000n };
+  const output = (value: bigint, blockIndex = 1n, isMerged = false) => ({
+    value,
+    blockIndex,
+    isMerged,
+    isFree: true,
+  });
+  const plan = (members: readonly PoolOutput[], payable: readonly bigint[] = [], outputs = 24) => {
+    const balance = sum(members.map(({ value }) => value));
+    return planSplits({ outputs, minValue: 100n, members, balance, payable }, conditions);
+  };
+
+  test("splits only outputs that are newer than an unspent merged output", () => {
+    const members = [output(5000n, 1n), output(30_000n, 2n, true), output(5000n, 2n)];
+    expect(plan(members)).toEqual([]);
+    const deposit = output(4000n, 3n);
+    expect(plan([...members, deposit]).map(({ input }) => input)).toEqual([deposit]);
+  });
+
+  test("makes smaller and fewer pieces to keep an amount payable", () => {
+    const members = Array.from({ length: 16 }, () => output(2500n));
+    expect(plan(members)).toMatchObject([{ payees: 8, amount: 277n }]);
+    expect(plan(members, [39_000n])).toMatchObject([{ payees: 8, amount: 100n }]);
+    expect(plan(members, [39_650n])).toMatchObject([{ payees: 3, amount: 100n }]);
+    expect(plan(members, [39_999n])).toEqual([]);
+    expect(plan(members, [50_000n])).toMatchObject([{ payees: 8, amount: 277n }]);
+  });
+
+  test("reaches a fixed point, and never makes a merge necessary", () => {
+    const values = fc.array(fc.bigInt({ min: 100n, max: 20_000n }), { minLength: 1, maxLength: 30 });
+    const share = fc.bigInt({ min: 0n, max: 100n });
+    fc.assert(
+      fc.property(values, share, fc.integer({ min: 2, max: 64 }), (values, share, outputs) => {
+        const payable = (computeMaxPayment(values, conditions) * share) / 100n;
+        let members: readonly PoolOutput[] = values.map((value) => output(value));
+        for (let splits = plan(members, [payable], outputs); splits.length > 0; ) {
+          const before = members.length;
+          for (const { input, payees, amount } of splits) {
+            const pieces = [
+              ...Array<bigint>(payees).fill(amount),
+              input.value - 1n - amount * BigInt(payees),
+            ];
+            members = [...members.filter((one) => one !== input), ...pieces.map((piece) => output(piece))];
+          }
+          const held = members.map(({ value }) => value);
+          expect(held.length).toBeGreaterThan(before);
+          expect(held.length).toBeLessThanOrEqual(outputs);
+          expect(held.filter((value) => value < 100n)).toEqual([]);
+          expect(computeMaxPayment(held, conditions)).toBeGreaterThanOrEqual(payable);
+          splits = plan(members, [payable], outputs);
+        }
+      }),
+    );
+  });
+});

@@ -1,0 +1,315 @@
+/**
+ * A sweep is a number of merges followed by one ordinary payment under the sweep's idempotency key. The key's lock keeps
+ * that payment from being made twice. The only state that a sweep adds is its amount, which is stored before the first
+ * merge and never changes, so a retry cannot include later deposits.
+ */
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { readU64le } from "@mobilecoin-ts/crypto";
+import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
+import { RING_SIZE } from "@mobilecoin-ts/transaction";
+import { f, message } from "@mobilecoin-ts/wire";
+import { formatTokenAmount } from "../amounts.ts";
+import { SdkError } from "../error.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { type AmountInput, amountWithToken } from "./arguments.ts";
+import type { PaymentContext } from "./context.ts";
+import { insufficientFunds, keyStoredWithOtherTerms } from "./errors.ts";
+import type { Intent } from "./intent.ts";
+import { liveAttempts, type PaymentRecord } from "./journal/state.ts";
+import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
+import { findErrorOutcome, withOutcome } from "./outcome.ts";
+import { type Payee, type PayOptions, readTarget } from "./payee.ts";
+import type { Payment } from "./payment.ts";
+import { requireRingMembers } from "./plan/mixins.ts";
+import { planSweep } from "./plan/output-planner.ts";
+import { requireAcceptableFee } from "./plan/planner.ts";
+import { createQuote, type Quote } from "./plan/quote.ts";
+import type { WaitOptions } from "./prepared-payment.ts";
+import { canonicalTerms } from "./terms.ts";
+
+export interface SweepOptions
+  extends Pick<PayOptions, "idempotencyKey" | "maxFee" | "memos">,
+    Pick<Payee, "paymentRequestId">,
+    WaitOptions {
+  /** The token to sweep. Defaults to the token of `reserve`, and otherwise to 0. */
+  readonly tokenId?: bigint;
+  /** The spendable balance that remains after all fees. Defaults to 0. Only the call that fixes the amount uses it. */
+  readonly reserve?: AmountInput;
+  /**
+   * A callback that receives the amount and all remaining fees before anything is stored or sent. Throw to stop the
+   * sweep. The call never exceeds the quote's fee or number of merges. The callback runs again for each retry of an
+   * unpaid sweep, and if the fee changes before the amount is stored. It must not wait for another sweep.
+   */
+  readonly approve?: (quote: Quote) => Promise<void> | void;
+}
+
+export interface SweepContext extends PaymentContext {
+  readonly records: WalletRecords;
+  readonly createIntent: (payee: Payee, options: PayOptions) => Intent;
+  /** Throws if the wallet cannot sign, or its signer has failed to verify some outputs of the token. */
+  readonly requireSigner: (tokenId: bigint) => void;
+}
+
+/** The options of `pay` that would restrict or change a sweep's funds. Ignoring one could move more than intended. */
+const UNSUPPORTED = ["amount", "from", "inputs", "maxInputValue", "changeTo", "fee", "authorize"];
+
+/** The record kind for the amount of a sweep. The record's id is the idempotency key. */
+const SWEEP = "sweep";
+
+const sweepCodec = message<{ readonly amount: bigint; readonly terms: string }>("Sweep", {
+  amount: f.uint64(1),
+  terms: f.string(2),
+});
+
+/** Implements `OpenWallet.sweep`. Sweeps run one at a time, so that two of them never count the same funds. */
+export class Sweeps {
+  readonly #core: SweepContext;
+  readonly #queue = new TaskQueue();
+  /** The idempotency key of each call that is running or queued. */
+  readonly #calls: string[] = [];
+
+  constructor(core: SweepContext) {
+    this.#core = core;
+  }
+
+  async run(to: PublicAddress | string, options: SweepOptions, id: string): Promise<Payment> {
+    const sweep = new Sweep(this.#core, to, { ...options, idempotencyKey: id });
+    this.#calls.push(id);
+    let hasStarted = false;
+    const result = this.#queue.run(async () => {
+      hasStarted = true;
+      try {
+        return await sweep.run();
+      } finally {
+        this.#calls.splice(this.#calls.indexOf(id), 1);
+      }
+    });
+    try {
+      // A sweep that has started observes the signal itself, because it may be storing a transaction.
+      return await abortable(result, options.signal).catch((error: unknown) =>
+        hasStarted ? result : Promise.reject(error),
+      );
+    } catch (error) {
+      // A queued call with the same key may still make the payment.
+      const isRequested = error instanceof SdkError && this.#calls.includes(id);
+      throw isRequested ? withOutcome(error, { outcome: "unknown", idempotencyKey: id }) : error;
+    }
+  }
+}
+
+/** One call of `OpenWallet.sweep`. */
+class Sweep {
+  readonly #core: SweepContext;
+  readonly #to: PublicAddress | string;
+  readonly #options: SweepOptions;
+  readonly #tokenId: bigint;
+  readonly #reserve: bigint;
+  /** The intent for the smallest amount. It validates the arguments, and checks the key if there is nothing to sweep. */
+  readonly #probe: Intent;
+
+  /** @throws SdkError `InvalidPayment`; AccountError if a code cannot be decoded. */
+  constructor(core: SweepContext, to: PublicAddress | string, options: SweepOptions) {
+    const unsupported = UNSUPPORTED.find((name) => Reflect.get(options, name) !== undefined);
+    if (unsupported !== undefined) {
+      const problem = `a sweep spends from the whole account at the network's fee, so it does not accept \`${unsupported}\``;
+      throw new SdkError("InvalidPayment", `${problem}; use \`pay\` instead`);
+    }
+    if (typeof to === "string" && readTarget(to).value !== undefined)
+      throw new SdkError(
+        "InvalidPayment",
+        "this payment request has an amount; use `pay` instead of a sweep",
+      );
+    const { value, tokenId } = amountWithToken(options.reserve ?? 0n, options.tokenId);
+    this.#core = core;
+    this.#to = to;
+    this.#options = options;
+    this.#tokenId = tokenId;
+    this.#reserve = value;
+    this.#probe = this.#createIntent(1n);
+  }
+
+  async run(): Promise<Payment> {
+    this.#options.signal?.throwIfAborted();
+    const { pipeline, pay } = this.#core;
+    let quote: Quote | undefined;
+    while (quote === undefined) {
+      const intent = await this.#findFixed();
+      if (intent === undefined) quote = await this.#fixAmount();
+      else {
+        await pipeline.drafter.refresh(this.#options.signal);
+        if ((await this.#checkKey(intent)).state.kind === "paid") return pay(intent, this.#options);
+        quote = await this.#approve(await this.#quoteFixed(intent));
+      }
+    }
+    const intent = { ...this.#createIntent(quote.amount), maxFee: quote.fee };
+    await this.#merge(intent, quote.merges);
+    return pay(intent, this.#options);
+  }
+
+  #createIntent(value: bigint): Intent {
+    const { paymentRequestId } = this.#options;
+    const amount = { value, tokenId: this.#tokenId };
+    const payee = { to: this.#to, amount, ...(paymentRequestId !== undefined && { paymentRequestId }) };
+    return this.#core.createIntent(payee, this.#options);
+  }
+
+  /**
+   * Returns the intent with the amount that an earlier call has fixed for the key, if there is one.
+   *
+   * @throws SdkError `IdempotencyKeyReused`.
+   */
+  async #findFixed(): Promise<Intent | undefined> {
+    const { records, pipeline } = this.#core;
+    const bytes = await records.get(SWEEP, this.#probe.id);
+    if (bytes === undefined) {
+      const { terms } = (await pipeline.journal.find(this.#probe.id)) ?? {};
+      if (terms !== undefined && terms.purpose !== "pay") throw keyStoredWithOtherTerms();
+      return terms && this.#createIntent(terms.amount);
+    }
+    const stored = sweepCodec.decode(bytes);
+    const intent = this.#createIntent(stored.amount);
+    if (canonicalTerms(intent.terms) === stored.terms) return intent;
+    const problem = "the idempotency key belongs to a sweep with a different payee or token";
+    throw new SdkError("IdempotencyKeyReused", `${problem}; use a new key for each sweep`, {
+      data: { outcome: "unpaid" },
+    });
+  }
+
+  /** Quotes the balance, and stores the amount once it is approved. Returns undefined if the quote became outdated. */
+  async #fixAmount(): Promise<Quote | undefined> {
+    const { pipeline, records, source } = this.#core;
+    const { drafter, planner } = pipeline;
+    const tokenId = this.#tokenId;
+    // The balance includes the change of pending payments.
+    await waitForPending(this.#core, (terms) => terms.tokenId === tokenId, this.#options);
+    const { blockCount, conditions, values } = await drafter.exclusively(
+      async () => ({
+        blockCount: source.outputs.blockCount,
+        conditions: await planner.readConditions(tokenId),
+        values: planner.available(tokenId).map(({ amount }) => amount.value),
+      }),
+      this.#options.signal,
+    );
+    if ((await this.#findFixed()) !== undefined) return undefined;
+    const { fee, txOutCount } = conditions;
+    const { amount, merges } = planSweep(values, conditions, this.#reserve);
+    const intent = amount === 0n ? this.#probe : this.#createIntent(amount);
+    if ((await this.#checkKey(intent)).state.kind !== "new") return undefined;
+    this.#core.requireSigner(tokenId);
+    if (amount === 0n) {
+      if (values.length > 0) requireRingMembers(RING_SIZE, txOutCount);
+      const problem = `nothing remains to sweep after the fee${this.#reserve > 0n ? " and the reserve" : ""}`;
+      const error = insufficientFunds(problem, { tokenId, amount, fee }, values);
+      throw planner.explainShortfall(error, intent, blockCount);
+    }
+    const quote = await this.#approve(createQuote({ tokenId, amount, fee, merges }));
+    if ((await planner.readConditions(tokenId)).fee !== fee) return undefined;
+    this.#options.signal?.throwIfAborted();
+    const terms = canonicalTerms(intent.terms);
+    const own = sweepCodec.encode({ amount, terms });
+    const stored = await records.update(SWEEP, intent.id, (current) => current ?? own);
+    // Another process may have fixed a different amount first.
+    return sweepCodec.decode(stored ?? own).terms === terms ? quote : undefined;
+  }
+
+  /** Returns the remaining cost of a sweep whose amount is fixed. */
+  async #quoteFixed(intent: Intent): Promise<Quote> {
+    const { journal, planner } = this.#core.pipeline;
+    const { tokenId, amount } = intent.terms;
+    const next = await this.#findNextMerge(intent);
+    if (next !== undefined) return createQuote({ tokenId, amount, fee: next.fee, merges: next.stepsLeft });
+    // An earlier transaction can still land with the fee that it was built with.
+    let { fee } = await planner.readConditions(tokenId);
+    for (const { built } of liveAttempts(await journal.findOrNew(intent)))
+      if (built.fee > fee) fee = built.fee;
+    return createQuote({ tokenId, amount, fee, merges: 0 });
+  }
+
+  async #approve(quote: Quote): Promise<Quote> {
+    const { approve, signal } = this.#options;
+    requireAcceptableFee(quote.fee, this.#probe);
+    await abortable(Promise.resolve(approve?.({ ...quote })), signal);
+    return quote;
+  }
+
+  /** Merges outputs until one transaction can pay the intent. At most `approved` of this call's merges land. */
+  async #merge(intent: Intent, approved: number): Promise<void> {
+    const { pipeline, pay, random } = this.#core;
+    const defragId = readU64le(random(8));
+    for (let remaining = approved; ; ) {
+      const next = await this.#findNextMerge(intent, remaining);
+      if (next === undefined) return;
+      try {
+        const { id } = await pay(mergeIntent(this.#core, next, defragId), this.#options);
+        if ((await pipeline.ended(id, this.#options)).state.kind !== "void") remaining--;
+      } catch (error) {
+        // If another payment has taken an input, the merge is planned again.
+        if (!(error instanceof SdkError && error.is("SpentByAnotherPayment"))) throw error;
+      }
+    }
+  }
+
+  /**
+   * Returns the next merge, or undefined if the payment needs none. Waits for pending payments that hold needed funds.
+   *
+   * @throws SdkError `InsufficientFunds`, `FeeTooHigh`, or `WouldNeedDefragmentation` if more than `maxMerges` are needed.
+   */
+  async #findNextMerge(intent: Intent, maxMerges = Number.POSITIVE_INFINITY): Promise<NextMerge | undefined> {
+    const { pipeline } = this.#core;
+    const { tokenId, amount } = intent.terms;
+    const limits = { maxFee: intent.maxFee, signal: this.#options.signal, isCheapest: true };
+    while (needsInputs(await pipeline.journal.findOrNew(intent))) {
+      await waitForPending(
+        this.#core,
+        (terms) => terms.purpose === "merge" && terms.tokenId === tokenId,
+        this.#options,
+      );
+      const plan = await planMerge(this.#core, { amount, tokenId }, limits)
+        .then((next) => ({ next: requireApproved(next, maxMerges) }))
+        .catch((error: unknown) => ({ error, blocker: pipeline.drafter.blockerOf(intent, error) }));
+      // The check follows the plan's sync, because another process or device may have made the payment with the funds.
+      if (!needsInputs(await this.#checkKey(intent))) break;
+      if ("next" in plan) return plan.next;
+      if (plan.blocker === undefined) throw explainFixedAmount(plan.error, intent);
+      await pipeline.ended(plan.blocker, this.#options);
+    }
+    return undefined;
+  }
+
+  /** Works like `Drafter.check`, but does not claim that a sweep is unpaid if its key has paid another amount. */
+  async #checkKey(intent: Intent): Promise<PaymentRecord> {
+    const { drafter, journal } = this.#core.pipeline;
+    try {
+      return await drafter.check(intent);
+    } catch (cause) {
+      const isReused = cause instanceof SdkError && cause.is("IdempotencyKeyReused");
+      if (!isReused || findErrorOutcome(cause) || (await journal.find(intent.id))) throw cause;
+      throw new SdkError(
+        "IdempotencyKeyReused",
+        "the idempotency key was already used for a payment that is in the ledger but not in this store, so this call " +
+          "sent no payment; it may be this sweep, made with another balance, so check the account's history before you use a new key",
+        { cause, data: { outcome: "unknown" } },
+      );
+    }
+  }
+}
+
+function needsInputs({ state: { kind } }: PaymentRecord): boolean {
+  return kind === "new" || kind === "void";
+}
+
+function requireApproved(next: NextMerge | undefined, maxMerges: number): NextMerge | undefined {
+  if (next === undefined || next.stepsLeft <= maxMerges) return next;
+  const { tokenId, stepsLeft: merges, amount, fee } = next;
+  throw new SdkError(
+    "WouldNeedDefragmentation",
+    `the account's outputs have changed, so the sweep needs ${merges} more merges instead of ${maxMerges}; repeat it with the same idempotency key`,
+    { data: { tokenId, merges, mergeAmount: amount - fee, mergeFee: fee } },
+  );
+}
+
+function explainFixedAmount(error: unknown, { terms: { amount, tokenId } }: Intent): unknown {
+  if (!(error instanceof SdkError && error.is("InsufficientFunds"))) return error;
+  const advice = `the idempotency key is bound to ${formatTokenAmount(amount, tokenId)}, so add funds, or sweep the current balance with a new key`;
+  return new SdkError("InsufficientFunds", `${error.message}; ${advice}`, { data: error.data });
+}

@@ -1,0 +1,36 @@
+import type { OpenWallet, Payment } from "@mobilecoin-ts/sdk";
+import type { ServiceAccount, SweepOrder } from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+
+/** Checks that an account can be swept. @throws WalletServiceError `ViewOnly`, `SpendSubaddressRequired`. */
+export function requireSweepable(account: Pick<ServiceAccount, "kind" | "requiresSpendSubaddress">): void {
+  if (account.kind !== "full") {
+    throw new WalletServiceError(
+      "ViewOnly",
+      "a sweep needs the account's spend key, which this service does not have; pay at most max_spendable instead",
+    );
+  }
+  if (account.requiresSpendSubaddress) {
+    throw new WalletServiceError(
+      "SpendSubaddressRequired",
+      "this account pays from one subaddress at a time, but a sweep spends from all of them; pay from each subaddress, or call `set_require_spend_subaddress` to remove the requirement",
+    );
+  }
+}
+
+/** Runs a sweep order with the SDK's wallet. Throws the same errors as `OpenWallet.sweep`. */
+export function runSweep(
+  wallet: OpenWallet,
+  { to, tokenId, reserve, maxFee, approve }: SweepOrder,
+  idempotencyKey: string,
+  signal: AbortSignal | undefined,
+): Promise<Payment> {
+  return wallet.sweep(to, {
+    idempotencyKey,
+    tokenId,
+    ...(reserve !== undefined && { reserve }),
+    ...(maxFee !== undefined && { maxFee }),
+    ...(approve && { approve }),
+    ...(signal && { signal }),
+  });
+}
