@@ -54,6 +54,10 @@ test("a callback's error and a signal's reason are thrown unchanged, and have an
   await expect(wallet.pay(invoice, { ...key, authorize: () => Promise.reject(denied) })).rejects.toBe(denied);
   const copy = unpackError(packError(denied, String), String);
   expect(readOutcome(copy)).toEqual({ outcome: "unpaid", idempotencyKey: "order-1" });
+  ledger.fate = "rejected";
+  await outcomeOf(wallet.pay(invoice, key));
+  const retry = wallet.pay(invoice, { ...key, authorize: () => Promise.reject(denied) });
+  expect(await outcomeOf(retry)).toEqual({ outcome: "unknown", idempotencyKey: "order-1" });
 
   const signal = AbortSignal.abort(new SdkError("OutcomeUnknown", "stopped"));
   await expect(wallet.pay(invoice, { ...key, signal })).rejects.toBe(signal.reason);

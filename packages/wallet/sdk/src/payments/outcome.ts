@@ -52,7 +52,7 @@ const attached = new WeakMap<object, ErrorOutcome>();
 
 /**
  * Returns what the error of a spending call, or of `Payment.confirmed`, means for its payment. The outcome is `unknown`
- * if the error does not show it. An `SdkError` also has both fields in its `data`.
+ * if the error does not show it. An `SdkError` from an `OpenWallet` also has both fields in its `data`.
  *
  * @example
  * ```ts
@@ -73,7 +73,12 @@ export function readOutcome(error: unknown): ErrorOutcome {
 /** Works like `readOutcome`, but returns undefined if the error has no outcome. */
 export function findErrorOutcome(error: unknown): ErrorOutcome | undefined {
   if (typeof error !== "object" || error === null) return undefined;
-  if (attached.has(error) || !(error instanceof SdkError)) return attached.get(error);
+  return attached.get(error) ?? findStatedOutcome(error);
+}
+
+/** Returns the outcome in an error's `data`. Unlike an attached outcome, it never belongs to an earlier call. */
+export function findStatedOutcome(error: unknown): ErrorOutcome | undefined {
+  if (!(error instanceof SdkError)) return undefined;
   const { outcome, idempotencyKey } = error.data;
   if (outcome !== "paid" && outcome !== "unknown" && outcome !== "unpaid") return undefined;
   return { outcome, idempotencyKey: typeof idempotencyKey === "string" ? idempotencyKey : undefined };

@@ -1,6 +1,6 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Journal } from "./journal/journal.ts";
-import { attachOutcome, type ErrorOutcome, findErrorOutcome, findOutcome, withOutcome } from "./outcome.ts";
+import { attachOutcome, type ErrorOutcome, findOutcome, findStatedOutcome, withOutcome } from "./outcome.ts";
 import type { Tracker } from "./submit/tracker.ts";
 
 /** The payment of a spending call. */
@@ -47,7 +47,7 @@ async function examineFailure(
     return { outcome: isInvalid ? "unpaid" : "unknown", idempotencyKey: undefined };
   }
   // An error states its own outcome if the journal's record does not describe the request.
-  const stated = findErrorOutcome(error);
+  const stated = findStatedOutcome(error);
   if (stated !== undefined && (stated.idempotencyKey ?? id) === id)
     return { outcome: stated.outcome, idempotencyKey: id };
   const outcome = await journal.find(id).then(

@@ -7,7 +7,7 @@ import { isGift } from "../gifts/gift.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { amountWithToken, readValue } from "../payments/arguments.ts";
 import { historyMemos, type Intent } from "../payments/intent.ts";
-import { findOutcome, withOutcome } from "../payments/outcome.ts";
+import { attachOutcome, findOutcome } from "../payments/outcome.ts";
 import { Pipeline } from "../payments/pipeline.ts";
 import type {
   PaymentOptions,
@@ -218,7 +218,7 @@ export class Wallet {
       if (signal?.aborted && error === signal.reason) throw error;
       // A journal without a store forgets a payment once it has ended.
       const record = journal.open.get(submission.id) ?? submission.state.record;
-      throw withOutcome(error, {
+      throw attachOutcome(error, {
         outcome: record ? findOutcome(record) : "unpaid",
         idempotencyKey: undefined,
       });
