@@ -7,7 +7,7 @@ import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 const chromiumPath = findChromium();
 
 test.skipIf(chromiumPath === undefined)(
-  "sends a fiat amount to another of the user's accounts, behind the password threshold",
+  "sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment",
   async () => {
     await using apps = await RunningApps.start(chromiumPath ?? "");
     const visitor = await apps.newVisitor({ serviceWorkers: "block" });
@@ -71,6 +71,26 @@ test.skipIf(chromiumPath === undefined)(
     await password.fill(PASSWORD);
     await password.press("Enter");
     await page.locator("[data-status=confirmed]").waitFor();
+
+    // The network never receives this payment, and receives its cancellation only after a reload.
+    const proposals = /\/ClientTxPropose$/;
+    await visitor.route(proposals, (route) => route.abort());
+    await wallet.review(address, "1");
+    await wallet.confirm();
+    await wallet.waitForStatus("pending", "delayed");
+    await button("Cancel payment").click();
+    const sheet = page.getByRole("dialog");
+    await sheet.getByText("0.0004").first().waitFor();
+    await sheet.getByRole("button", { name: "Cancel payment" }).click();
+    await wallet.waitForStatus("canceling");
+    await page.reload();
+    await wallet.unlock();
+    await wallet.waitForStatus("canceling");
+    await visitor.unroute(proposals);
+    await wallet.waitForStatus("canceled");
+    await button("Done").click();
+    await page.getByText("Payment canceled").waitFor();
+    await page.locator(".outbox-item").waitFor({ state: "detached" });
 
     // Unlike the preset, a custom source needs a reload.
     await wallet.go("/settings/rates");

@@ -41,6 +41,7 @@ test.each<[string, Evidence]>([
   ["was paid 2 times", { ...paid, coins: [...paid.coins, coin("bob", MOB, 3)] }],
   ["shown as confirmed", after(unpaid, shows("confirmed"))],
   ["shown as failed", after(paid, shows("failed"))],
+  ["shown as canceled", after(paid, shows("canceled"))],
   ["shown as not sent", { ...paid, events: unpaid.events }],
   ["without the user's confirmation", { ...paid, events: [start] }],
   ["stored without", { ...unpaid, events: [start, shows("notSent")] }],

@@ -120,6 +120,7 @@ function* checkPayment({ intent, events, blocks, id }: Outcome, views: readonly 
   if (blocks.length > 1) yield `was paid ${blocks.length} times`;
   if (wasShown("confirmed") && !isPaid) yield "was shown as confirmed, but is not in the ledger";
   if (wasShown("failed") && isPaid) yield "was shown as failed, but is in the ledger";
+  if (wasShown("canceled") && isPaid) yield "was shown as canceled, but is in the ledger";
   if (lastSend === undefined) {
     if (isPaid) yield "was paid without the user's confirmation";
     if (id !== undefined) yield "was stored without the user's confirmation";

@@ -18,6 +18,7 @@ const ICONS: Readonly<Record<HistoryEntry["category"], IconName>> = {
   giftReceived: "gift",
   swapped: "swap",
   offerCanceled: "swap",
+  paymentCanceled: "close",
   fee: "token",
 };
 

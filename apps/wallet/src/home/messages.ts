@@ -107,6 +107,7 @@ export const messages = defineMessages("home", {
     giftCanceled: "Gift canceled",
     giftReceived: "Gift received",
     swapped: "Swapped",
+    paymentCanceled: "Payment canceled",
     offerCanceled: "Swap offer canceled",
     fee: "Network fee",
   },

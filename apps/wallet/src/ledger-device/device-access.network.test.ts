@@ -5,7 +5,7 @@ import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { expect, test, vi } from "vitest";
 import { failureReasonOf } from "../pay/failure.ts";
 import { Merging } from "../pay/merging.ts";
-import { paymentSpend } from "../pay/spend/payment-spend.ts";
+import { cancelPaymentSpend, paymentSpend } from "../pay/spend/payment-spend.ts";
 import { SpendReview } from "../pay/spend/spend-review.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { PASSWORD, TestBrowser } from "../session/testing/test-browser.ts";
@@ -57,6 +57,21 @@ async function openAccount(values: readonly bigint[] = [3n * MOB], request: Devi
   };
   return { ...account, mnemonic, session, ledger, device, port, access, fund, pay, balance };
 }
+
+test("the device signs the cancellation of a pending payment", async () => {
+  const account = await openAccount();
+  const { ledger, view, pay, access } = account;
+  ledger.fate = "forgotten";
+  await pay();
+  const review = new SpendReview(cancelPaymentSpend({ ...account, device: access }, view.value.outbox[0]!));
+  await review.quote();
+  expect(await review.confirm(review.state.value)).toBeDefined();
+  ledger.fates.push("appended");
+  await ledger.propose(ledger.proposed.at(-1)!);
+  await expect
+    .poll(() => account.refresh().then(() => view.value.outbox))
+    .toMatchObject([{ isCancelled: true }]);
+});
 
 test("a device failure sends and reserves nothing, and a retry pays once", async () => {
   const { device, port, access, ledger, view, pay, balance } = await openAccount();

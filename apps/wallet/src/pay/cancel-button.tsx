@@ -3,6 +3,7 @@ import { Button } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import type { Spend } from "./spend/spend-review.ts";
 import { SpendSheet } from "./spend/spend-sheet.tsx";
+import { openStatus } from "./spend/use-spend-review.ts";
 
 export interface CancelButtonProps {
   /** The text of the button and its review. */
@@ -10,14 +11,16 @@ export interface CancelButtonProps {
   readonly spend: Spend;
   /** The amount that returns to the balance, before the fee. */
   readonly receives?: Amount;
+  /** Whether the button fills its row. The default is true. */
+  readonly full?: boolean;
 }
 
-/** Renders a button that cancels a gift or swap offer after a review. */
-export function CancelButton({ text, spend, receives }: CancelButtonProps) {
+/** Renders a button that cancels a payment, a gift or a swap offer after a review. */
+export function CancelButton({ text, spend, receives, full = true }: CancelButtonProps) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button full onClick={() => setOpen(true)}>
+      <Button full={full} onClick={() => setOpen(true)}>
         {text.label}
       </Button>
       {isOpen && (
@@ -29,6 +32,7 @@ export function CancelButton({ text, spend, receives }: CancelButtonProps) {
           failed={text.failed}
           isClick
           onClose={() => setOpen(false)}
+          onSent={(id) => (id === undefined ? setOpen(false) : openStatus(id))}
         >
           <p>{text.details}</p>
         </SpendSheet>

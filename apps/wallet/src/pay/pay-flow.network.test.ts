@@ -13,7 +13,7 @@ import { PayFlow } from "./pay-flow.ts";
 import { BURN, understand } from "./payee.ts";
 import { sendTracked } from "./spend/journaled.ts";
 import { cancelOfferSpend, giftSpend, swapSpend } from "./spend/link-spends.ts";
-import { resendSpend, type Spender } from "./spend/payment-spend.ts";
+import { cancelPaymentSpend, resendSpend, type Spender } from "./spend/payment-spend.ts";
 import { type Spend, SpendReview } from "./spend/spend-review.ts";
 
 const MOB = 10n ** 12n;
@@ -179,7 +179,7 @@ test("a resend neither pays a fee above its review nor revives a canceled paymen
   await tab.wallet.transaction(first.id);
   await tab.wallet.discard(first.id);
   await confirm(await open(resendSpend(tab, rebuilt)));
-  expect([tab.status(first.id), ledger.proposed]).toEqual(["canceled", []]);
+  expect([tab.status(first.id), ledger.proposed]).toEqual(["stopped", []]);
 });
 
 test("after a fee rise, a stored transaction stays unsent, and a swap that yields nothing is blocked", async () => {
@@ -200,15 +200,61 @@ test("after a fee rise, a stored transaction stays unsent, and a swap that yield
 });
 
 test("a canceled transaction that left the wallet is listed until the ledger decides, and never fails", async () => {
-  const { wallet, payments, view, review, refresh, code } = await openTab();
+  const { wallet, payments, view, review, refresh, code, status } = await openTab();
   const { id } = await wallet.prepare({ to: code, amount: MOB });
   await wallet.transaction(id);
-  await payments.cancel(id);
-  expect(view.value.outbox).toMatchObject([{ status: { state: "abandoned" } }]);
+  await payments.read(id);
+  expect(status(id)).toBe("ready");
+  await payments.discard(id);
+  expect([status(id), view.value.outbox.length]).toEqual(["stopped", 1]);
   await confirm(await review());
-  await expect.poll(() => refresh().then(() => view.value.payments.get(id)?.status.state)).toBe("void");
-  expect(view.value.payments.get(id)?.status).toEqual({ state: "void", reason: "discarded" });
+  await expect.poll(() => refresh().then(() => status(id))).toBe("canceled");
   expect(view.value.outbox.map((payment) => payment.id)).not.toContain(id);
+});
+
+test.each([
+  ["forgotten", "cancellation", "canceled", ["paymentCanceled", "received"]],
+  ["rejected", "payment", "tooLate", ["selfTransfer", "received"]],
+] as const)(
+  "after a %s payment is canceled and the %s lands, every tab shows %s",
+  async (fate, winner, result, categories) => {
+    const [tab, other] = [await openTab(), await openTab()];
+    ledger.fate = fate;
+    const id = await confirm(await tab.review());
+    await expect.poll(() => tab.payments.attempts.value.get(id)?.isRunning).toBe(false);
+    ledger.fate = "forgotten";
+    const review = await open(cancelPaymentSpend(tab, { id, tokenId: 0n }));
+    expect(review.state.value).toMatchObject({ is: "ready", cost: { fee: ledger.minimumFees.get(0n) } });
+    await confirm(review);
+    await expect.poll(() => [tab.status(id), other.status(id)]).toEqual(["canceling", "canceling"]);
+    await tab.session.lock();
+
+    const reloaded = await openTab();
+    const listOutbox = () => reloaded.view.value.outbox.map((payment) => reloaded.status(payment.id));
+    await reloaded.payments.dismiss(id);
+    expect(listOutbox()).toEqual(["canceling"]);
+    ledger.fates.push("appended");
+    await ledger.propose(ledger.proposed.at(winner === "payment" ? 0 : -1)!);
+    await expect.poll(() => reloaded.refresh().then(listOutbox)).toEqual([result]);
+    await reloaded.payments.dismiss(id);
+    expect(listOutbox()).toEqual([]);
+
+    // A device without the journal has only the memos.
+    const { session } = await new TestBrowser(ledger, browser.words).openTab();
+    for (const { refresh, view } of winner === "payment" ? [reloaded] : [reloaded, session.account.value]) {
+      await refresh();
+      expect(view.value.history.map(({ category }) => category)).toEqual(categories);
+      expect(view.value.madeElsewhere).toEqual([]);
+    }
+  },
+);
+
+test("a cancellation that finds its payment in the ledger is too late", async () => {
+  const tab = await openTab();
+  const id = await confirm(await tab.review());
+  await expect.poll(() => tab.status(id)).toBe("confirmed");
+  await confirm(await open(cancelPaymentSpend(tab, { id, tokenId: 0n })));
+  expect([tab.status(id), ledger.proposed.length]).toEqual(["tooLate", 1]);
 });
 
 test.each([

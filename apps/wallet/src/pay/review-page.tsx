@@ -26,8 +26,6 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
   const token = tokenOf(network, order.tokenId);
   const amount = amountText(order.amount, token);
   const { isBurn } = order.payee;
-  // If the worker or the store failed, the page cannot know whether the journal has the payment.
-  const isUncertain = state.is === "failed" && (state.reason === "unexpected" || state.reason === "storage");
   const outcome =
     state.is === "failed" && review.wasConfirmed && !isLedgerDevice
       ? { "data-payment-id": order.id, "data-status": "error" }
@@ -50,7 +48,7 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
       <ReviewFacts
         review={review}
         pays={{ value: order.amount, tokenId: order.tokenId, isToSelf: order.payee.address === code }}
-        failed={isUncertain ? messages.actionFailed : deviceMessages.notSent}
+        failed={(review.outcome ?? "unpaid") === "unpaid" ? deviceMessages.notSent : messages.actionFailed}
         facts={[
           order.redemption.trim() === "" ? undefined : { name: messages.redemption, value: order.redemption },
           order.note === "" ? undefined : { name: messages.note, value: order.note },

@@ -1,6 +1,7 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { amount, LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
+import { isDismissible } from "../session/payment-journal.ts";
 import { messages } from "./messages.ts";
 import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
 import type { SpendIntent } from "./spend-intents.ts";
@@ -20,7 +21,9 @@ export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) 
   const view = useAccount().view.value;
   const earlier = new Set([
     ...useUnjournaled().filter(({ id, isRunning }) => isRunning && id !== order?.id),
-    ...view.outbox.filter(({ status }) => status.state !== "void"),
+    // Dismissing a payment does not stop it from being confirmed.
+    ...[...view.payments.values()].filter(({ id, outcome }) => outcome === "unknown" && id !== order?.id),
+    ...view.outbox.filter((payment) => !isDismissible(payment)),
     ...listUnsynced(view),
     ...(order === undefined ? [] : listRecentlyPaid(view, order, Date.now())),
   ]);

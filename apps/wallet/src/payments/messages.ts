@@ -28,6 +28,10 @@ export const messages = defineMessages("payments", {
     pending: "Pending",
     delayed: "Taking longer than usual",
     rejected: "Rejected by the network",
+    ready: "Ready to send",
+    stopped: "Stopped, but may still go through",
+    canceling: "Canceling",
+    tooLate: "Too late: paid",
     canceled: "Canceled",
     confirmed: "Confirmed",
     failed: "Failed",
@@ -44,7 +48,16 @@ export const messages = defineMessages("payments", {
       "The network hasn’t confirmed this payment yet. It may still go through, so don’t send it again. The wallet keeps trying while it’s open.",
     rejected:
       "This payment is unlikely to go through, but that isn’t certain until it expires. You can safely try again here: it will never be paid twice.",
-    canceled:
+    ready:
+      "A copy of this transaction exists outside the wallet, so it could be confirmed even if you don’t send it. You can safely send it here: it will never be paid twice.",
+    canceling:
+      "The payment may still go through until the network confirms the cancellation, so don’t send it again yet.",
+    canceled: "You canceled this payment, and the recipient wasn’t paid. To pay them, start a new payment.",
+    tooLate:
+      "The payment was confirmed before it could be canceled, so the recipient was paid. You weren’t charged for the cancellation.",
+    exported:
+      "Sign this payment on your offline device. Once it’s signed, anyone who has the signed file can send it.",
+    stopped:
       "The wallet won’t send this payment. If an earlier attempt reached the network, it could still be confirmed, and would then appear in your activity.",
     unknown:
       "The wallet can’t tell whether this payment went through. Check your activity before you send it again.",
@@ -74,6 +87,10 @@ export const messages = defineMessages("payments", {
   review: "Review",
   holdToSend: "Hold to send",
   cancel: "Cancel payment",
+  cancelTitle: "Cancel this payment?",
+  cancelDetails:
+    "This payment may already be on its way. If the network confirms the cancellation first, you pay only this fee. Otherwise, the recipient is paid and the cancellation costs nothing.",
+  cancellationFailed: "The cancellation hasn’t gone through.",
   cancelFailed: "Couldn’t cancel this payment. Check its status.",
   dismiss: "Dismiss",
   dismissFailed: "Couldn’t save this change. Try again.",

@@ -5,20 +5,32 @@ import { messages } from "./messages.ts";
 import { IntentStatus, PaymentStatus } from "./payment-status.tsx";
 import { listUnsynced } from "./recent-payments.ts";
 import type { SpendIntent } from "./spend-intents.ts";
+import { type Status, statusOf } from "./status.ts";
 import { useUnjournaled } from "./use-intents.ts";
 import { usePayee } from "./use-payee.ts";
 import "./outbox.css";
 
 type Item = PagePayment | SpendIntent;
 
+const IN_PROGRESS: readonly Status[] = [
+  "sending",
+  "waiting",
+  "pending",
+  "delayed",
+  "unsigned",
+  "canceling",
+  "confirmed",
+];
+
 /** Lists each spend from the user's confirmation until the history has it, and separately those that have stopped. */
 export function Outbox({ view }: { readonly view: AccountView }) {
   const { payments } = useAccount();
-  const items = [...listUnsynced(view), ...view.outbox, ...useUnjournaled()];
+  const items = [...new Set([...listUnsynced(view), ...view.outbox, ...useUnjournaled()])];
   const isInProgress = (item: Item) =>
     "status" in item
-      ? ["waiting", "underWay", "unsigned", "paid"].includes(item.status.state) ||
-        payments.attempts.value.get(item.id)?.isRunning
+      ? IN_PROGRESS.includes(
+          statusOf(item, payments.attempts.value.get(item.id), view.syncStatus, Date.now()),
+        )
       : item.isRunning;
   const stopped = items.filter((item) => !isInProgress(item));
   const renderSection = (title: string, listed: readonly Item[]) =>

@@ -1,10 +1,11 @@
 import { Button, Icon, type IconName, LinkButton, number, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { CancelButton } from "../pay/cancel-button.tsx";
 import { failureReasonOf } from "../pay/failure.ts";
 import { messages as payMessages } from "../pay/messages.ts";
-import { resendSpend } from "../pay/spend/payment-spend.ts";
+import { cancelPaymentSpend, resendSpend } from "../pay/spend/payment-spend.ts";
 import { ConfirmButton, ReviewFacts } from "../pay/spend/review-parts.tsx";
-import { useSpendReview } from "../pay/spend/use-spend-review.ts";
+import { useSpender, useSpendReview } from "../pay/spend/use-spend-review.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "./amounts.ts";
@@ -21,13 +22,20 @@ const ICONS: Readonly<Record<Status, IconName>> = {
   pending: "clock",
   delayed: "clock",
   unsigned: "clock",
+  canceling: "clock",
   confirmed: "check",
+  tooLate: "warning",
+  ready: "warning",
+  stopped: "warning",
   notSent: "warning",
   rejected: "warning",
   unknown: "warning",
   failed: "warning",
   canceled: "close",
 };
+
+/** The statuses in which canceling takes a transaction. */
+const CANCELABLE: readonly Status[] = ["pending", "delayed", "rejected", "stopped"];
 
 export interface PaymentStatusProps {
   readonly payment: PagePayment;
@@ -47,20 +55,19 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   const canExpire =
     view.value.asOf !== undefined &&
     tombstoneBlock !== undefined &&
-    ["delayed", "rejected", "canceled"].includes(status);
+    ["delayed", "rejected", "stopped"].includes(status);
   const blocksLeft = (tombstoneBlock ?? 0n) - 1n - (view.value.blockIndex ?? 0n);
   const isInterrupted = payment.status.state === "void" && payment.status.reason === "interrupted";
   const reason =
-    attempt?.error !== undefined && (status === "notSent" || isInterrupted)
+    attempt?.error !== undefined && (status === "notSent" || status === "ready" || isInterrupted)
       ? failureReasonOf(attempt.error)
       : undefined;
-  // A payment that the user canceled did not fail.
-  const shown =
-    payment.status.state === "void" && payment.status.reason === "discarded" ? "canceled" : status;
+  const hasCancelFailed = payment.cancellation !== undefined && CANCELABLE.includes(status);
   return (
-    <div class="payment-status" data-payment-id={payment.id} data-status={status} data-tone={shown}>
+    <div class="payment-status" data-payment-id={payment.id} data-status={status} data-tone={status}>
       <div class="payment-status-text" role="status">
-        <StatusTitle status={shown} />
+        <StatusTitle status={status} />
+        {hasCancelFailed && <p>{messages.cancellationFailed}</p>}
         {isUnderpaid && <p>{messages.feeRose}</p>}
         {reason !== undefined && <p>{payMessages.failures[reason]}</p>}
         <p class="payment-status-detail">
@@ -117,10 +124,20 @@ function useIsUnderpaid(payment: PagePayment, isStalled: boolean): boolean {
   return isStalled && payment.fee !== undefined && payment.fee < minimum;
 }
 
-function detailOf({ status: journal }: PagePayment, status: Status): string | undefined {
-  if (status !== "confirmed" && status !== "failed") return messages.details[status];
-  if (journal.state === "paid") return messages.confirmedIn(number(journal.blockIndex));
-  return journal.state === "void" ? messages.failures[journal.reason] : undefined;
+function detailOf(payment: PagePayment, status: Status): string | undefined {
+  const { status: journal, outcome, isCancelled, cancellation } = payment;
+  switch (status) {
+    case "confirmed":
+      return journal.state === "paid" ? messages.confirmedIn(number(journal.blockIndex)) : undefined;
+    case "failed":
+      return journal.state === "void" ? messages.failures[journal.reason] : undefined;
+    case "canceled":
+      return isCancelled || cancellation ? messages.details.canceled : messages.failures.discarded;
+    case "unsigned":
+      return outcome === "unpaid" ? messages.details.unsigned : messages.details.exported;
+    default:
+      return messages.details[status];
+  }
 }
 
 function Actions({
@@ -128,39 +145,59 @@ function Actions({
   status,
   isReviewed,
 }: Required<PaymentStatusProps> & { readonly status: Status }) {
-  const { payments, view } = useAccount();
-  const { id } = payment;
+  const { payments, view, isWatched, isLedgerDevice } = useAccount();
+  const { id, purpose } = payment;
   const resend = isReviewed ? (
     <Resend key={`${payment.txHash} ${payments.attempts.value.get(id)?.startedAt}`} payment={payment} />
   ) : (
     <LinkButton to={statusPath(id)}>{messages.review}</LinkButton>
   );
   if (status === "unsigned") return <LinkButton to="/settings/signing">{messages.openSigning}</LinkButton>;
-  if (status === "rejected") return resend;
-  const cancelButton = (
-    <Button
-      kind="quiet"
-      full={isReviewed}
-      onClick={() => void payments.cancel(id).catch(() => toast(messages.cancelFailed))}
-    >
-      {messages.cancel}
-    </Button>
-  );
-  if (status === "waiting") return cancelButton;
-  if (status === "notSent") {
-    return (
-      <div class={isReviewed ? "stack stack-close" : "button-row"}>
-        {resend}
-        {cancelButton}
-      </div>
-    );
-  }
-  if (isReviewed || status === "sending" || !isDismissible(payment) || !view.value.outbox.includes(payment))
-    return null;
+  const isPrepared = status === "notSent" || status === "ready";
+  const canResend = isPrepared || status === "rejected";
+  const canDiscard = isPrepared || status === "waiting";
+  // Only payments and new gifts have a key that a cancellation can take, and the wallet has to sign it.
+  const canCancel =
+    CANCELABLE.includes(status) &&
+    (purpose === "pay" || purpose === "fundGift") &&
+    (isLedgerDevice || !isWatched);
+  const canDismiss =
+    !isReviewed && status !== "sending" && isDismissible(payment) && view.value.outbox.includes(payment);
+  if (!canResend && !canDiscard && !canCancel && !canDismiss) return null;
   return (
-    <Button onClick={() => void payments.dismiss(id).catch(() => toast(messages.dismissFailed))}>
-      {messages.dismiss}
-    </Button>
+    <div class={isReviewed ? "stack stack-close" : "button-row"}>
+      {canResend && resend}
+      {canDiscard && (
+        <Button
+          kind="quiet"
+          full={isReviewed}
+          onClick={() => void payments.discard(id).catch(() => toast(messages.cancelFailed))}
+        >
+          {messages.cancel}
+        </Button>
+      )}
+      {canCancel && <CancelPayment payment={payment} isReviewed={isReviewed} />}
+      {canDismiss && (
+        <Button onClick={() => void payments.dismiss(id).catch(() => toast(messages.dismissFailed))}>
+          {messages.dismiss}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function CancelPayment({ payment, isReviewed }: Required<PaymentStatusProps>) {
+  return (
+    <CancelButton
+      spend={cancelPaymentSpend(useSpender(), payment)}
+      full={isReviewed}
+      text={{
+        label: messages.cancel,
+        title: messages.cancelTitle,
+        details: messages.cancelDetails,
+        failed: messages.cancelFailed,
+      }}
+    />
   );
 }
 

@@ -26,12 +26,12 @@ function PaymentDetails({ payment }: { readonly payment: PagePayment }) {
   const { network, notes } = useSession();
   const { view, payments, isWatched, isLedgerDevice } = useAccount();
   const payee = usePayee(payment);
-  const { id, purpose, fee, status } = payment;
+  const { id, purpose, fee, status, outcome } = payment;
   const token = tokenOf(network, payment.tokenId);
   const note = notes.all.value.get(id) ?? view.value.history.find(({ paymentId }) => paymentId === id)?.note;
-  const isSettled = status.state === "paid" || isDismissible(payment);
+  const isSettled = outcome === "paid" || (outcome === "unpaid" && isDismissible(payment));
   const leave = (path: string) => {
-    if (view.value.outbox.includes(payment) && isDismissible(payment))
+    if (isSettled && view.value.outbox.includes(payment))
       void payments.dismiss(id).catch(() => toast(messages.dismissFailed));
     go(path, { replace: true });
   };

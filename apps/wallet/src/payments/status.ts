@@ -1,20 +1,29 @@
+import { isCanceling, isDiscarded } from "../session/payment-journal.ts";
 import type { PagePayment, SendAttempt, SyncStatus } from "../session/session.ts";
 
-/** The status that the user sees. Each one is a promise that the journal backs. */
+/** The status that the user sees. Each one is a promise that the payment's outcome backs. */
 export type Status =
   | "sending"
   /** The payment needs the change of an earlier payment, and can still be canceled. */
   | "waiting"
   /** No funds have moved, and the wallet sends the payment only if the user asks again. */
   | "notSent"
+  /** The wallet sends the payment only if the user asks, but a copy of its transaction could be confirmed. */
+  | "ready"
   | "pending"
   /** The payment is pending, but the network is slow or unreachable. */
   | "delayed"
   /** A node rejected the payment, but may have forwarded it. */
   | "rejected"
   /** The wallet has stopped sending the payment, but a copy of its transaction could still be confirmed. */
+  | "stopped"
+  /** A cancellation is pending, and the ledger will accept either it or the payment. */
+  | "canceling"
+  /** The user canceled the payment, and none of its transactions can ever be confirmed. */
   | "canceled"
   | "confirmed"
+  /** The user canceled the payment, but it was confirmed first. */
+  | "tooLate"
   /** No funds have moved, and none of the payment's transactions can ever be confirmed. */
   | "failed"
   | "unknown"
@@ -24,27 +33,26 @@ export type Status =
 const DELAYED_MS = 30_000;
 
 export function statusOf(
-  { status, createdAt }: Pick<PagePayment, "status" | "createdAt">,
+  payment: PagePayment,
   attempt: SendAttempt | undefined,
   syncStatus: SyncStatus,
   now: number,
 ): Status {
-  if (status.state === "paid") return "confirmed";
+  const { status, outcome, createdAt, isCancelRequested } = payment;
+  if (outcome === "paid") return isCancelRequested ? "tooLate" : "confirmed";
+  if (payment.isCancelled) return "canceled";
+  if (isCanceling(payment)) return "canceling";
   if (status.state === "underWay") {
     const isSlow = now - (attempt?.startedAt ?? createdAt.getTime()) > DELAYED_MS;
     return isSlow || syncStatus.state === "offline" ? "delayed" : "pending";
   }
   if (status.state === "waiting") return "waiting";
   if (attempt?.isRunning) return "sending";
-  const statuses = {
-    prepared: "notSent",
-    unsigned: "unsigned",
-    refused: "rejected",
-    abandoned: "canceled",
-    undecided: "unknown",
-    void: "failed",
-  } as const;
-  return statuses[status.state];
+  if (status.state === "unsigned") return "unsigned";
+  if (status.state === "prepared") return outcome === "unpaid" ? "notSent" : "ready";
+  if (outcome === "unpaid") return isCancelRequested || isDiscarded(payment) ? "canceled" : "failed";
+  if (status.state === "refused") return "rejected";
+  return status.state === "abandoned" ? "stopped" : "unknown";
 }
 
 /** Returns the route of a payment's status page. */

@@ -29,17 +29,32 @@ const wallet: SampleSessionOptions["wallet"] = {
   readCode: async () => ({ kind: "publicAddress", address, addressHash: new Uint8Array(16).fill(0x1a) }),
 };
 
-const paymentOf = (status: PagePayment["status"], id = "payment-1") =>
-  samplePayment({ id, status, recipients: [address], createdAt: new Date() });
+type Sample = Partial<PagePayment>;
+
+const pending: Sample = { status: { state: "underWay" } };
+const prepared: Sample = { status: { state: "prepared" }, outcome: "unpaid" };
+const rejected: Sample = { status: { state: "refused", result: "TxFeeError" } };
+const stopped: Sample = { status: { state: "abandoned" }, isCancelRequested: true };
+const canceling: Sample = { ...stopped, cancellation: { state: "underWay" } };
+const canceled: Sample = {
+  status: { state: "void", reason: "keyReused" },
+  outcome: "unpaid",
+  isCancelled: true,
+};
+const confirmed: Sample = { status: { state: "paid", blockIndex: 1_276_884n }, outcome: "paid" };
+const tooLate: Sample = { ...confirmed, isCancelRequested: true };
+const failed: Sample = { status: { state: "void", reason: "expired" }, outcome: "unpaid" };
+
+const paymentOf = (sample: Sample, id = "payment-1") =>
+  samplePayment({ id, recipients: [address], createdAt: new Date(), ...sample });
 
 const inSession = (children: ComponentChildren, options: SampleSessionOptions) => (
   <SessionProvider value={sampleSession({ wallet, ...options })}>{children}</SessionProvider>
 );
 
 const page =
-  (status: PagePayment["status"], attempt?: { isRunning?: boolean; error?: unknown; startedAt?: number }) =>
-  () => {
-    const payment = paymentOf(status);
+  (sample: Sample, attempt?: { isRunning?: boolean; error?: unknown; startedAt?: number }) => () => {
+    const payment = paymentOf(sample);
     return inSession(<StatusPage id={payment.id} />, {
       view: { payments: new Map([[payment.id, payment]]) },
       attempts: new Map([
@@ -48,13 +63,14 @@ const page =
     });
   };
 
-const outbox = () => {
-  const payments = [
-    paymentOf({ state: "underWay" }, "1"),
-    paymentOf({ state: "prepared" }, "2"),
-    paymentOf({ state: "refused", result: "TxFeeError" }, "3"),
-    samplePayment({ id: "4", purpose: "fundGift", status: { state: "void", reason: "expired" } }),
-  ];
+const cancelReview = () => (
+  <div ref={(element) => element?.querySelector<HTMLElement>(".payment-status button")?.click()}>
+    {page(pending)()}
+  </div>
+);
+
+const outbox = (samples: readonly Sample[]) => () => {
+  const payments = samples.map((sample, index) => paymentOf(sample, String(index)));
   const view = { ...sampleView, outbox: payments };
   return inSession(
     <Page title="Home" hideTitle>
@@ -64,9 +80,9 @@ const outbox = () => {
   );
 };
 
-const removal = (status: PagePayment["status"]) => () =>
+const removal = (sample: Sample) => () =>
   inSession(<AccountPage account={sampleSession().account.value} />, {
-    view: { outbox: [paymentOf(status)] },
+    view: { payments: new Map([["payment-1", paymentOf(sample)]]) },
   });
 
 function removalWhileBuilding() {
@@ -88,22 +104,34 @@ const prepareAgain = () =>
     <Page title="Offline signing">
       <PreparePayment />
     </Page>,
-    { view: { outbox: [paymentOf({ state: "unsigned" })] } },
+    { view: { outbox: [paymentOf({ status: { state: "unsigned" } })] } },
   );
 
 export const stories = {
-  "payments/sending": page({ state: "prepared" }, { isRunning: true }),
-  "payments/not-sent": page({ state: "prepared" }, { error: new SdkError("NodeUnavailable", "offline") }),
-  "payments/waiting": page({ state: "waiting" }),
-  "payments/pending": page({ state: "underWay" }),
-  "payments/delayed": page({ state: "underWay" }, { startedAt: 0 }),
-  "payments/rejected": page({ state: "refused", result: "TxFeeError" }),
-  "payments/canceled": page({ state: "abandoned" }),
-  "payments/confirmed": page({ state: "paid", blockIndex: 1_276_884n }),
-  "payments/failed": page({ state: "void", reason: "expired" }),
-  "payments/outbox": outbox,
+  "payments/sending": page(prepared, { isRunning: true }),
+  "payments/not-sent": page(prepared, { error: new SdkError("NodeUnavailable", "offline") }),
+  "payments/ready": page({ ...prepared, outcome: "unknown" }),
+  "payments/waiting": page({ status: { state: "waiting" } }),
+  "payments/pending": page(pending),
+  "payments/delayed": page(pending, { startedAt: 0 }),
+  "payments/rejected": page(rejected),
+  "payments/stopped": page(stopped),
+  "payments/cancel-review": cancelReview,
+  "payments/cancel-failed": page({ ...stopped, cancellation: rejected.status }),
+  "payments/canceling": page(canceling),
+  "payments/canceled": page(canceled),
+  "payments/cancel-too-late": page(tooLate),
+  "payments/cancel-outbox": outbox([canceling, stopped, canceled, tooLate]),
+  "payments/confirmed": page(confirmed),
+  "payments/failed": page(failed),
+  "payments/outbox": outbox([
+    pending,
+    prepared,
+    rejected,
+    { ...failed, purpose: "fundGift", recipients: [] },
+  ]),
   "payments/prepare-again": prepareAgain,
-  "payments/remove-account-pending": removal({ state: "underWay" }),
+  "payments/remove-account-pending": removal(pending),
   "payments/remove-account-building": removalWhileBuilding,
-  "payments/remove-account-failed": removal({ state: "void", reason: "expired" }),
+  "payments/remove-account-failed": removal(failed),
 };

@@ -41,7 +41,8 @@ export function describeHistory(
     const isIncoming = entry.isIncomplete
       ? change > 0n
       : entry.kind === "received" || entry.kind === "giftReceived";
-    const counterparty = entry.counterparties.at(-1);
+    const category = categorize(entry);
+    const counterparty = category === "paymentCanceled" ? undefined : entry.counterparties.at(-1);
     const hash = counterparty && bytesToHex(counterparty.addressHash);
     // The recipient of the account's own payment needs no verification.
     const isProven = !isIncoming || counterparty?.contact !== undefined;
@@ -59,7 +60,7 @@ export function describeHistory(
       proceeds,
       tokenId: entry.amount.tokenId,
       amount: entry.amount.value,
-      category: categorize(entry),
+      category,
       isPending: origin === "unsettled",
       isTransfer: own !== undefined && payeeCount === 1,
       address: counterparty?.address,
@@ -95,8 +96,10 @@ export function measureEffect(entry: LedgerEntry): { readonly change: bigint; re
   return { change: net + fee + (gifts[kind] ?? 0n), fee };
 }
 
-function categorize({ kind, isIncomplete, payeeCount }: LedgerEntry): EntryCategory {
+function categorize({ kind, isIncomplete, payeeCount, amount }: LedgerEntry): EntryCategory {
   if (isIncomplete) return "incomplete";
+  // Only a cancellation pays 0 to the account itself.
+  if (kind === "selfTransfer" && payeeCount === 1 && amount.value === 0n) return "paymentCanceled";
   return kind === "selfTransfer" && payeeCount === 0 ? "fee" : CATEGORIES[kind];
 }
 

@@ -21,12 +21,16 @@ const BATCH_SIZE = 25;
 /** The number of new payments after which the position in the journal is saved. */
 const SAVE_INTERVAL = 3;
 
-type JournalWallet = Pick<PageWallet, "payment" | "payments" | "openPayments" | "discard" | "catchUp">;
+type JournalWallet = Pick<
+  PageWallet,
+  "payment" | "payments" | "openPayments" | "discard" | "cancel" | "catchUp"
+>;
 
 /** Mirrors the SDK's payment journal as signals. The journal is the only source of a payment's status. */
 export class PaymentJournal implements Payments {
   readonly #wallet: JournalWallet;
   readonly #record: VaultRecord<AccountRecord>;
+  /** The journal's records, including the cancellations. */
   readonly #all = signal<ReadonlyMap<string, PagePayment>>(new Map());
   /** The ids of the payments that some tab is signing or sending. */
   readonly #held = signal<ReadonlySet<string>>(new Set());
@@ -44,9 +48,20 @@ export class PaymentJournal implements Payments {
     this.#record = record;
   }
 
-  get all(): ReadonlySignal<ReadonlyMap<string, PagePayment>> {
-    return this.#all;
-  }
+  /** The user's payments. A cancellation is reported as part of the payment that it cancels. */
+  readonly all: ReadonlySignal<ReadonlyMap<string, PagePayment>> = computed(() => {
+    const records = [...this.#all.value.values()];
+    const payments = new Map(
+      records.filter(({ cancels }) => cancels === undefined).map((one) => [one.id, one]),
+    );
+    const markRequested = (id: string, cancellation?: PagePayment["status"]) => {
+      const payment = payments.get(id);
+      if (payment !== undefined) payments.set(id, { ...payment, isCancelRequested: true, cancellation });
+    };
+    for (const id of this.#record.value.value.canceled) markRequested(id);
+    for (const { cancels, status } of records) if (cancels !== undefined) markRequested(cancels, status);
+    return payments;
+  });
 
   readonly attempts: ReadonlySignal<ReadonlyMap<string, SendAttempt>> = computed(() => {
     const attempts = new Map(this.#ownAttempts.value);
@@ -61,11 +76,11 @@ export class PaymentJournal implements Payments {
   /** The payments that need the user's attention, oldest first. */
   readonly outbox: ReadonlySignal<readonly PagePayment[]> = computed(() => {
     const dismissed = new Set(this.#record.value.value.dismissed);
-    return [...this.#all.value.values()].filter((payment) => {
-      const { id, status } = payment;
-      if (status.state === "underWay" || this.attempts.value.get(id)?.isRunning)
-        return status.state !== "paid";
-      if (status.state === "paid" || isDiscarded(payment) || this.#held.value.has(id)) return false;
+    return [...this.all.value.values()].filter((payment) => {
+      const { id, status, outcome } = payment;
+      if (outcome === "paid") return isDismissible(payment) && !dismissed.has(id);
+      if (status.state === "underWay" || this.attempts.value.get(id)?.isRunning) return true;
+      if (isDiscarded(payment) || this.#held.value.has(id)) return false;
       return !(isDismissible(payment) && dismissed.has(id));
     });
   });
@@ -92,9 +107,7 @@ export class PaymentJournal implements Payments {
   readAll(): Promise<void> {
     return this.#read(async () => {
       // A void payment counts too, because another tab can retry it under the same id.
-      const payments = await this.#fetch(
-        (payment) => payment.status.state !== "paid" && !isDiscarded(payment),
-      );
+      const payments = await this.#fetch(canChange);
       let last = this.#last ?? (await this.#resume(payments));
       // If the browser's storage was cleared, the new journal starts at position 0 again.
       if (last !== undefined && (await this.#wallet.payment(last.id)) === undefined) last = undefined;
@@ -116,9 +129,8 @@ export class PaymentJournal implements Payments {
       const last = this.#last;
       const saved = Number(this.#record.value.value.journal?.cursor ?? 0n);
       if (last === undefined || Math.abs(last.cursor - saved) < SAVE_INTERVAL) return;
-      const ids = [...this.#all.value.values()]
-        .filter((payment) => payment.status.state !== "paid" && !isDiscarded(payment))
-        .map(({ id }) => id);
+      const listed = [...[...this.#all.value.values()].filter(canChange), ...this.outbox.value];
+      const ids = [...new Set(listed.map(({ id }) => id))];
       await this.#record.change((record) => ({
         ...record,
         journal: { cursor: BigInt(last.cursor), id: last.id, ids },
@@ -154,9 +166,12 @@ export class PaymentJournal implements Payments {
   }
 
   read(id: string): Promise<void> {
-    return this.#read(async () =>
-      [await this.#wallet.payment(id)].filter((payment) => payment !== undefined),
-    );
+    return this.#read(async () => {
+      const payment = await this.#wallet.payment(id);
+      // The call that sends a cancellation can take long, so other tabs cannot wait for its end.
+      if (payment?.cancels !== undefined) this.#channel?.postMessage(null);
+      return payment === undefined ? [] : [payment];
+    });
   }
 
   async hold(id: string): Promise<() => Promise<void>> {
@@ -211,17 +226,30 @@ export class PaymentJournal implements Payments {
     });
   }
 
-  async cancel(id: string): Promise<void> {
+  async discard(id: string): Promise<void> {
     try {
-      const { status } = await this.#wallet.discard(id);
-      if (status.state === "abandoned") await this.#setListed("canceled", id, true);
+      const { outcome } = await this.#wallet.discard(id);
+      if (outcome !== "unpaid") await this.#setListed("canceled", id, true);
     } finally {
       await this.read(id);
     }
   }
 
+  async cancel(id: string, maxFee: bigint): Promise<void> {
+    await this.#setListed("dismissed", id, false);
+    try {
+      const { outcome } = await this.#wallet.cancel(id, { maxFee, untilAccepted: true });
+      // If the payment was already in the ledger, the journal has no cancellation that shows the request.
+      if (outcome === "paid") await this.#setListed("canceled", id, true);
+    } finally {
+      // If the store cannot be read, a later sync updates the journal.
+      await this.readAll().catch(() => {});
+      this.#channel?.postMessage(null);
+    }
+  }
+
   async dismiss(id: string): Promise<void> {
-    const payment = this.#all.value.get(id);
+    const payment = this.all.value.get(id);
     if (payment !== undefined && isDismissible(payment) && !isDiscarded(payment))
       await this.#setListed("dismissed", id, true);
   }
@@ -231,13 +259,6 @@ export class PaymentJournal implements Payments {
       const others = record[list].filter((other) => other !== id);
       return { ...record, [list]: isListed ? [...others, id] : others };
     });
-  }
-
-  /** Reports a canceled payment as discarded once the ledger has ruled it out, because it did not fail. */
-  #applyCancellation(payment: PagePayment): PagePayment {
-    const isCanceled =
-      payment.status.state === "void" && this.#record.value.value.canceled.includes(payment.id);
-    return isCanceled ? { ...payment, status: { state: "void", reason: "discarded" } } : payment;
   }
 
   async #fetch(isWanted: (payment: PagePayment) => boolean): Promise<PagePayment[]> {
@@ -260,20 +281,34 @@ export class PaymentJournal implements Payments {
         if (payments.length === 0) return;
         this.#all.value = new Map([
           ...this.#all.value,
-          ...payments.map((payment) => [payment.id, this.#applyCancellation(payment)] as const),
+          ...payments.map((payment) => [payment.id, payment] as const),
         ]);
       });
     });
   }
 }
 
-/** Returns whether the wallet will not send a payment again, so that the user can remove it from the outbox. */
-export function isDismissible({ status: { state } }: PagePayment): boolean {
-  return state === "void" || state === "abandoned" || state === "undecided";
+/** Returns whether the wallet is sending a payment's cancellation, and the ledger has not decided yet. */
+export function isCanceling({ outcome, isCancelled, cancellation }: PagePayment): boolean {
+  if (outcome === "paid" || isCancelled) return false;
+  return cancellation?.state === "underWay" || cancellation?.state === "waiting";
 }
 
-function isDiscarded({ status }: PagePayment): boolean {
-  return status.state === "void" && status.reason === "discarded";
+/** Returns whether the wallet has finished with a listed payment, so that the user can remove it from the outbox. */
+export function isDismissible(payment: PagePayment): boolean {
+  const { state } = payment.status;
+  if (state === "paid") return payment.isCancelRequested === true;
+  return !isCanceling(payment) && (state === "void" || state === "abandoned" || state === "undecided");
+}
+
+/** Returns whether the user canceled a payment without a fee, and it cannot be confirmed anymore. */
+export function isDiscarded({ status, isCancelled, isCancelRequested, cancellation }: PagePayment): boolean {
+  if (status.state !== "void" || isCancelled || cancellation !== undefined) return false;
+  return status.reason === "discarded" || isCancelRequested === true;
+}
+
+function canChange(payment: PagePayment): boolean {
+  return payment.outcome !== "paid" && !isDiscarded(payment);
 }
 
 /** Acquires a shared lock and returns the function that releases it. The browser releases it if the tab closes. */

@@ -71,9 +71,14 @@ export interface Payments {
   send<T>(id: string, submit: () => Promise<T>): Promise<T>;
   /** Hides an unsent payment from the outbox of every tab while a device signs it. Returns a release function. */
   hold(id: string): Promise<() => Promise<void>>;
-  /** Cancels a payment that has not been sent. Throws the same errors as `wallet.discard`. */
-  cancel(id: string): Promise<void>;
-  /** Removes a failed or canceled payment from the outbox. Does nothing for other payments. */
+  /** Cancels a payment that has not been sent, without a fee. Throws the same errors as `wallet.discard`. */
+  discard(id: string): Promise<void>;
+  /**
+   * Sends the cancellation of a payment that may still be confirmed, and resolves once a node has accepted it or the ledger
+   * has decided. Throws the same errors as `wallet.cancel`, and the vault's errors.
+   */
+  cancel(id: string, maxFee: bigint): Promise<void>;
+  /** Removes a payment from the outbox if the wallet has stopped sending it. Does nothing for other payments. */
   dismiss(id: string): Promise<void>;
 }
 
@@ -111,9 +116,9 @@ export interface AccountView {
   readonly historyState: "complete" | "partial" | "failed";
   /** Whether the last attempt to update the account's records in the vault failed. */
   readonly hasUnsavedRecords: boolean;
-  /** The payments in the SDK's journal, by id. Older confirmed payments may be missing. */
+  /** The payments in the SDK's journal, by id, without their cancellations. Older confirmed payments may be missing. */
   readonly payments: ReadonlyMap<string, PagePayment>;
-  /** The unsent and pending payments, and the failed ones until the user dismisses them. */
+  /** The unsent and pending payments, and until the user dismisses them, those that failed or had a cancellation. */
   readonly outbox: readonly PagePayment[];
   /**
    * The payments sent by another device with the same recovery phrase since this device started tracking, newest first.
@@ -122,7 +127,12 @@ export interface AccountView {
 }
 
 /** A wallet payment as seen from the page. */
-export type PagePayment = FromWorker<Payment>;
+export type PagePayment = FromWorker<Payment> & {
+  /** Whether the user asked to cancel the payment after its transaction may have left the wallet. */
+  readonly isCancelRequested?: boolean;
+  /** The status of the transaction that cancels the payment. It may be missing once that is confirmed. */
+  readonly cancellation?: Payment["status"] | undefined;
+};
 
 /** The user-facing kind of a history entry. */
 export type EntryCategory =
@@ -137,6 +147,7 @@ export type EntryCategory =
   | "giftReceived"
   | "swapped"
   | "offerCanceled"
+  | "paymentCanceled"
   | "fee";
 
 /** One history entry. */

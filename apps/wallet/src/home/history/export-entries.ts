@@ -34,6 +34,7 @@ const JSON_TYPES: Readonly<Record<Exclude<HistoryEntry["category"], "incomplete"
   giftReceived: "giftTaken",
   swapped: "swap",
   offerCanceled: "swap",
+  paymentCanceled: "fee",
   fee: "fee",
 };
 

@@ -57,6 +57,7 @@ export const messages = defineMessages("home/history", {
     selfTransfer: "The amount stayed in this account. You paid only the network fee.",
     incomplete:
       "The wallet can see only part of this transaction. It may have spent funds that the wallet hasn’t found or checked yet.",
+    paymentCanceled: "The recipient wasn’t paid. You paid only the network fee.",
     offerCanceled: "The swap offer can no longer be accepted. You paid only the network fee.",
     fee: "This transaction had no other recipient. You paid only the network fee.",
   },

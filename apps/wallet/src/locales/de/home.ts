@@ -193,6 +193,7 @@ export const home: Pick<
       giftCanceled: "Geschenk storniert",
       giftReceived: "Geschenk erhalten",
       swapped: "Getauscht",
+      paymentCanceled: "Zahlung storniert",
       offerCanceled: "Tauschangebot storniert",
       fee: "Netzwerkgebühr",
     },
@@ -258,6 +259,7 @@ export const home: Pick<
       selfTransfer: "Der Betrag ist auf diesem Konto geblieben. Du hast nur die Netzwerkgebühr bezahlt.",
       incomplete:
         "Die Wallet sieht nur einen Teil dieser Transaktion. Möglicherweise wurde Guthaben ausgegeben, das sie noch nicht gefunden oder geprüft hat.",
+      paymentCanceled: "Der Empfänger hat nichts erhalten. Du hast nur die Netzwerkgebühr bezahlt.",
       offerCanceled:
         "Das Tauschangebot kann nicht mehr angenommen werden. Du hast nur die Netzwerkgebühr bezahlt.",
       fee: "Diese Transaktion hatte keinen anderen Empfänger. Du hast nur die Netzwerkgebühr bezahlt.",

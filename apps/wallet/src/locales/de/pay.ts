@@ -435,6 +435,10 @@ export const pay: Pick<
       pending: "Ausstehend",
       delayed: "Dauert länger als üblich",
       rejected: "Vom Netzwerk abgelehnt",
+      ready: "Bereit zum Senden",
+      stopped: "Gestoppt, kann aber noch ausgeführt werden",
+      canceling: "Wird storniert",
+      tooLate: "Zu spät: bezahlt",
       canceled: "Storniert",
       confirmed: "Bestätigt",
       failed: "Fehlgeschlagen",
@@ -452,7 +456,17 @@ export const pay: Pick<
         "Das Netzwerk hat diese Zahlung noch nicht bestätigt. Sie kann noch ausgeführt werden, sende sie also nicht erneut. Die Wallet versucht es weiter, solange sie geöffnet ist.",
       rejected:
         "Diese Zahlung wird wahrscheinlich nicht ausgeführt. Sicher ist das aber erst, wenn sie abläuft. Hier kannst du es bedenkenlos erneut versuchen: Sie wird auf keinen Fall doppelt ausgeführt.",
+      ready:
+        "Außerhalb der Wallet gibt es eine Kopie dieser Transaktion. Sie könnte also auch bestätigt werden, wenn du sie nicht sendest. Hier kannst du sie bedenkenlos senden: Sie wird auf keinen Fall doppelt ausgeführt.",
+      canceling:
+        "Bis das Netzwerk die Stornierung bestätigt, kann die Zahlung noch ausgeführt werden. Sende sie deshalb noch nicht erneut.",
       canceled:
+        "Du hast diese Zahlung storniert, und der Empfänger hat nichts erhalten. Um ihn zu bezahlen, starte eine neue Zahlung.",
+      tooLate:
+        "Die Zahlung wurde bestätigt, bevor sie storniert werden konnte. Der Empfänger hat sie also erhalten. Für die Stornierung wurde nichts berechnet.",
+      exported:
+        "Signiere diese Zahlung auf deinem Offline-Gerät. Danach kann sie jeder senden, der die signierte Datei hat.",
+      stopped:
         "Die Wallet wird diese Zahlung nicht senden. Falls ein früherer Versuch das Netzwerk erreicht hat, könnte sie trotzdem noch bestätigt werden und würde dann in deinen Aktivitäten erscheinen.",
       unknown:
         "Die Wallet kann nicht feststellen, ob diese Zahlung ausgeführt wurde. Prüfe deine Aktivitäten, bevor du sie erneut sendest.",
@@ -487,6 +501,10 @@ export const pay: Pick<
     review: "Prüfen",
     holdToSend: "Zum Senden halten",
     cancel: "Zahlung stornieren",
+    cancelTitle: "Diese Zahlung stornieren?",
+    cancelDetails:
+      "Diese Zahlung ist möglicherweise schon unterwegs. Bestätigt das Netzwerk zuerst die Stornierung, zahlst du nur diese Gebühr. Andernfalls erhält der Empfänger die Zahlung, und die Stornierung kostet nichts.",
+    cancellationFailed: "Die Stornierung wurde bisher nicht ausgeführt.",
     cancelFailed: "Die Zahlung konnte nicht storniert werden. Prüfe ihren Status.",
     dismiss: "Ausblenden",
     dismissFailed: "Die Änderung konnte nicht gespeichert werden. Versuche es erneut.",

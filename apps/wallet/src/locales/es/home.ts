@@ -189,6 +189,7 @@ export const home: Pick<
       giftCanceled: "Regalo cancelado",
       giftReceived: "Regalo recibido",
       swapped: "Intercambio",
+      paymentCanceled: "Pago cancelado",
       offerCanceled: "Oferta de intercambio cancelada",
       fee: "Comisión de red",
     },
@@ -251,6 +252,7 @@ export const home: Pick<
       selfTransfer: "El monto se quedó en esta cuenta. Solo pagaste la comisión de red.",
       incomplete:
         "La billetera solo ve una parte de esta transacción. Puede haber gastado fondos que aún no se han encontrado o comprobado.",
+      paymentCanceled: "El destinatario no recibió el pago. Solo pagaste la comisión de red.",
       offerCanceled: "La oferta de intercambio ya no se puede aceptar. Solo pagaste la comisión de red.",
       fee: "Esta transacción no tuvo ningún otro destinatario. Solo pagaste la comisión de red.",
     },

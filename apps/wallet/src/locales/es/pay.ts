@@ -431,6 +431,10 @@ export const pay: Pick<
       pending: "Pendiente",
       delayed: "Tarda más de lo habitual",
       rejected: "Rechazado por la red",
+      ready: "Listo para enviar",
+      stopped: "Detenido, pero aún puede completarse",
+      canceling: "Cancelando",
+      tooLate: "Demasiado tarde: pagado",
       canceled: "Cancelado",
       confirmed: "Confirmado",
       failed: "Fallido",
@@ -447,7 +451,16 @@ export const pay: Pick<
         "La red aún no ha confirmado este pago. Todavía puede completarse, así que no lo envíes de nuevo. La billetera seguirá intentándolo mientras esté abierta.",
       rejected:
         "Es poco probable que este pago se complete, pero no se sabrá con certeza hasta que venza. Puedes reintentarlo aquí sin riesgo: nunca se pagará dos veces.",
-      canceled:
+      ready:
+        "Existe una copia de esta transacción fuera de la billetera, así que podría confirmarse aunque no la envíes. Puedes enviarla aquí sin riesgo: nunca se pagará dos veces.",
+      canceling:
+        "El pago aún puede completarse hasta que la red confirme la cancelación, así que no vuelvas a enviarlo todavía.",
+      canceled: "Cancelaste este pago y el destinatario no lo recibió. Para pagarle, inicia un pago nuevo.",
+      tooLate:
+        "El pago se confirmó antes de que pudiera cancelarse, así que el destinatario lo recibió. No se te cobró la cancelación.",
+      exported:
+        "Firma este pago en tu dispositivo sin conexión. Una vez firmado, cualquiera que tenga el archivo firmado puede enviarlo.",
+      stopped:
         "La billetera no enviará este pago. Si un intento anterior llegó a la red, todavía podría confirmarse y, en ese caso, aparecería en tu actividad.",
       unknown:
         "La billetera no puede determinar si este pago se completó. Revisa tu actividad antes de volver a enviarlo.",
@@ -476,6 +489,10 @@ export const pay: Pick<
     review: "Revisar",
     holdToSend: "Mantén para enviar",
     cancel: "Cancelar pago",
+    cancelTitle: "¿Cancelar este pago?",
+    cancelDetails:
+      "Es posible que este pago ya esté en camino. Si la red confirma primero la cancelación, solo pagas esta comisión. De lo contrario, el destinatario recibe el pago y la cancelación no cuesta nada.",
+    cancellationFailed: "La cancelación no se ha completado.",
     cancelFailed: "No se pudo cancelar este pago. Consulta su estado.",
     dismiss: "Descartar",
     dismissFailed: "No se pudo guardar este cambio. Inténtalo de nuevo.",

@@ -201,6 +201,7 @@ export const home: Pick<
       giftCanceled: "Cadeau annulé",
       giftReceived: "Cadeau reçu",
       swapped: "Échange",
+      paymentCanceled: "Paiement annulé",
       offerCanceled: "Offre d’échange annulée",
       fee: "Frais de réseau",
     },
@@ -267,6 +268,7 @@ export const home: Pick<
       selfTransfer: "Le montant est resté sur ce compte. Vous n’avez payé que les frais de réseau.",
       incomplete:
         "Le portefeuille ne voit qu’une partie de cette transaction. Elle a pu dépenser des fonds qu’il n’a pas encore trouvés ou vérifiés.",
+      paymentCanceled: "Le destinataire n’a pas été payé. Vous n’avez payé que les frais de réseau.",
       offerCanceled:
         "L’offre d’échange ne peut plus être acceptée. Vous n’avez payé que les frais de réseau.",
       fee: "Cette transaction n’avait aucun autre destinataire. Vous n’avez payé que les frais de réseau.",

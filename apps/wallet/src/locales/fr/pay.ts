@@ -439,6 +439,10 @@ export const pay: Pick<
       pending: "En attente",
       delayed: "Plus long que d’habitude",
       rejected: "Rejeté par le réseau",
+      ready: "Prêt à être envoyé",
+      stopped: "Arrêté, mais peut encore aboutir",
+      canceling: "Annulation en cours",
+      tooLate: "Trop tard : payé",
       canceled: "Annulé",
       confirmed: "Confirmé",
       failed: "Échec",
@@ -455,7 +459,17 @@ export const pay: Pick<
         "Le réseau n’a pas encore confirmé ce paiement. Il peut encore aboutir : ne le renvoyez pas. Le portefeuille continue d’essayer tant qu’il est ouvert.",
       rejected:
         "Ce paiement a peu de chances d’aboutir, mais son échec ne sera certain qu’à son expiration. Vous pouvez réessayer ici sans risque : il ne sera jamais payé deux fois.",
+      ready:
+        "Une copie de cette transaction existe hors du portefeuille. Elle pourrait donc être confirmée même si vous ne l’envoyez pas. Vous pouvez l’envoyer ici sans risque : elle ne sera jamais payée deux fois.",
+      canceling:
+        "Le paiement peut encore aboutir tant que le réseau n’a pas confirmé l’annulation. Ne le renvoyez pas pour l’instant.",
       canceled:
+        "Vous avez annulé ce paiement, et le destinataire n’a pas été payé. Pour le payer, créez un nouveau paiement.",
+      tooLate:
+        "Le paiement a été confirmé avant de pouvoir être annulé. Le destinataire a donc été payé. L’annulation ne vous a rien coûté.",
+      exported:
+        "Signez ce paiement sur votre appareil hors ligne. Une fois qu’il est signé, toute personne qui possède le fichier signé peut l’envoyer.",
+      stopped:
         "Le portefeuille n’enverra pas ce paiement. Si une tentative précédente a atteint le réseau, il pourrait encore être confirmé et apparaîtrait alors dans votre historique.",
       unknown:
         "Le portefeuille ne peut pas déterminer si ce paiement a abouti. Consultez votre historique avant de le renvoyer.",
@@ -487,6 +501,10 @@ export const pay: Pick<
     review: "Vérifier",
     holdToSend: "Maintenir pour envoyer",
     cancel: "Annuler le paiement",
+    cancelTitle: "Annuler ce paiement ?",
+    cancelDetails:
+      "Ce paiement est peut-être déjà en route. Si le réseau confirme d’abord l’annulation, vous ne payez que ces frais. Sinon, le destinataire est payé et l’annulation ne coûte rien.",
+    cancellationFailed: "L’annulation n’a pas abouti.",
     cancelFailed: "Impossible d’annuler ce paiement. Vérifiez son statut.",
     dismiss: "Masquer",
     dismissFailed: "Impossible d’enregistrer cette modification. Réessayez.",

@@ -183,6 +183,7 @@ export const home: Pick<
       giftCanceled: "Presente cancelado",
       giftReceived: "Presente recebido",
       swapped: "Troca realizada",
+      paymentCanceled: "Pagamento cancelado",
       offerCanceled: "Oferta de troca cancelada",
       fee: "Taxa de rede",
     },
@@ -245,6 +246,7 @@ export const home: Pick<
       selfTransfer: "O valor ficou nesta conta. Você pagou só a taxa de rede.",
       incomplete:
         "A carteira vê só parte desta transação. Ela pode ter gastado fundos que ainda não foram encontrados ou verificados.",
+      paymentCanceled: "O destinatário não recebeu o valor. Você pagou só a taxa de rede.",
       offerCanceled: "A oferta de troca não pode mais ser aceita. Você pagou só a taxa de rede.",
       fee: "Esta transação não teve outro destinatário. Você pagou só a taxa de rede.",
     },

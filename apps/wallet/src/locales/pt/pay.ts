@@ -408,6 +408,10 @@ export const pay: Pick<
       pending: "Pendente",
       delayed: "Demorando mais que o normal",
       rejected: "Recusado pela rede",
+      ready: "Pronto para enviar",
+      stopped: "Interrompido, mas ainda pode ser concluído",
+      canceling: "Cancelando",
+      tooLate: "Tarde demais: pago",
       canceled: "Cancelado",
       confirmed: "Confirmado",
       failed: "Não realizado",
@@ -424,7 +428,17 @@ export const pay: Pick<
         "A rede ainda não confirmou este pagamento. Ele ainda pode ser concluído, então não envie de novo. A carteira continua tentando enquanto estiver aberta.",
       rejected:
         "É pouco provável que este pagamento seja concluído, mas só dá para ter certeza depois que ele expirar. Você pode tentar de novo por aqui com segurança: o valor nunca será pago duas vezes.",
+      ready:
+        "Existe uma cópia desta transação fora da carteira, então ela pode ser confirmada mesmo que você não a envie. Você pode enviá-la por aqui com segurança: o valor nunca será pago duas vezes.",
+      canceling:
+        "O pagamento ainda pode ser concluído até a rede confirmar o cancelamento, então não envie de novo por enquanto.",
       canceled:
+        "Você cancelou este pagamento, e o destinatário não recebeu o valor. Para pagar, faça um novo pagamento.",
+      tooLate:
+        "O pagamento foi confirmado antes de ser cancelado, então o destinatário recebeu o valor. O cancelamento não foi cobrado.",
+      exported:
+        "Assine este pagamento no seu dispositivo offline. Depois de assinado, qualquer pessoa com o arquivo assinado pode enviá-lo.",
+      stopped:
         "A carteira não vai enviar este pagamento. Se uma tentativa anterior chegou à rede, ele ainda pode ser confirmado e, nesse caso, vai aparecer no seu extrato.",
       unknown:
         "A carteira não consegue saber se este pagamento foi concluído. Confira seu extrato antes de enviar de novo.",
@@ -455,6 +469,10 @@ export const pay: Pick<
     review: "Revisar",
     holdToSend: "Segure para enviar",
     cancel: "Cancelar pagamento",
+    cancelTitle: "Cancelar este pagamento?",
+    cancelDetails:
+      "Este pagamento pode já estar a caminho. Se a rede confirmar o cancelamento primeiro, você paga só esta taxa. Caso contrário, o destinatário recebe o valor e o cancelamento não custa nada.",
+    cancellationFailed: "O cancelamento não foi concluído.",
     cancelFailed: "Não foi possível cancelar este pagamento. Confira o status dele.",
     dismiss: "Dispensar",
     dismissFailed: "Não foi possível salvar a alteração. Tente de novo.",

@@ -12,6 +12,7 @@ import {
   Waiting,
 } from "@mobilecoin-ts/ui";
 import { type PagePayment, tokenOf, useSession } from "../../session/index.ts";
+import { isCanceling } from "../../session/payment-journal.ts";
 import type { FailureReason } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
 import { fundingPath } from "./funding-page.tsx";
@@ -22,7 +23,8 @@ import { messages } from "./messages.ts";
 import "./gifts.css";
 import "../actions.css";
 
-const IN_PROGRESS = ["waiting", "underWay"];
+const isInProgress = (payment: PagePayment) =>
+  payment.status.state === "waiting" || payment.status.state === "underWay" || isCanceling(payment);
 
 const ICONS: Readonly<Record<ListedGift["state"], IconName>> = {
   claimable: "gift",
@@ -67,16 +69,14 @@ export function GiftListPage({ gifts, funding, interrupted, failure, onDismiss }
       {count > 0 && (
         <Section title={messages.yourGifts}>
           <List>
-            {funding.map(({ id, detail, amount, tokenId, status }) => (
+            {funding.map((payment) => (
               <Row
-                key={id}
-                to={fundingPath(id)}
-                leading={<RowIcon name={IN_PROGRESS.includes(status.state) ? "clock" : "warning"} />}
-                title={detail || messages.gift}
-                trailing={money(amount, tokenId)}
-                trailingDetail={
-                  IN_PROGRESS.includes(status.state) ? messages.pending : messages.needsAttention
-                }
+                key={payment.id}
+                to={fundingPath(payment.id)}
+                leading={<RowIcon name={isInProgress(payment) ? "clock" : "warning"} />}
+                title={payment.detail || messages.gift}
+                trailing={money(payment.amount, payment.tokenId)}
+                trailingDetail={isInProgress(payment) ? messages.pending : messages.needsAttention}
               />
             ))}
             {gifts?.map((gift) => (

@@ -5,7 +5,7 @@ import { amountsOf } from "../../payments/amounts.ts";
 import type { Notes, OpenAccount, PagePayment } from "../../session/session.ts";
 import { NetworkFeeError } from "../failure.ts";
 import { sendTracked } from "./journaled.ts";
-import type { Spend } from "./spend-review.ts";
+import { quoteFee, type Spend } from "./spend-review.ts";
 
 export interface Spender extends Pick<OpenAccount, "wallet" | "payments"> {
   readonly notes: Pick<Notes, "set">;
@@ -47,7 +47,7 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
       return id;
     } catch (error) {
       // The user can cancel just as the device finishes signing.
-      if ((await wallet.payment(id))?.status.state === "prepared") await payments.cancel(id);
+      if ((await wallet.payment(id))?.status.state === "prepared") await payments.discard(id);
       throw error;
     } finally {
       await release();
@@ -64,6 +64,24 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
         if (note !== "" && (await wallet.payment(id)) === undefined) await notes.set(id, "");
         throw error;
       }),
+    readOutcome: async () => (await wallet.payment(id))?.outcome ?? "unpaid",
+  };
+}
+
+/** Returns the spend that cancels a payment which may still be confirmed. It is a payment of 0 to the account itself. */
+export function cancelPaymentSpend(
+  { wallet, payments, device }: Omit<Spender, "notes">,
+  { id, tokenId }: Pick<PagePayment, "id" | "tokenId">,
+): Spend {
+  return {
+    action: "pay",
+    outflow: { value: 0n, tokenId },
+    quote: () => quoteFee(wallet, tokenId),
+    send: async (maxFee) => {
+      const cancel = () => payments.cancel(id, maxFee);
+      await (device === undefined ? cancel() : device.use(cancel));
+      return undefined;
+    },
   };
 }
 

@@ -3,7 +3,7 @@
  * needs no cleanup. The fee that the review shows is the most that the spend can pay.
  */
 import type { Quote } from "@mobilecoin-ts/sdk";
-import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import type { Amount, PageWallet, PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { SpendIntents, SpendTerms } from "../../payments/spend-intents.ts";
 import type { Disclosure } from "../../session/index.ts";
@@ -25,6 +25,8 @@ export interface Spend {
   readonly quote: () => Promise<Cost>;
   /** Performs the spend. Returns the id of the payment whose status the user should see next, if there is one. */
   readonly send: (maxFee: bigint) => Promise<string | undefined>;
+  /** Reads the payment's outcome from the journal after `send` has failed. */
+  readonly readOutcome?: () => Promise<PaymentOutcome>;
 }
 
 export type ReviewState =
@@ -39,6 +41,7 @@ export class SpendReview {
   readonly #intents: SpendIntents | undefined;
   #isLeft = false;
   #wasConfirmed = false;
+  #outcome: PaymentOutcome = "unpaid";
 
   constructor(spend: Spend, intents?: SpendIntents) {
     this.#intents = intents;
@@ -51,6 +54,11 @@ export class SpendReview {
 
   get wasConfirmed(): boolean {
     return this.#wasConfirmed;
+  }
+
+  /** The spend's outcome after the last failure. */
+  get outcome(): PaymentOutcome {
+    return this.#outcome;
   }
 
   get isLeft(): boolean {
@@ -84,6 +92,8 @@ export class SpendReview {
         id: await (terms && this.#intents ? this.#intents.run(terms, send, () => !this.#isLeft) : send()),
       };
     } catch (error) {
+      // If the worker or the store has failed, the page cannot know whether the journal has the payment.
+      this.#outcome = (await this.spend.readOutcome?.().catch(() => undefined)) ?? "unknown";
       const reason = failureReasonOf(error);
       this.#state.value = { is: "failed", reason: reason === "feeTooHigh" ? "feeChanged" : reason };
       return undefined;

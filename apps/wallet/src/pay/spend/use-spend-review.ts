@@ -1,3 +1,4 @@
+import type { PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
 import { go } from "@mobilecoin-ts/ui";
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import { ledgerDevice } from "../../ledger-device/this-browser.ts";
@@ -13,6 +14,7 @@ export interface ShownReview {
   readonly state: ReviewState;
   readonly outflow: Spend["outflow"];
   readonly wasConfirmed?: boolean;
+  readonly outcome?: PaymentOutcome;
   readonly confirm: () => void;
   readonly quoteAgain: () => void;
 }
@@ -36,7 +38,8 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
   const confirm = async () => {
     const sent = await review.confirm(state);
     if (sent === undefined) return;
-    if (action === "pay") disclosures.note(action, "recipient");
+    // A cancellation pays nothing to anyone.
+    if (action === "pay" && outflow?.value !== 0n) disclosures.note(action, "recipient");
     if (action !== undefined)
       for (const who of ["ledger", ...serversOf(network)]) disclosures.note(action, who);
     if (!review.isLeft) onSent(sent.id);
@@ -45,12 +48,14 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
     state,
     outflow,
     wasConfirmed: review.wasConfirmed,
+    outcome: review.outcome,
     confirm: () => void confirm(),
     quoteAgain: () => void review.quote(),
   };
 }
 
-function openStatus(id: string | undefined): void {
+/** Opens a payment's status page. */
+export function openStatus(id: string | undefined): void {
   if (id !== undefined) go(statusPath(id), { replace: true });
 }
 

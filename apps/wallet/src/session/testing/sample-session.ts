@@ -79,7 +79,7 @@ export function sampleBalance(total: bigint, spendable = total): Balance {
   return { total, spendable, unverified: 0n };
 }
 
-/** Returns a sample pending payment. */
+/** Returns a sample payment, which is pending by default. */
 export function samplePayment(payment: Partial<PagePayment> = {}): PagePayment {
   return {
     id: "payment-1",
@@ -90,6 +90,8 @@ export function samplePayment(payment: Partial<PagePayment> = {}): PagePayment {
     detail: "",
     changeSubaddress: undefined,
     status: { state: "underWay" },
+    outcome: "unknown",
+    isCancelled: false,
     fee: 400_000_000n,
     txHash: "ab".repeat(32),
     tombstoneBlock: 1_276_930n,
@@ -175,6 +177,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
       track: (_, send) => send(),
       send: (_, submit) => submit(),
       hold: async () => async () => {},
+      discard: async () => {},
       cancel: async () => {},
       dismiss: async () => {},
     },

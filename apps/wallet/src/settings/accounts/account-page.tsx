@@ -27,7 +27,9 @@ export function AccountPage({ account }: AccountProps) {
   const mayHaveOpenPayments =
     current.id !== account.id ||
     isBuilding ||
-    current.view.value.outbox.some(({ status }) => status.state !== "void");
+    [...current.view.value.payments.values()].some(
+      ({ id, outcome }) => outcome === "unknown" || current.payments.attempts.value.get(id)?.isRunning,
+    );
   const rename = async () => {
     const next = name.trim();
     if (next === "") return setName(account.name);

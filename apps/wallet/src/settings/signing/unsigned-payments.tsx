@@ -40,7 +40,7 @@ function PreparedPayment({ payment }: { readonly payment: PagePayment }) {
             {messages.downloadRequest}
           </Button>
         )}
-        <Button kind="quiet" onClick={() => void run(() => payments.cancel(payment.id))}>
+        <Button kind="quiet" onClick={() => void run(() => payments.discard(payment.id))}>
           {messages.cancelPayment}
         </Button>
       </div>
