@@ -103,7 +103,7 @@ function readWages(list: string) {
       keys.add(key);
       return [{ id, key, to, amount: parseAmount(amount, 0n) }];
     } catch (cause) {
-      throw new Error(`nothing was paid, because line ${index + 1} is invalid`, { cause });
+      throw new Error(`this run sent nothing, because line ${index + 1} is invalid`, { cause });
     }
   });
 }

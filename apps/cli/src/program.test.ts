@@ -42,7 +42,7 @@ test("groups the commands by audience", () => {
     .map((section) => [section.split("\n")[0], section.match(/(?<=^ {2})[a-z][\w-]*/gm)]);
   expect(groups).toEqual([
     ["Getting started:", ["devnet", "demo"]],
-    ["Wallets:", ["account", "send", "payout", "activity", "signer", "wallet-service", "gateway"]],
+    ["Wallets:", ["account", "send", "payout", "cancel", "activity", "signer", "wallet-service", "gateway"]],
     ["Node operators:", expect.arrayContaining(["consensus-node", "network", "doctor"])],
     ["Fog operators:", expect.arrayContaining(["fog-ingest-server", "fog-view", "key-image-store"])],
     ["Ledger and verification tools:", expect.arrayContaining(["ledger", "light-client", "attest"])],
@@ -58,6 +58,7 @@ test("every command has a help page", () => {
     "account import",
     "send",
     "payout",
+    "cancel",
     "activity",
     "ledger verify",
     "ledger import",

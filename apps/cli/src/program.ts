@@ -58,6 +58,11 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
         add: async (...to) => (await import("./commands/payout/command.ts")).addPayoutCommand(...to),
       },
       {
+        name: "cancel",
+        summary: "cancel a payment that is not confirmed yet",
+        add: async (...to) => (await import("./commands/cancel/command.ts")).addCancelCommand(...to),
+      },
+      {
         name: "activity",
         summary: "show the payments that an account has sent and received",
         add: async (...to) => (await import("./commands/activity/command.ts")).addActivityCommand(...to),

@@ -44,7 +44,7 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
     });
   const { total, spendable } = snapshot.amounts();
   const isSynced = snapshot.blockCount > 0n;
-  const unfinished = [...payments.values()].filter(({ status }) => status.state !== "paid");
+  const unfinished = [...payments.values()].filter(({ outcome }) => outcome !== "paid");
 
   return (
     <Screen

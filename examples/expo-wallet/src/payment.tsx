@@ -2,20 +2,26 @@ import { formatAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native"
 import { Button, Note, Problem, Row, Screen, useAction } from "./ui";
 import { type Payment, useAddressCode } from "./use-wallet";
 
-/** The status always comes from the wallet's journal. An error alone never means that a payment has failed. */
-export const STATUSES: Record<Payment["status"]["state"], { title: string; meaning: string }> = {
-  prepared: { title: "Not sent", meaning: "Check the details. A payment cannot be reversed." },
-  unsigned: { title: "Not signed", meaning: "This payment needs a signature." },
-  waiting: { title: "Waiting", meaning: "It is sent after an earlier payment confirms. Keep the app open." },
-  underWay: { title: "Pending", meaning: "Do not send it again. It resumes if you close the app." },
-  refused: { title: "Not confirmed", meaning: "The network rejected it. Sending it again cannot pay twice." },
-  abandoned: {
-    title: "Stopped",
-    meaning: "The wallet is not sending it. It can still confirm until it expires.",
+/** Only the outcome says whether it is safe to pay again. An error alone never means that a payment has failed. */
+const OUTCOMES: Record<Payment["outcome"], string> = {
+  paid: "The recipient has been paid.",
+  unknown: "It may still go through, so do not start another payment for it.",
+  unpaid: "No funds have moved.",
+};
+
+export const STATUSES: Record<Payment["status"]["state"], { title: string; hint?: string }> = {
+  prepared: { title: "Not sent", hint: "Check the details. A payment cannot be reversed." },
+  unsigned: { title: "Not signed", hint: "This payment needs a signature." },
+  waiting: { title: "Waiting", hint: "It is sent after an earlier payment confirms. Keep the app open." },
+  underWay: { title: "Pending", hint: "It resumes if you close the app." },
+  refused: {
+    title: "Not confirmed",
+    hint: "The network rejected it. Sending it again here cannot pay twice.",
   },
-  undecided: { title: "Unknown", meaning: "Check your activity before you pay again." },
-  paid: { title: "Confirmed", meaning: "The recipient has been paid." },
-  void: { title: "Not paid", meaning: "It was canceled or has failed. No funds have moved." },
+  abandoned: { title: "Stopped", hint: "The wallet is not sending it." },
+  undecided: { title: "Unknown", hint: "Check your activity." },
+  paid: { title: "Confirmed" },
+  void: { title: "Not paid", hint: "It was canceled or has failed." },
 };
 
 interface PaymentProps {
@@ -26,11 +32,11 @@ interface PaymentProps {
 
 /** Shows a prepared payment for review, and then its status. */
 export function PaymentDetails({ wallet, payment, onBack }: PaymentProps) {
-  const { id, status, amount, fee = 0n, tokenId, recipients } = payment;
+  const { id, status, outcome, amount, fee = 0n, tokenId, recipients } = payment;
   const recipient = useAddressCode(wallet, recipients[0]);
   const { run, isBusy, error } = useAction();
   const canSend = status.state === "prepared" || status.state === "refused";
-  const { title, meaning } = STATUSES[status.state];
+  const { title, hint } = STATUSES[status.state];
 
   const send = () => run(() => wallet.submit(id));
   const cancel = () => run(() => wallet.discard(id));
@@ -48,7 +54,8 @@ export function PaymentDetails({ wallet, payment, onBack }: PaymentProps) {
         </>
       }
     >
-      <Note>{meaning}</Note>
+      <Note>{OUTCOMES[outcome]}</Note>
+      {hint !== undefined && <Note>{hint}</Note>}
       <Row label="To" value={recipient ? `${recipient.slice(0, 8)}…${recipient.slice(-8)}` : ""} />
       <Row label="Amount" value={formatAmount({ amount, tokenId })} />
       <Row label="Fee" value={formatAmount({ value: fee, tokenId })} />

@@ -22,6 +22,11 @@ export function idempotencyKeyFlag(key: string): string {
   return `--idempotency-key ${quote(key)}`;
 }
 
+/** Returns the command that cancels a payment. */
+export function formatCancelCommand(account: string, key: string, options: WalletOptions): string {
+  return `mobilecoin cancel --from ${account}${formatWalletFlags(options)} ${idempotencyKeyFlag(key)}`;
+}
+
 function formatProxy(proxy: string | undefined): string {
   // In a shell without the variable, the empty value is an error, so the command cannot connect directly.
   return proxy !== undefined && proxy === process.env.MC_PROXY

@@ -151,6 +151,6 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
     connectNetwork(network, { fallbackTransport: grpcTransport, onProblem: reportFogProblem(scope) }),
   );
   const propose = connection.propose.bind(connection);
-  connection.propose = (...args) => (request.isApproved() ? propose(...args) : rejectSubmission());
+  connection.propose = (tx, call) => (request.isApproved(tx) ? propose(tx, call) : rejectSubmission());
   return connection;
 }

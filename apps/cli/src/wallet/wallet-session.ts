@@ -14,12 +14,13 @@ import {
   type SyncOptions,
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import { CliError } from "../core/cli-error.ts";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
 import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
-import type { Terminal } from "../terminal/terminal.ts";
+import { printJson, type Terminal } from "../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "./account-store.ts";
 import {
   findFirstBlock,
@@ -27,11 +28,12 @@ import {
   reportStaleLedger,
   reportUnknownSubaddresses,
 } from "./coverage.ts";
+import { findReportedOutcome, readStoredOutcome, warnOfEarlierPayment } from "./payment-failure.ts";
 import { isPayoutKey } from "./payout-keys.ts";
 import { isReverted } from "./reverted.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
 import { searchSubaddresses } from "./subaddress-search.ts";
-import { idempotencyKeyFlag } from "./suggested-flags.ts";
+import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { prepareStoreDirectory } from "./wallet-stores.ts";
@@ -52,8 +54,8 @@ export interface WalletSession {
   readonly access: LedgerAccess | FogAccess;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;
-  /** Lets the wallet submit transactions, including the pending ones of earlier commands. */
-  readonly approve: () => void;
+  /** Lets the wallet submit transactions, including the pending ones of earlier commands, or only those that `filter` accepts. */
+  readonly approve: (filter?: (tx: Tx) => boolean) => void;
 }
 
 interface WalletSessionOptions extends WalletOptions {
@@ -61,10 +63,14 @@ interface WalletSessionOptions extends WalletOptions {
   /** The number of subaddresses to search for funds whose subaddress is unknown. By default, none are searched. */
   readonly searchSubaddresses?: number | undefined;
   /**
-   * The details of a command that pays. It has an `idempotencyKey` if it makes a single payment. If undefined, the
-   * session never submits a transaction.
+   * The details of a command that pays. It has an `idempotencyKey` if it makes a single payment, and `cancels` if it
+   * cancels one. If undefined, the session never submits a transaction.
    */
-  readonly sending?: { readonly idempotencyKey?: string; readonly interruptAdvice: string };
+  readonly sending?: {
+    readonly idempotencyKey?: string;
+    readonly cancels?: string;
+    readonly interruptAdvice: string;
+  };
 }
 
 /**
@@ -79,9 +85,10 @@ export async function withWallet<T>(
   const { terminal, accounts } = scope;
   const { sending } = options;
   const canSubmit = sending !== undefined;
-  let isApproved = false;
-  const approve = () => {
-    isApproved = canSubmit;
+  const key = sending?.idempotencyKey;
+  let isApproved: (tx: Tx) => boolean = () => false;
+  const approve: WalletSession["approve"] = (filter = () => true) => {
+    if (canSubmit) isApproved = filter;
   };
   accounts.requireOnNetwork(options.account);
   const account = await accounts.open(options.account);
@@ -92,7 +99,7 @@ export async function withWallet<T>(
       account,
       options,
       canSubmit,
-      isApproved: () => isApproved,
+      isApproved: (tx) => isApproved(tx),
       cleanup,
       signal,
     });
@@ -105,18 +112,11 @@ export async function withWallet<T>(
       wallet.close().catch((error: unknown) => {
         terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
       });
-    // A payment is stored before it is sent, so nothing was sent if it is missing or was interrupted while waiting.
     const explainStop = async (wallet: OpenWallet, error: unknown) => {
-      if (sending?.idempotencyKey === undefined || !signal.aborted || error !== signal.reason) return error;
-      const isStored = await wallet.payment(sending.idempotencyKey).then(
-        (payment) =>
-          payment !== undefined &&
-          !(payment.status.state === "void" && payment.status.reason === "interrupted"),
-        () => true,
-      );
-      return isStored
-        ? error
-        : new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED });
+      if (key === undefined || !signal.aborted || error !== signal.reason) return error;
+      return (await readStoredOutcome(wallet, key)) === "unpaid"
+        ? new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED })
+        : error;
     };
     const { since } = options;
     const open = async (network: LedgerAccess | FogAccess) => {
@@ -169,13 +169,20 @@ export async function withWallet<T>(
     });
     const { wallet } = session;
     for (const payment of wallet.openPayments) {
-      if (payment.id !== sending?.idempotencyKey) reportPending(payment, terminal);
+      const isOwn = payment.id === key || (payment.cancels ?? payment.id) === sending?.cancels;
+      if (!isOwn) terminal.err.write(`note: ${describeOpenPayment(payment, options)}\n`);
     }
     if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
     try {
       return await use(session);
     } catch (error) {
-      throw await explainStop(wallet, error);
+      if (key === undefined) throw error;
+      const stored = await readStoredOutcome(wallet, key);
+      const outcome = findReportedOutcome(error, key) ?? stored;
+      if (options.json) printJson(terminal, { idempotencyKey: key, outcome });
+      throw stored === "unknown"
+        ? warnOfEarlierPayment(error, options.account, key, options)
+        : await explainStop(wallet, error);
     } finally {
       // The command itself can track a subaddress, so this comes last.
       if (options.searchSubaddresses === undefined) reportUnknownSubaddresses(wallet, options, terminal);
@@ -204,17 +211,23 @@ function reportUnverified({ snapshot }: OpenWallet, reason: unknown, terminal: T
   );
 }
 
-function reportPending({ id, status, amount, tokenId }: Payment, terminal: Terminal): void {
-  if (status.state === "refused") return;
-  const progress =
-    status.state === "waiting"
-      ? "is waiting for change, and is sent only while its command is running"
-      : "is pending and may still complete";
+function describeOpenPayment(payment: Payment, options: WalletSessionOptions): string {
+  const { id, cancels, purpose, amount, tokenId } = payment;
+  const cancel = formatCancelCommand(options.account, cancels ?? id, options);
+  if (cancels !== undefined)
+    return `the cancellation of an earlier payment is not confirmed, so that payment may still complete; to finish cancelling it, run: ${cancel}`;
   const command = isPayoutKey(id) ? "payout command" : `send command with ${idempotencyKeyFlag(id)}`;
-  terminal.err.write(
-    `note: an earlier payment of ${formatTokenAmount(amount, tokenId)} ${progress}; ` +
-      `to finish it, rerun the original ${command}\n`,
+  return (
+    `an earlier payment of ${formatTokenAmount(amount, tokenId)} ${describeProgress(payment)}; ` +
+    `to finish it, rerun the original ${command}${purpose === "pay" ? `, or stop it with: ${cancel}` : ""}`
   );
+}
+
+function describeProgress({ status, outcome }: Payment): string {
+  if (outcome === "unpaid") return "was not sent, and reserves its funds";
+  if (status.state === "waiting")
+    return "is waiting for change, and is sent only while its command is running";
+  return `${status.state === "refused" ? "was rejected by a node, but" : "is pending and"} may still complete`;
 }
 
 function isNotRunning(error: unknown): boolean {

@@ -29,7 +29,7 @@ export const messages = defineMessages("payments", {
     delayed: "Taking longer than usual",
     rejected: "Rejected by the network",
     ready: "Ready to send",
-    stopped: "Stopped, but may still go through",
+    stopped: "May still go through",
     canceling: "Canceling",
     tooLate: "Too late: paid",
     canceled: "Canceled",

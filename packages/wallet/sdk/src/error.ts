@@ -83,7 +83,8 @@ export interface SdkErrorData {
    */
   readonly OutputReserved: ErrorData;
   /**
-   * The idempotency key was used for a payment with different payees or amounts, or its payment was cancelled.
+   * The idempotency key was used for a payment with different payees or amounts, or its payment was cancelled. In that case,
+   * `data.by` is `cancellation`.
    * @remedy Use a new key for each payment. If the stored payment is not `paid`, first make sure that no other device
    *   has already made the requested payment with this key.
    * @retryable no

@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { SdkError } from "@mobilecoin-ts/sdk";
+import { readOutcome, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { Progress } from "../../terminal/progress.ts";
@@ -32,14 +32,18 @@ interface Payout {
 
 /**
  * Pays the remaining rows and updates `results`. Each payment is confirmed before the next one starts, so one output can
- * fund them all. Rows with an unknown outcome go first, because they hold inputs.
+ * fund them all. Rows with an open payment go first, because they hold inputs.
  *
  * @throws CliError at the first row that is not confirmed.
  */
 export async function payRows(payout: Payout): Promise<void> {
   const { session, results, options } = payout;
-  const { unknown = [], unpaid = [] } = Object.groupBy(results, ([, { status }]) => status);
-  const remaining = [...unknown, ...unpaid];
+  const openIds = new Set(session.wallet.openPayments.map(({ id }) => id));
+  const { open = [], others = [] } = Object.groupBy(results, ([{ idempotencyKey }, { status }]) => {
+    if (status === "paid") return "paid";
+    return openIds.has(idempotencyKey) ? "open" : "others";
+  });
+  const remaining = [...open, ...others];
   using progress = new Progress();
   for (const [index, [row, before]] of remaining.entries()) {
     await setImmediate();
@@ -105,13 +109,7 @@ async function recordFailure(
       results.set(one, { ...(await describeResult(one, undefined)), status: "unknown", alreadyPaid: false });
     return;
   }
-  if (!(error instanceof SdkError)) return;
-  try {
-    // A payment is stored before it is sent, so the store shows whether the row can still be paid.
-    results.set(row, await describeResult(row, await wallet.payment(row.idempotencyKey)));
-  } catch {
-    // If the store cannot be read, the status stays unknown.
-  }
+  if (readOutcome(error).outcome === "unpaid") results.set(row, await describeResult(row, undefined));
 }
 
 function suggestMerge(error: unknown, options: Payout["options"]): string {

@@ -33,12 +33,6 @@ export interface PayoutPlan {
   readonly unlistedPayments: number;
 }
 
-/** Returns `unpaid` only if the payment has no transaction that can still be confirmed. */
-export function summarizeStatus(payment: Payment | undefined): "paid" | "unpaid" | "unknown" {
-  if (payment === undefined || payment.status.state === "void") return "unpaid";
-  return payment.status.state === "paid" ? "paid" : "unknown";
-}
-
 /**
  * Finds the earlier payment of each row, without sending anything.
  *
@@ -82,7 +76,7 @@ export async function planPayout(
     };
     try {
       const earlier = await wallet.checkPayment({ to, amount }, options);
-      if (summarizeStatus(earlier) === "paid") payments.markVerified(row);
+      if (earlier?.outcome === "paid") payments.markVerified(row);
       rows.push({ ...row, options, earlier });
     } catch (error) {
       const problem = await explainConflict(wallet, payments, row, error);
@@ -90,7 +84,7 @@ export async function planPayout(
       problems.push(`row ${row.number}: ${problem}`);
     }
   }
-  const remaining = rows.filter(({ earlier }) => summarizeStatus(earlier) !== "paid");
+  const remaining = rows.filter(({ earlier }) => earlier?.outcome !== "paid");
   if (remaining.length > 0 && wallet.coverage.hasMissingRecords) {
     throw new CliError("Fog is missing one of the account's outputs, which may show that a row is paid", {
       advice: "repeat the command with --ledger-db; this command sent no new payment",

@@ -1,9 +1,9 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
-import { formatTokenAmount, type Payment } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, type Payment, type PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { stringify } from "csv-stringify/sync";
-import { type PlannedRow, summarizeStatus } from "./plan-payout.ts";
+import type { PlannedRow } from "./plan-payout.ts";
 
 /** The amount's heading differs from a list's, so that a result file cannot be paid by mistake. */
 const HEADINGS = ["row", "id", "name", "address", "value", "status", "block", "receipt"];
@@ -16,7 +16,7 @@ export interface RowResult {
   readonly address: string;
   readonly amount: bigint;
   readonly tokenId: bigint;
-  readonly status: ReturnType<typeof summarizeStatus>;
+  readonly status: PaymentOutcome;
   /** Whether the row was paid before this command started, or by another machine. */
   readonly alreadyPaid: boolean;
   readonly blockIndex: bigint | undefined;
@@ -36,8 +36,8 @@ export async function describeResult(row: PlannedRow, payment: Payment | undefin
     address: encodePrintable({ kind: "publicAddress", address: row.to }),
     amount: row.amount.value,
     tokenId: row.amount.tokenId,
-    status: summarizeStatus(payment),
-    alreadyPaid: summarizeStatus(row.earlier) === "paid",
+    status: payment?.outcome ?? "unpaid",
+    alreadyPaid: row.earlier?.outcome === "paid",
     blockIndex,
     receipt: receipt && bytesToHex(receipt.bytes),
     idempotencyKey: row.idempotencyKey,

@@ -2,7 +2,7 @@ import { formatTokenAmount, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import { tableLines } from "../../terminal/terminal.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
-import { type PayoutPlan, type PlannedRow, summarizeStatus } from "./plan-payout.ts";
+import type { PayoutPlan, PlannedRow } from "./plan-payout.ts";
 
 export const NOT_SENT = "this command sent no new payment";
 
@@ -22,7 +22,7 @@ export async function sumTotals(
   { wallet }: WalletSession,
   { rows }: PayoutPlan,
 ): Promise<readonly TokenTotal[]> {
-  const remaining = rows.filter(({ earlier }) => summarizeStatus(earlier) !== "paid");
+  const remaining = rows.filter(({ earlier }) => earlier?.outcome !== "paid");
   const totals: TokenTotal[] = [];
   for (const [tokenId, group] of Map.groupBy(remaining, ({ amount }) => amount.tokenId)) {
     const feePerRow = await wallet.minimumFee(tokenId);
@@ -74,7 +74,7 @@ export function describePlan(
     paid = [],
     unknown = [],
     unpaid = [],
-  } = Object.groupBy(rows, ({ earlier }) => summarizeStatus(earlier));
+  } = Object.groupBy(rows, ({ earlier }) => earlier?.outcome ?? "unpaid");
   const lines = tableLines([
     ...heading,
     ["Already paid", describeRows(paid)],

@@ -1,6 +1,7 @@
 /** Explains why a row conflicts with the earlier payments of its run. */
 import { formatAmount, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
+import { isKeyCancelled } from "../../wallet/payment-failure.ts";
 import type { KeyedRow, RunPayments, Transfer } from "./run-payments.ts";
 
 export const RESTORE_ROWS =
@@ -38,6 +39,10 @@ export async function explainConflict(
     return "the scanned blocks do not show whether this row was paid; retry with --ledger-db and --since all";
   }
   if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) return undefined;
+  if (isKeyCancelled(error)) {
+    const fix = row.id === undefined ? "move it to another run" : "give it a new id";
+    return `the row's payment was cancelled, and was not made; delete the row, or ${fix} to pay it`;
+  }
   const stored = await wallet.payment(row.idempotencyKey);
   if (stored?.status.state === "void") {
     // The stored payment has failed, but another machine may have paid the row since.

@@ -61,6 +61,30 @@ test("sends nothing in a dry run, or unless the whole list can be paid", async (
   expect(existsSync(join(dataDir, "list.march.result.csv"))).toBe(false);
 });
 
+test("reports a rejected row as unknown, and pays it once if the node forwarded it", async () => {
+  const list = `address,amount\n${ann},1`;
+  ledger.fates.push("rejected");
+  await expect(payout(list)).rejects.toThrow("row 2 is not confirmed, and may be paid");
+  expect(readResult()).toContain(",unknown,");
+  expect(await payout(list, "--dry-run")).toMatch(/rejected by a node, but may still.*Outcome unknown +1/s);
+  await ledger.propose(ledger.proposed[0]!);
+  expect(await payout(list)).toContain("Paid 1 of 1 rows (1 already paid");
+  expect(ledger.proposed).toHaveLength(2);
+});
+
+test("rejects a cancelled row, with or without the store, until it is deleted or has a new id", async () => {
+  const list = `id,address,amount\n1,${ann},1\n2,${ben},2`;
+  ledger.fates.push("appended", "rejected");
+  await expect(payout(list)).rejects.toThrow("row 3 is not confirmed");
+  const [, command = ""] = /mobilecoin (cancel .*)/.exec(await payout(list, "--dry-run")) ?? [];
+  const terminal = { out: new PassThrough(), err: new PassThrough() };
+  await runWords(command.split(" "), { terminal, running: { dataDir, ledger } });
+  await expect(payout(list)).rejects.toThrow("row 3: the row's payment was cancelled");
+  removeWalletStores(dataDir);
+  await expect(payout(list)).rejects.toThrow("row 3: the row's payment was cancelled");
+  expect(await payout(list.replace("\n2,", "\n3,"))).toContain("Paid 2 of 2 rows (1 already paid");
+});
+
 test("rejects changes to a paid row, with or without the store", async () => {
   const list = `id,name,address,amount\n2027-03,=1+1,${ann},1`;
   await payout(list);

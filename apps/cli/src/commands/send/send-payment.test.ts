@@ -48,7 +48,12 @@ afterEach(() => rmSync(dataDir, { recursive: true }));
 describe("mobilecoin send", () => {
   test("pays once per idempotency key, with or without its store", async () => {
     const first = JSON.parse((await send("1", ...KEY, "--json")).out);
-    expect(first).toMatchObject({ idempotencyKey: "invoice 1", alreadyPaid: false, blockIndex: "2" });
+    expect(first).toMatchObject({
+      idempotencyKey: "invoice 1",
+      outcome: "paid",
+      alreadyPaid: false,
+      blockIndex: "2",
+    });
     expect(first.confirmationNumber).toHaveLength(64);
     expect(JSON.parse((await send("1", ...KEY, "--json", "--no-wait")).out)).toEqual({
       ...first,
@@ -80,6 +85,24 @@ describe("mobilecoin send", () => {
     await expect(pay(2n * MOB, 0n)).rejects.toThrow("different token");
     await expect(pay(0n, 2n)).rejects.toThrow("different token");
     expect((await pay(0n, 0n)).out).toMatch(/^Paid 2 eUSD/);
+  });
+
+  test("names the key of a payment that a node rejected but forwarded, in every later error", async () => {
+    ledger.fates.push("rejected");
+    const error = await send("1").catch((thrown: unknown) => thrown);
+    const advice = error instanceof CliError ? `${error.advice}` : "";
+    expect(advice).toMatch(/rejected \(result \w+: \d+\), so the payment may still complete/);
+    const [flag = ""] = /--idempotency-key \w+/.exec(advice) ?? [];
+    expect((await balance()).err).toMatch(new RegExp(`rejected by a node, but may still complete.*${flag}`));
+    const key = flag.split(" ");
+    for (const retry of [() => send("2", ...key), () => send("1", ...key, "--max-fee", "0.0001")]) {
+      await expect(retry()).rejects.toMatchObject({
+        advice: expect.stringMatching(new RegExp(`^(?!.*nothing was paid).*may still complete.*${flag}`)),
+      });
+    }
+    await ledger.propose(ledger.proposed[0]!);
+    expect((await send("1", ...key)).out).toMatch(/^Already paid 1 MOB/);
+    expect((await balance()).out).toBe("8.9996 MOB\n");
   });
 
   test("does not report a pending payment as paid, or wait for it if its fee is too low", async () => {

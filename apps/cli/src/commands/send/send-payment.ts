@@ -15,12 +15,13 @@ import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
+import { adviseOnUnknown, isKeyCancelled } from "../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
 import { formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
-import { reviewPayment } from "./review-payment.ts";
+import { NOT_SENT, reviewPayment } from "./review-payment.ts";
 import { sweepBalance } from "./sweep-balance.ts";
 
 export interface SendOptions extends WalletOptions {
@@ -69,7 +70,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
     isNewKey: options.idempotencyKey === undefined,
     suggestedFlags: formatWalletFlags(options),
   };
-  const interruptAdvice = unknownOutcomeAdvice(idempotencyKey);
+  const interruptAdvice = adviseOnUnknown(account, idempotencyKey, options);
 
   await withWallet(
     scope,
@@ -145,6 +146,7 @@ async function resultJson(
     confirmationNumber: confirmationNumber && bytesToHex(confirmationNumber),
     blockIndex,
     idempotencyKey: id,
+    outcome: payment.outcome,
     alreadyPaid,
     firstBlock: findFirstBlock(wallet),
   };
@@ -172,19 +174,19 @@ function amountToPay(
     throw new CliError(
       `the payment request${requested} uses a different token than --token ${options.token}`,
       {
-        advice: "omit --token to pay the requested token; nothing was paid",
+        advice: `omit --token to pay the requested token; ${NOT_SENT}`,
       },
     );
   }
   if (options.all === true) {
     if (request.amount === undefined) return { amount: "all", tokenId };
     throw new CliError(`the payment request${requested} cannot be paid with --all`, {
-      advice: "omit --all to pay the requested amount; nothing was paid",
+      advice: `omit --all to pay the requested amount; ${NOT_SENT}`,
     });
   }
   if (options.reserve !== undefined)
     throw new CliError("--reserve requires --all", {
-      advice: "replace --amount with --all, or omit --reserve; nothing was paid",
+      advice: `replace --amount with --all, or omit --reserve; ${NOT_SENT}`,
     });
   const amount = options.amount === undefined ? request.amount : parseTokenAmount(options.amount, tokenId);
   if (amount === undefined) {
@@ -195,23 +197,27 @@ function amountToPay(
   if (request.amount !== undefined && request.amount !== amount) {
     throw new CliError(
       `the payment request is for ${formatTokenAmount(request.amount, tokenId)}, but --amount is ${formatTokenAmount(amount, tokenId)}`,
-      { advice: "omit --amount to pay the requested amount; nothing was paid" },
+      { advice: `omit --amount to pay the requested amount; ${NOT_SENT}` },
     );
   }
-  if (amount === 0n)
-    throw new CliError("the amount must be greater than zero", { advice: "nothing was paid" });
+  if (amount === 0n) throw new CliError("the amount must be greater than zero", { advice: NOT_SENT });
   return { amount, tokenId };
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
 function explain(cause: unknown, options: SendOptions, key: string): unknown {
   if (cause instanceof CliError) return cause;
+  if (isKeyCancelled(cause)) {
+    return new CliError(`the payment with the idempotency key "${key}" was cancelled`, {
+      cause,
+      advice: "nothing was paid; to make the payment after all, use a new key",
+    });
+  }
   switch (cause instanceof SdkError && cause.code) {
     case "IdempotencyKeyReused":
       return new CliError(`the idempotency key "${key}" was already used for a different payment`, {
         cause,
-        advice:
-          "this payment was not sent; repeat the original recipient, amount and token, or use a new key",
+        advice: `${NOT_SENT}; repeat the original recipient, amount and token, or use a new key for an unrelated payment`,
       });
     case "IdempotencyKeyContested":
       return new CliError(
@@ -222,20 +228,29 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
         },
       );
   }
-  if (readOutcome(cause).outcome !== "unpaid") return unknownOutcome(cause, key);
+  const { outcome } = readOutcome(cause);
+  if (outcome === "paid") {
+    return new CliError("the payment was made, but its details cannot be shown", {
+      cause,
+      advice: `to see them, repeat the command with ${idempotencyKeyFlag(key)}`,
+    });
+  }
+  if (outcome === "unknown") {
+    return new CliError("the outcome of the payment is not known yet", {
+      cause,
+      advice: describeRejection(cause) + adviseOnUnknown(options.from, key, options),
+    });
+  }
   const advice = cause instanceof SdkError ? adviceFor(cause, options, key) : "nothing was paid";
   return new CliError("the payment was not sent", { cause, advice });
 }
 
-function unknownOutcome(cause: unknown, key: string): CliError {
-  return new CliError("the outcome of the payment is not known yet", {
-    cause,
-    advice: unknownOutcomeAdvice(key),
-  });
-}
-
-function unknownOutcomeAdvice(key: string): string {
-  return `the payment may still complete; to finish it without paying twice, repeat the command with ${idempotencyKeyFlag(key)}`;
+/** Returns the start of the advice for a payment that a node rejected, or an empty string for any other error. */
+function describeRejection(error: unknown): string {
+  if (!(error instanceof SdkError && error.code === "Rejected")) return "";
+  const result = String(error.data.result);
+  const meaning = isResult(result) ? ` (result ${result}: ${PROPOSE_TX_RESULTS[result]})` : "";
+  return `a node can forward a transaction that it has rejected${meaning}, so `;
 }
 
 function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, key: string): string {
@@ -252,13 +267,8 @@ function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, ke
     }
     case "NodeUnavailable":
       return options.network === undefined
-        ? "nothing was paid; check the nodes with: mobilecoin devnet status"
+        ? `nothing was paid; check the nodes with "mobilecoin devnet status", and retry with ${idempotencyKeyFlag(key)}`
         : `nothing was paid; check your connection, and retry with ${idempotencyKeyFlag(key)}`;
-    case "Rejected": {
-      const result = String(data.result);
-      const meaning = isResult(result) ? ` (result ${result}: ${PROPOSE_TX_RESULTS[result]})` : "";
-      return `nothing was paid${meaning}${retryable ? "; try again in a moment" : ""}`;
-    }
     default:
       return retryable ? `nothing was paid; retry with ${idempotencyKeyFlag(key)}` : "nothing was paid";
   }

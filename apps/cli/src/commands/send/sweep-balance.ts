@@ -59,6 +59,7 @@ export async function sweepBalance(
       throw new CliError(
         `the idempotency key "${idempotencyKey}" was already used for a different payment, or for an earlier run that this wallet's store lacks`,
         {
+          cause: error,
           advice: `${NOT_SENT}; before you use a new key, check: ${history}`,
         },
       );

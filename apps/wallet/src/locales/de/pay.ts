@@ -436,7 +436,7 @@ export const pay: Pick<
       delayed: "Dauert länger als üblich",
       rejected: "Vom Netzwerk abgelehnt",
       ready: "Bereit zum Senden",
-      stopped: "Gestoppt, kann aber noch ausgeführt werden",
+      stopped: "Ausführung noch möglich",
       canceling: "Wird storniert",
       tooLate: "Zu spät: bezahlt",
       canceled: "Storniert",

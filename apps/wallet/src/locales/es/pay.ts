@@ -432,7 +432,7 @@ export const pay: Pick<
       delayed: "Tarda más de lo habitual",
       rejected: "Rechazado por la red",
       ready: "Listo para enviar",
-      stopped: "Detenido, pero aún puede completarse",
+      stopped: "Aún puede completarse",
       canceling: "Cancelando",
       tooLate: "Demasiado tarde: pagado",
       canceled: "Cancelado",

@@ -440,7 +440,7 @@ export const pay: Pick<
       delayed: "Plus long que d’habitude",
       rejected: "Rejeté par le réseau",
       ready: "Prêt à être envoyé",
-      stopped: "Arrêté, mais peut encore aboutir",
+      stopped: "Peut encore aboutir",
       canceling: "Annulation en cours",
       tooLate: "Trop tard : payé",
       canceled: "Annulé",

@@ -409,7 +409,7 @@ export const pay: Pick<
       delayed: "Demorando mais que o normal",
       rejected: "Recusado pela rede",
       ready: "Pronto para enviar",
-      stopped: "Interrompido, mas ainda pode ser concluído",
+      stopped: "Ainda pode ser concluído",
       canceling: "Cancelando",
       tooLate: "Tarde demais: pago",
       canceled: "Cancelado",

@@ -100,6 +100,7 @@ export function keyCancelled(): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",
     "the payment with this idempotency key was cancelled and can never be made; to pay, use a new key",
+    { data: { by: "cancellation" } },
   );
 }
 

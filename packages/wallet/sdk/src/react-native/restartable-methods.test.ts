@@ -62,6 +62,17 @@ test("a restart does not send a payment that was discarded after its lease had e
   expect((await other.payments()).payments).toHaveLength(2);
 });
 
+test("a cancellation survives a restart, and is paid for once", async () => {
+  const { ledger, phone, wallet } = await open();
+  await wallet.pay(invoice, key);
+  const result = wallet.cancel("order");
+  await expect.poll(() => ledger.proposed.length).toBe(2);
+  ledger.fate = "appended";
+  phone.view.terminate();
+  expect(await result).toMatchObject({ id: "order", outcome: "unpaid", isCancelled: true });
+  expect((await wallet.sync()).balance().total).toBe(5n * MOB - FEE);
+});
+
 test("a new call on a discarded key survives a restart", async () => {
   const { wallet, untilWaiting, restartWithChange } = await open();
   await wallet.discard(await wallet.prepare(invoice, key));

@@ -1,0 +1,85 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { SdkError } from "@mobilecoin-ts/sdk";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { runWords } from "../../program.ts";
+import { removeWalletStores } from "../../wallet/wallet-stores.ts";
+
+const MOB = 10n ** 12n;
+const payee = AccountKey.random().defaultSubaddress;
+const to = encodePrintable({ kind: "publicAddress", address: payee });
+const PAYMENT = ["--from", "devnet-0", "--idempotency-key", "order-1"];
+
+let dataDir: string;
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  dataDir = mkdtempSync(join(tmpdir(), "cancel-"));
+  ledger = new MemoryLedger();
+  ledger.fund(payee, Array<bigint>(30).fill(1n));
+  ledger.fund(devnetAccount(0).defaultSubaddress, [5n * MOB, 5n * MOB]);
+});
+afterEach(() => rmSync(dataDir, { recursive: true }));
+
+async function run(...args: readonly string[]) {
+  const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
+  const error = await runWords(args, { terminal, running: { dataDir, ledger } }).then(
+    () => undefined,
+    (thrown: unknown) => thrown,
+  );
+  return { error, out: String(terminal.out.read() ?? ""), err: String(terminal.err.read() ?? "") };
+}
+
+const send = (...flags: readonly string[]) =>
+  run("send", ...PAYMENT, "--to", to, "--amount", "1", "--no-wait", ...flags);
+const cancel = (...flags: readonly string[]) => run("cancel", ...PAYMENT, ...flags);
+const balance = () => run("account", "balance", "devnet-0");
+
+test("cancels a pending payment without submitting it again, and its key never pays", async () => {
+  ledger.fates.push("forgotten");
+  await send();
+  expect((await cancel("--max-fee", "0.0001")).error).toMatchObject({ exitCode: 4 });
+  expect(await cancel()).toEqual({
+    out: expect.stringMatching(/^Cancelled the payment of 1 MOB/),
+    err: expect.stringMatching(/Fee to cancel +0.0004 MOB\n$/),
+  });
+  const repeated = JSON.parse((await cancel("--json")).out);
+  expect(repeated).toMatchObject({ idempotencyKey: "order-1", outcome: "unpaid", isCancelled: true });
+  expect(await balance()).toEqual({ out: "9.9996 MOB\n", err: "" });
+  removeWalletStores(dataDir);
+  expect((await cancel()).error).toMatchObject({ exitCode: 1 });
+  const { error, out } = await send("--json");
+  expect(String(error)).toContain('"order-1" was cancelled');
+  expect(JSON.parse(out)).toEqual({ idempotencyKey: "order-1", outcome: "unpaid" });
+  expect(ledger.proposed).toHaveLength(2);
+});
+
+test("reports an unknown outcome until the ledger decides, and then that it is too late", async () => {
+  ledger.fates.push("forgotten", "rejected");
+  await send();
+  const { error, out } = await cancel("--json");
+  expect([error, JSON.parse(out)]).toMatchObject([{ exitCode: 4 }, { outcome: "unknown" }]);
+  expect((await balance()).err).toMatch(/^note: the cancellation .* --idempotency-key order-1\n$/);
+  await ledger.propose(ledger.proposed[0]!);
+  expect((await cancel()).error).toMatchObject({ exitCode: 3, message: expect.stringMatching(/^too late/) });
+  expect(await balance()).toEqual({ out: "8.9996 MOB\n", err: "" });
+});
+
+test("discards an unsent payment without a fee, but does not vouch for another process's transaction", async () => {
+  const down = new SdkError("NodeUnavailable", "down", { data: { taken: "no" } });
+  const propose = vi.spyOn(ledger, "propose").mockRejectedValue(down);
+  await send();
+  propose.mockRestore();
+  expect((await balance()).err).toContain("was not sent");
+  expect((await cancel()).error).toMatchObject({
+    exitCode: 4,
+    message: expect.stringContaining("discarded"),
+  });
+  expect(ledger.proposed).toEqual([]);
+  expect((await cancel()).out).toMatch(/^Cancelled/);
+});

@@ -1,0 +1,50 @@
+/** Adds a payment's outcome to the errors of a command, whichever step has failed. */
+import { type OpenWallet, type PaymentOutcome, readOutcome, SdkError } from "@mobilecoin-ts/sdk";
+import { CliError } from "../core/cli-error.ts";
+import type { WalletOptions } from "../options/wallet-options.ts";
+import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
+
+/** Returns the outcome of a key's payment in the wallet's store. It is `unknown` if the store cannot be read. */
+export function readStoredOutcome(wallet: OpenWallet, key: string): Promise<PaymentOutcome> {
+  return wallet.payment(key).then(
+    (payment) => payment?.outcome ?? "unpaid",
+    () => "unknown",
+  );
+}
+
+/** Returns the outcome that the SDK reported as the cause of a command's error, if it did. */
+export function findReportedOutcome(error: unknown, key: string): PaymentOutcome | undefined {
+  const { outcome, idempotencyKey } = readOutcome(error instanceof CliError ? error.cause : error);
+  return idempotencyKey === key ? outcome : undefined;
+}
+
+/** Returns whether an error means that the payment's key was cancelled, on any device. */
+export function isKeyCancelled(error: unknown): boolean {
+  return (
+    error instanceof SdkError && error.code === "IdempotencyKeyReused" && error.data.by === "cancellation"
+  );
+}
+
+/** Returns the advice for a payment that may still land. */
+export function adviseOnUnknown(account: string, key: string, options: WalletOptions): string {
+  return (
+    `the payment may still complete; to finish it without paying twice, repeat the command with ${idempotencyKeyFlag(key)}, ` +
+    `or stop it with: ${formatCancelCommand(account, key, options)}`
+  );
+}
+
+/** Returns an error that warns about a key's earlier payment, which may still land, unless its advice names the key. */
+export function warnOfEarlierPayment(
+  error: unknown,
+  account: string,
+  key: string,
+  options: WalletOptions,
+): CliError {
+  const failure = error instanceof CliError ? error : new CliError("the command failed", { cause: error });
+  const { message, cause, advice, exitCode } = failure;
+  if (advice?.includes(idempotencyKeyFlag(key))) return failure;
+  const warning =
+    "an earlier payment with this key may still complete, so do not pay it under another key; " +
+    `repeat its original command, or stop it with: ${formatCancelCommand(account, key, options)}`;
+  return new CliError(message, { cause, exitCode, advice: advice ? `${advice}; ${warning}` : warning });
+}
