@@ -43,7 +43,9 @@ function AllGifts({ list }: { readonly list: GiftList }) {
   return (
     <GiftListPage
       gifts={list.gifts.value}
-      funding={outbox.filter(({ purpose }) => purpose === "fundGift").reverse()}
+      funding={outbox
+        .filter(({ purpose, outcome }) => purpose === "fundGift" && outcome !== "paid")
+        .reverse()}
       interrupted={list.interrupted.value}
       failure={list.failure.value}
       onDismiss={(id) => void list.dismiss(id).catch(reportDismissFailure)}
