@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { Wallet } from "../wallet/wallet.ts";
@@ -46,6 +47,21 @@ test("every later error of a rejected payment is unknown, until its transaction 
   expect(await retry({ ...invoice, amount: 2n })).toEqual({ outcome: "unpaid", idempotencyKey });
   ledger.fund(invoice.to, [1n]);
   expect(await retry()).toEqual({ outcome: "unpaid", idempotencyKey });
+});
+
+test("the error of a request is not paid because its key has paid other terms", async () => {
+  const store = memoryStore();
+  await using wallet = await walletOf(shop, ledger, store);
+  await using other = await walletOf(shop, ledger, store);
+  const authorize = async () => {
+    await (await other.pay(invoice, key)).confirmed(QUICKLY);
+    throw new Error("over the limit");
+  };
+  const expected = { outcome: "unknown", idempotencyKey: "order-1" };
+  const larger = { ...invoice, amount: 2n * MOB };
+  expect(await outcomeOf(wallet.pay(larger, { ...key, authorize }))).toEqual(expected);
+  expect(await outcomeOf(wallet.pay({ to: "ann", amount: MOB }, key))).toEqual(expected);
+  await expect(wallet.pay(larger, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
 });
 
 test("a callback's error and a signal's reason are thrown unchanged, and have an outcome in another thread too", async () => {

@@ -11,8 +11,8 @@ export interface SpendingCall {
 }
 
 interface Payments {
-  readonly journal: Journal;
-  readonly tracker: Tracker;
+  readonly journal: Pick<Journal, "find">;
+  readonly tracker: Pick<Tracker, "isBusy">;
 }
 
 /** Runs a call that may send a payment, and adds the payment's outcome and id to any error that it throws. */
@@ -56,5 +56,8 @@ async function examineFailure(
     () => "unknown" as const,
   );
   // A concurrent call may send the payment without having stored anything yet.
-  return { outcome: outcome === "unpaid" && tracker.isBusy(id) ? "unknown" : outcome, idempotencyKey: id };
+  const mayBeSent = outcome === "unpaid" && tracker.isBusy(id);
+  // The key may have paid other terms than the call requested. A retry compares them, and returns the payment if they match.
+  const mayBeOther = outcome === "paid";
+  return { outcome: mayBeSent || mayBeOther ? "unknown" : outcome, idempotencyKey: id };
 }
