@@ -165,10 +165,14 @@ export type PaymentEvent =
   | { readonly type: "signed"; readonly unsignedId: string; readonly attempt: Attempt }
   /** The newest transaction is about to be handed to the caller. */
   | { readonly type: "exported" }
-  /** A caller requested that a stored transaction be proposed: `attemptId`, or by default the newest. */
+  /**
+   * A caller requested that a stored transaction be proposed: `attemptId`, or by default the newest. A call that has
+   * waited has a `ticket`, and can only join the call that took over its wait.
+   */
   | {
       readonly type: "submitted";
       readonly sender: string;
+      readonly ticket?: string | undefined;
       readonly terms?: PaymentTerms;
       readonly attemptId?: string | undefined;
     }
@@ -303,7 +307,7 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
         : { attempts: exposed(attempts) };
     case "submitted":
       if (event.attemptId !== undefined) return submitAttempt(record, event.attemptId, event.sender);
-      if (state.kind === "prepared" || state.kind === "refused") {
+      if (event.ticket === undefined && (state.kind === "prepared" || state.kind === "refused")) {
         return { state: { kind: "pending", sender: event.sender } };
       }
       return joined(state, event.sender);

@@ -204,7 +204,13 @@ export class Submission {
     const stored = journal.open.get(this.id);
     if (isResumed) return { type: "drafted", draft: { record: stored ?? (await journal.read(this.id)) } };
     if (intent === undefined || (stored !== undefined && this.#canSend(stored, intent))) {
-      const event = { type: "submitted", sender, attemptId, ...(intent && { terms: intent.terms }) } as const;
+      const event = {
+        type: "submitted",
+        sender,
+        ticket,
+        attemptId,
+        ...(intent && { terms: intent.terms }),
+      } as const;
       const record = await journal.apply(intent ?? { id: this.id, discardsAtStart }, event);
       return { type: "drafted", draft: { record } };
     }

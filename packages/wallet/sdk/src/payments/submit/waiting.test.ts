@@ -7,6 +7,7 @@ import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import { Journal } from "../journal/journal.ts";
 import { readOutcome } from "../outcome.ts";
 import { Drafter } from "../plan/drafter.ts";
 
@@ -235,6 +236,32 @@ test("a payment without a key reports no failure if a retry by its id has sent i
   await releaseChange();
   expect(await result).toMatchObject({ id, amount: MOB });
   expect(countTransactions()).toBe(2);
+});
+
+test("a waiting call does not send a payment that the call which took it over has reported as unpaid", async () => {
+  const { result } = await startWaiting();
+  ledger.fund(shop.defaultSubaddress, [5n * MOB]);
+  await using other = await open();
+  // The waiting call sees the retry's pending transaction, and the retry withdraws it before the call can join.
+  const isJoining = Promise.withResolvers<void>();
+  const propose = vi.spyOn(ledger, "propose").mockImplementation(async () => {
+    await isJoining.promise;
+    throw new SdkError("NodeUnavailable", "down", { data: { taken: "no" }, retryable: true });
+  });
+  const retry = other.pay(invoice, key).catch(readOutcome);
+  const { apply } = Journal.prototype;
+  vi.spyOn(Journal.prototype, "apply").mockImplementation(async function (this: Journal, payment, event) {
+    if (event.type === "submitted") {
+      isJoining.resolve();
+      await retry;
+      propose.mockRestore();
+    }
+    return apply.call(this, payment, event);
+  });
+  expect(await retry).toMatchObject({ outcome: "unpaid" });
+  expect(await result).toMatchObject({ code: "OutcomeUnknown" });
+  expect(await readStatus()).toEqual({ state: "prepared" });
+  expect(countTransactions()).toBe(1);
 });
 
 test("a backup of a waiting payment reports that the payment was made after the backup", async () => {
