@@ -19,6 +19,7 @@ jobs:
           - long
           - consensus
           - wallet
+          - payment-model
           - exchange
           - wallet-walk
           - network

@@ -17,6 +17,11 @@ export const SIMULATIONS: Catalog = {
       summary: "the SDK's wallets, with faults and adversaries",
       runs: ["--seeds 2000", "--mutations", "--real-proofs --seeds 100", "--real-proofs --mutations"],
     },
+    "payment-model": {
+      entry: "simulations/payment-model.ts",
+      summary: "every state of a payment, in small scenarios",
+      runs: ["", "--mutations"],
+    },
     exchange: {
       entry: "simulations/exchange-test.ts",
       summary: "an exchange whose wallet service crashes and is restored",

@@ -75,7 +75,8 @@ async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSi
   return { record, isDecided: record.state.kind === "paid" || verdict.key !== undefined };
 }
 
-function requireLock({ terms, cancels }: PaymentRecord): void {
+/** Checks that a payment has a lock for a cancellation to take. @throws SdkError `InvalidPayment`. */
+export function requireLock({ terms, cancels }: PaymentRecord): void {
   if (dependsOnKey(terms) && cancels === undefined) return;
   throw new SdkError(
     "InvalidPayment",
@@ -83,7 +84,8 @@ function requireLock({ terms, cancels }: PaymentRecord): void {
   );
 }
 
-function requireSent(record: PaymentRecord): void {
+/** Checks that a payment cannot simply be discarded. @throws SdkError `InvalidPayment`. */
+export function requireSent(record: PaymentRecord): void {
   const isUnsent =
     record.state.kind === "waiting" ? liveAttempts(record).length === 0 : findOutcome(record) === "unpaid";
   if (isOpen(record) && isUnsent)

@@ -1,7 +1,7 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { type BlockIndex, maskedAmountEquals, type TxOut } from "@mobilecoin-ts/transaction";
 import { type Attempt, type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
-import type { LedgerReader } from "./ledger-reader.ts";
+import type { LedgerView } from "./ledger-reader.ts";
 
 /**
  * Determines a transaction's outcome from the ledger. The transaction is confirmed only if a single block contains all
@@ -13,7 +13,7 @@ import type { LedgerReader } from "./ledger-reader.ts";
  * Undefined if the outcome is still open.
  */
 export async function examineAttempt(
-  ledger: LedgerReader,
+  ledger: LedgerView,
   { built }: Attempt,
   probes: boolean,
 ): Promise<BlockIndex | AttemptFailure | undefined> {
@@ -58,7 +58,7 @@ export function findEarliest(spends: readonly (BlockIndex | undefined)[]): Block
  * @throws A retryable SdkError if the block no longer appears to contain one of the outputs.
  */
 export async function isExactBuild(
-  ledger: LedgerReader,
+  ledger: LedgerView,
   { built }: Attempt,
   blockIndex: BlockIndex,
 ): Promise<boolean> {

@@ -18,7 +18,7 @@ import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
 import { openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
 import { isSameOutput } from "./attempt-evidence.ts";
-import type { LedgerReader } from "./ledger-reader.ts";
+import type { LedgerView } from "./ledger-reader.ts";
 
 /**
  * Returns the synced block that contains all of a transaction's payee outputs, or undefined if there is none. If the
@@ -26,7 +26,7 @@ import type { LedgerReader } from "./ledger-reader.ts";
  */
 export async function findEquivalentPayment(
   account: AccountKeys,
-  ledger: LedgerReader,
+  ledger: LedgerView,
   { inputs, outputs }: TxPrefix,
 ): Promise<Verdict["paid"]> {
   // Every taker of an offer creates the same outputs for its maker.

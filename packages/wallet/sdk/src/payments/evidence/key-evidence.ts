@@ -22,7 +22,7 @@ import type { Verdict } from "../journal/state.ts";
 import { PaymentKeys, type Stamp } from "../lock.ts";
 import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
 import { cancellationTermsOf, dependsOnKey, type Leg, legsOf, type NamedTerms } from "../terms.ts";
-import type { BlockContents, LedgerReader } from "./ledger-reader.ts";
+import type { BlockContents, LedgerView } from "./ledger-reader.ts";
 
 /**
  * How many later lock generations to check. Each generation is an alternative lock output for the same idempotency key,
@@ -62,7 +62,7 @@ type Finding = NonNullable<Verdict["paid"]> | NonNullable<Verdict["key"]> | { re
 /** Determines whether a payment's idempotency key has been used, by looking for its lock outputs in the ledger. */
 export class KeyEvidence {
   readonly #account: AccountKeys;
-  readonly #ledger: LedgerReader;
+  readonly #ledger: LedgerView;
   readonly #payment: NamedTerms;
   readonly #keys: PaymentKeys;
   readonly #blocks: Iterable<BlockIndex>;
@@ -70,7 +70,7 @@ export class KeyEvidence {
   /** @param blocks The blocks to search for locks that syncing cannot find, such as a lock without a Fog hint. */
   constructor(
     account: AccountKeys,
-    ledger: LedgerReader,
+    ledger: LedgerView,
     payment: NamedTerms,
     blocks: Iterable<BlockIndex> = [],
   ) {

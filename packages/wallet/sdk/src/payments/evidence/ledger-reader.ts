@@ -6,6 +6,7 @@ import { missingBlock } from "../../network/call-failure.ts";
 import type { FogAccess, PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
 import type { AccountSource } from "../../sync/account-source.ts";
+import type { HistoryKey } from "../../sync/history-chunk.ts";
 import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
 
 /** The number of blocks to cache, so that payments in the same block share one download. */
@@ -18,6 +19,27 @@ interface IndexedBlock {
   readonly firstTxOutIndex: bigint;
   /** The block's outputs, keyed by hex public key. */
   readonly outputs: ReadonlyMap<string, TxOut>;
+}
+
+/** The queries about the account's synced outputs that evidence depends on. */
+export interface OwnedView
+  extends Pick<
+    OwnedOutputs,
+    | "blockCount"
+    | "revision"
+    | "coverage"
+    | "find"
+    | "findByPublicKey"
+    | "blockOf"
+    | "maySpendIn"
+    | "changeSpendKeys"
+  > {
+  load(keys: readonly HistoryKey[]): Promise<OwnedView>;
+}
+
+/** The queries about the synced ledger that evidence depends on. */
+export interface LedgerView extends Omit<LedgerReader, "lookup" | "owned"> {
+  readonly owned: OwnedView;
 }
 
 /** Looks up outputs and key images for any account. Results cover only the blocks that the wallet has synced. */

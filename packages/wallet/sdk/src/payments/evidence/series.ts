@@ -7,16 +7,17 @@ import type { AccountKeys } from "../../signing/account-keys.ts";
 import { seriesUnscanned } from "../errors.ts";
 import { deriveSeriesLock, type LockKeyPair } from "../lock.ts";
 import { openOutput } from "../outputs.ts";
-import type { LedgerReader } from "./ledger-reader.ts";
+import type { LedgerView } from "./ledger-reader.ts";
 
 /** Finds the first free lock of each series. */
 export class SeriesLocks {
   readonly #account: AccountKeys;
-  readonly #ledger: LedgerReader;
-  /** The position of the lock that was last found to be free, by series name. */
-  readonly #positions = new Map<string, number>();
+  readonly #ledger: LedgerView;
+  readonly #positions: Map<string, number>;
 
-  constructor(account: AccountKeys, ledger: LedgerReader) {
+  /** @param positions The position of the lock that was last found to be free, by series name. */
+  constructor(account: AccountKeys, ledger: LedgerView, positions = new Map<string, number>()) {
+    this.#positions = positions;
     this.#account = account;
     this.#ledger = ledger;
   }

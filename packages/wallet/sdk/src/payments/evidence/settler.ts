@@ -4,10 +4,11 @@ import type { AccountSync } from "../../sync/account-sync.ts";
 import { type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "../journal/state.ts";
+import type { NamedTerms } from "../terms.ts";
 import { examineAttempt, findEarliest, isExactBuild } from "./attempt-evidence.ts";
 import { findEquivalentPayment } from "./equivalent-evidence.ts";
-import { KeyEvidence } from "./key-evidence.ts";
-import type { LedgerReader } from "./ledger-reader.ts";
+import { KeyEvidence, type KeyQuery, type KeyVerdict } from "./key-evidence.ts";
+import type { LedgerView } from "./ledger-reader.ts";
 
 export interface SettleOptions {
   /** Whether the caller would build a new transaction if the existing transactions have failed. */
@@ -21,12 +22,22 @@ export interface SettleOptions {
   readonly isThorough?: boolean;
 }
 
+/** Returns what the ledger shows about a payment's idempotency key. For `blocks`, see `KeyEvidence`. */
+export type ExamineKey = (
+  payment: NamedTerms,
+  blocks: Iterable<BlockIndex>,
+  query: KeyQuery,
+) => Promise<KeyVerdict>;
+
+export type SettlerJournal = Pick<Journal, "open" | "find" | "apply">;
+
 /** Updates payments in the journal based on the synced ledger. Only this class marks a payment as `paid`. */
 export class Settler {
   readonly #account: AccountKeys;
-  readonly #ledger: LedgerReader;
-  readonly #journal: Journal;
-  readonly #sync: AccountSync;
+  readonly #ledger: LedgerView;
+  readonly #journal: SettlerJournal;
+  readonly #sync: Pick<AccountSync, "saveIfQuick">;
+  readonly #examineKey: ExamineKey;
   /**
    * A cache of ledger check results. It saves work, because open payments are polled far more often than blocks arrive.
    */
@@ -35,11 +46,19 @@ export class Settler {
     { readonly syncState: string; readonly verdict: Verdict }
   >();
 
-  constructor(account: AccountKeys, ledger: LedgerReader, journal: Journal, sync: AccountSync) {
+  constructor(
+    account: AccountKeys,
+    ledger: LedgerView,
+    journal: SettlerJournal,
+    sync: Pick<AccountSync, "saveIfQuick">,
+    examineKey: ExamineKey = (payment, blocks, query) =>
+      new KeyEvidence(account, ledger, payment, blocks).verdict(query),
+  ) {
     this.#account = account;
     this.#ledger = ledger;
     this.#journal = journal;
     this.#sync = sync;
+    this.#examineKey = examineKey;
   }
 
   /** Updates every open payment from the ledger. If any update fails, throws the first error after trying them all. */
@@ -129,14 +148,13 @@ export class Settler {
     // attempt has failed.
     if (generation === undefined || (isUnaffected && !isThorough)) return { failures };
     const blocks = await this.#listConflictingBlocks(record, failures);
-    const evidence = new KeyEvidence(this.#account, this.#ledger, record, blocks);
     // The largest batches have no room for a second lock. Consensus cannot detect a used legacy lock for those batches,
     // so the wallet has to look it up.
     const probesLegacyLock = record.hasCollided || record.terms.recipients.length + 3 > MAX_OUTPUTS;
     const hasCollided = [...failures.values()].includes("outputTaken");
     return {
       failures,
-      ...(await evidence.verdict({
+      ...(await this.#examineKey(record, blocks, {
         generation,
         probes: probes || hasCollided,
         probesLegacyLock,

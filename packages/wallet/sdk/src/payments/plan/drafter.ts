@@ -354,7 +354,8 @@ function requireRequested(tx: Tx, { unsigned }: UnsignedPayment, inputs: readonl
   }
 }
 
-function isWanted(record: PaymentRecord, request: DraftRequest): boolean {
+/** Returns whether a request still needs a new transaction, given the payment's current record. */
+export function isWanted(record: PaymentRecord, request: DraftRequest): boolean {
   if (request.type === "prepared") return needsTransaction(record, request);
   if (request.type === "rebuilt") return record.state.kind === "pending";
   return request.ticket === undefined ? record.state.kind !== "paid" : holdsTicket(record, request.ticket);
