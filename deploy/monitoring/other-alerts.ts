@@ -151,7 +151,7 @@ export const walletAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "Payments from {{ $labels.instance }} remain pending although new blocks are being produced",
-      todo: "This is normal under a steady stream of payments. If the same payments stay pending, the nodes are rejecting them, and the service's log gives the reason.",
+      todo: "This is normal under a steady stream of payments. If the same payments stay pending, the nodes are rejecting them, and the service's log gives the reason. After a restore, a payment whose log has `doubt` also counts, unless it had failed in the backup: follow the [recovery procedure](../wallet-service/backup.md#recovery-procedure).",
       example: {
         'wallet_service_pending_payments{instance="s"}': "1x40",
         'wallet_service_network_blocks{instance="s"}': "100+1x40",

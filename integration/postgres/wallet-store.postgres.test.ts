@@ -2,6 +2,7 @@ import { mkdtempDisposableSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { AccountKey } from "@mobilecoin-ts/account";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { readLmdbStore } from "@mobilecoin-ts/sdk/files";
 import { storeChecks } from "@mobilecoin-ts/sdk/testing";
@@ -23,7 +24,7 @@ import { LastWrite } from "../../packages/wallet/service/src/database/last-write
 import { LeasedConnection } from "../../packages/wallet/service/src/database/postgres.ts";
 import { RecordStore } from "../../packages/wallet/service/src/database/record-store.ts";
 import { WalletDatabase } from "../../packages/wallet/service/src/database/wallet-database.ts";
-import { ledgerOfStrangers } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { ledgerOfStrangers, MOB, synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { startRelay } from "../../testkit/network/relay.ts";
 import {
   hasPostgres,
@@ -142,6 +143,37 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     await expect(invalid).rejects.toMatchObject(rejected);
     await held.store.update("a", () => utf8("written"));
     expect(await held.store.get("a")).toEqual(utf8("written"));
+  });
+
+  test("passes the doubt about an old failure to the next service, which can cancel the payment", async () => {
+    const network = ledgerOfStrangers();
+    const [original, restored] = [(await newDatabase())(), (await newDatabase())()];
+    const backup = join(newFolder(), "backup");
+    const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
+    const order = { payees, idempotencyKey: "old" };
+    {
+      await using lost = await start(original, { network });
+      const account = await lost.engine.createAccount();
+      network.fund(account.mainAddress, [5n * MOB]);
+      await synced(lost.engine, network);
+      const { log } = await account.build({ ...order, tombstoneBlock: account.nextBlockIndex + 1n });
+      network.append([]);
+      await expect.poll(() => lost.engine.reads.transactionLog(log.id)).toMatchObject({ status: "failed" });
+      await backUpWalletService({ databaseUrl: original }, backup);
+    }
+    await restoreWalletService(backup, { databaseUrl: restored });
+    await (await start(restored, { network })).close();
+    await using next = await start(restored, { network, standby: {} });
+    await synced(next.engine, network);
+    const account = next.engine.accounts[0]!;
+    const log = await account.pay(order);
+    expect([log.doubt?.hadFailedInBackup, next.engine.syncStatus.restoreBlocksRemaining]).toEqual([
+      true,
+      50n,
+    ]);
+    expect(network.proposed).toEqual([]);
+    await account.cancel("old");
+    await expect.poll(() => next.engine.reads.transactionLog(log.id)).toMatchObject({ status: "failed" });
   });
 
   test("gives up the lease if the database's disk is full", async () => {

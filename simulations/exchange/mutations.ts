@@ -33,9 +33,9 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   // A restored service reports a failure while the lost service's retry can still land.
   mutation("restore-trusts-failure", "wrongPayout", [
-    "engine/payments/failure-finality.ts",
-    "const isMarked = lifetime !== undefined;",
-    "const isMarked = false;",
+    "engine/payments/restore-horizon.ts",
+    "if (mark === undefined) return;",
+    "return;",
   ]),
   // Submitting a transaction that cannot land returns the status of its payment.
   mutation("superseded-is-accepted", "wrongPayout", [

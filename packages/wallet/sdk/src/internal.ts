@@ -5,3 +5,4 @@ export {
   type PoolSize,
   planSplits,
 } from "./payments/plan/output-planner.ts";
+export { cancellationIdOf } from "./payments/terms.ts";

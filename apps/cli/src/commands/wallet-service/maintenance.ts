@@ -103,7 +103,7 @@ Stop your clients first, and repeat those changes before you assign an address t
 function createLifetimeOption(): Option {
   return new Option(
     "--transaction-lifetime <blocks>",
-    "longest lifetime of a transaction that the store lacks; failed payments appear as pending for this many blocks (default: 20160, the network's limit)",
+    "longest lifetime of a transaction that the store lacks; failed payments appear as pending for this many blocks (default: the longest that the store has built, at least 50; 20160 for a store from release 0.4)",
   ).argParser((text) => {
     if (!/^\d+$/.test(text)) throw new InvalidArgumentError("expected a number of blocks");
     return BigInt(text);

@@ -196,8 +196,13 @@ export class Pipeline {
    *
    * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
    */
-  async adopt(id: string, built: PreparedPayment, isSent: boolean): Promise<PaymentRecord> {
-    const attempt = externalAttempt(built);
+  async adopt(
+    id: string,
+    built: PreparedPayment,
+    isSent: boolean,
+    isPrivate = false,
+  ): Promise<PaymentRecord> {
+    const attempt = { ...externalAttempt(built), isExposed: isSent || !isPrivate };
     const terms = {
       purpose: "adopted",
       tokenId: built.tx.prefix.feeTokenId,

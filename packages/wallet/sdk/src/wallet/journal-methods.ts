@@ -161,9 +161,13 @@ export abstract class JournalMethods extends AccountMethods {
    */
   async transaction(
     id: string,
-    options: { readonly attempt?: string | undefined } = {},
+    options: {
+      readonly attempt?: string | undefined;
+      /** @internal Whether the caller never passes the transaction on, so that it does not leave the wallet. */
+      readonly isPrivate?: boolean;
+    } = {},
   ): Promise<PreparedPayment | UnsignedPayment | undefined> {
-    return this.#core.pipeline.journal.exportTransaction(id, options.attempt);
+    return this.#core.pipeline.journal.exportTransaction(id, options.attempt, options.isPrivate);
   }
 
   /** The payments that are prepared, unsigned, waiting for change, pending or rejected (state `refused`). */

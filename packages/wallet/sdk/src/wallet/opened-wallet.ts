@@ -307,9 +307,22 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * transaction.
    * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
    */
-  async adopt(id: string, tx: Tx, { isSent }: { readonly isSent: boolean }): Promise<Payment> {
+  async adopt(
+    id: string,
+    tx: Tx,
+    {
+      isSent,
+      isPrivate,
+    }: {
+      readonly isSent: boolean;
+      /** @internal Whether the caller has the only copy of the transaction, and never passes it on. */
+      readonly isPrivate?: boolean;
+    },
+  ): Promise<Payment> {
     const key = idempotencyKeyOf(id, this.#core.options.random);
-    return this.#core.toPayment(await this.#core.pipeline.adopt(key, preparedPaymentOf(tx), isSent));
+    return this.#core.toPayment(
+      await this.#core.pipeline.adopt(key, preparedPaymentOf(tx), isSent, isPrivate),
+    );
   }
 
   /**

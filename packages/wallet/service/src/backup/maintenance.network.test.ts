@@ -180,7 +180,7 @@ test.each(["restored", "marked"])("a %s store shows no failure while a lost retr
     await markWalletServiceRestored(copy, { transactionLifetime: 61n });
   } else {
     await backUpWalletService(original, backup);
-    await restoreWalletService(backup, copy);
+    await restoreWalletService(backup, copy, { transactionLifetime: 61n });
   }
   {
     await using restarted = await openOn(original);

@@ -62,10 +62,12 @@ export async function restoreWalletService(
   location: StoreLocation,
   options: RestoreOptions = {},
 ): Promise<void> {
-  const mark = createMark(options);
+  let mark = createMark(options);
   async function* listRecords() {
-    for await (const record of rejectRetiredStore(readBackupFile(file)))
-      if (record.name !== RESTORE_MARK) yield record;
+    for await (const record of rejectRetiredStore(readBackupFile(file))) {
+      if (record.name === RESTORE_MARK) mark = createMark(options, record.bytes);
+      else yield record;
+    }
     yield mark;
   }
   if (typeof location === "string") return restoreDirectory(listRecords(), location);
@@ -75,7 +77,7 @@ export async function restoreWalletService(
 
 /**
  * Marks a store as restored by other means, such as a copied directory or a database dump. It takes effect when a
- * service next starts, and replaces the transaction lifetime of an earlier restore.
+ * service next starts. A `transactionLifetime` replaces that of an earlier restore.
  *
  * @throws WalletServiceError `FolderEmpty`, `InvalidArgument`
  */

@@ -15,6 +15,8 @@ import type { Deposit, DepositCursor } from "./types/deposits.ts";
 import type { InvoiceBook } from "./types/invoices.ts";
 import type {
   BuiltTransaction,
+  CancelOptions,
+  CancelResult,
   ClaimOptions,
   FinishedTransaction,
   PaymentHold,
@@ -227,7 +229,7 @@ export interface SourceSnapshot {
 }
 
 export interface TakenTransaction {
-  readonly log: Omit<TransactionLog, "values">;
+  readonly log: Omit<TransactionLog, "values" | "outcome">;
   readonly tx: Tx;
 }
 
@@ -326,14 +328,24 @@ export interface ServiceAccount extends AccountLists {
    * the transaction has already landed, nothing is sent.
    *
    * @throws WalletServiceError `TransactionLogNotFound`, `TransactionFailed`, `TransactionSuperseded`, `InvalidArgument`.
-   * An error from this method or from `pay` has `data.outcome` set to `unknown` if the payment may be made nevertheless.
+   * The errors of all payment methods have `data.outcome`, which is `unknown` if the payment may be made nevertheless.
    */
   submit(logId: string, options?: SubmitOptions): Promise<TransactionLog>;
   /**
    * Builds and submits a payment. At most one payment is made per idempotency key, even across retries and service
-   * instances.
+   * instances. Like `build` and `submit`, it returns a log unchanged while `doubt.hadFailedInBackup` is set.
    */
   pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog>;
+  /**
+   * Cancels a payment, and resolves when a node has accepted the cancellation. The payment's log stays pending until the
+   * ledger contains one of the two. An unsent payment is discarded instead, and a finished one is left unchanged.
+   *
+   * @throws WalletServiceError `TransactionLogNotFound`, `ViewOnly`; SdkError `FeeTooHigh`, `InvalidPayment` if the
+   * transaction has no lock, and any error from `pay`.
+   */
+  cancel(idempotencyKey: string, options?: CancelOptions): Promise<CancelResult>;
+  /** Returns whether the payment with an idempotency key may be in the ledger, now or later, even if it has no log. */
+  mayLand(idempotencyKey: string): Promise<boolean>;
   /**
    * Merges the account's outputs and pays their value to one address, as `OpenWallet.sweep` does. Returns the log of
    * the payment; each merge has its own log. The output pool and automatic merging are paused during the call.

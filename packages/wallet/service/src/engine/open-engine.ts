@@ -145,6 +145,7 @@ export async function openEngineOn(
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     isStalled: () => options.syncStall?.() !== undefined,
+    tombstoneDistance,
     pool,
     merging: options.merging ?? new Map(),
     changePassphrase: (current, next) => changePassphrase(store, current, next),

@@ -49,6 +49,7 @@ import { StoredInvoices } from "./invoices/stored-invoices.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import { FailureFinality } from "./payments/failure-finality.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
+import { RestoreHorizon } from "./payments/restore-horizon.ts";
 import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "./store/account-record.ts";
 import { openAuditEntries } from "./store/audit-entries.ts";
 import type { Tables } from "./store/tables.ts";
@@ -84,6 +85,7 @@ export interface OpenedEngineOptions
   ) => Promise<OpenWallet>;
   readonly hardwareWallet: HardwareWallet;
   readonly shutdown: AbortSignal | undefined;
+  readonly tombstoneDistance: bigint | undefined;
   readonly merging: MergingLimits;
   readonly pool: PoolSizes;
   readonly logger: Logger;
@@ -122,11 +124,12 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const writer = new TableWriter<Update>(connection, onFailure);
     const feed = new DepositFeed({ connection, tables, writer }, lastCursor, () => this.syncStatus.isSynced);
     const findAccount = (id: string) => accounts.get(id)?.opened;
-    const chain = {
+    const horizon = new RestoreHorizon(options, {
+      knownBlockCount: () => this.heights.network,
       readBlockCount: () => this.networkState().then(() => this.heights.network),
       readTimestamp: async (index: bigint) => (await this.ledger.blockOutputs(index)).signedAt,
-    };
-    const finality = new FailureFinality(options, chain, findAccount, ({ accountId, idempotencyKey }) => {
+    });
+    const finality = new FailureFinality(horizon, findAccount, ({ accountId, idempotencyKey }) => {
       this.reads
         .findPaymentLog(accountId, idempotencyKey)
         .then((log) => {
@@ -163,6 +166,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       writer,
       queries,
       finality,
+      horizon,
       openWallet: (wallet) =>
         options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
       heights: () => this.heights,
@@ -172,6 +176,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       onFailure,
       refillPool: (id, next) => pool.refill(this.account(id), signal, next).catch(onFailure),
       pausePool: (id) => pool.pause(this.account(id)),
+      readMinimumFee: async (tokenId) => (await this.networkState()).minimumFees.get(tokenId),
       save: (account) => this.#save(account),
     };
     this.audit = audit;
@@ -218,7 +223,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       recent[0]?.value.cursor,
     );
     try {
-      await engine.#context.finality.load();
+      const hasAccounts = (await read(connection, tables.accounts.take({}, 1, "desc"))).length > 0;
+      await engine.#context.horizon.load(hasAccounts, options.tombstoneDistance);
       await engine.#balanceChecks.load();
       await engine.invoices.load();
       for await (const record of stream(
@@ -249,7 +255,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   get syncStatus(): SyncStatus {
     const migration = this.#balanceChecks.summarize(this.#accounts.values());
     const status = this.#follower.updateStatus();
-    const restoreBlocksRemaining = this.#context.finality.countRemaining(this.heights.local);
+    const restoreBlocksRemaining = this.#context.horizon.countRemaining(this.heights.local);
     return { ...status, unservedAccountIds: [...this.#admitted.unserved], migration, restoreBlocksRemaining };
   }
 
@@ -330,7 +336,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   }
 
   mayBeReplaced(publicKeys: readonly Uint8Array[], tombstone: bigint): Promise<boolean> {
-    return this.#context.finality.mayBeReplaced(tombstone, this.heights.local, async () => {
+    return this.#context.horizon.mayBeReplaced(tombstone, this.heights.local, async () => {
       for (const key of publicKeys) if ((await this.ledger.blockOfTxOut(key)) !== undefined) return true;
       return false;
     });
@@ -344,8 +350,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const { queries } = this.#context;
     const { accountId, idempotencyKey } =
       (await readCurrent(this.#context, () => queries.logs.show(logId))) ?? logNotFound(logId);
-    const { wallet } = this.account(accountId).opened;
-    const built = (await wallet.payment(idempotencyKey)) && (await wallet.transaction(idempotencyKey));
+    const { wallet, payments } = this.account(accountId).opened;
+    const built =
+      (await wallet.payment(idempotencyKey)) && (await payments.exportTransaction(idempotencyKey));
     if (built !== undefined) return "tx" in built ? built.tx : undefined;
     const { connection, tables } = this.#options;
     return read(connection, new MigratedRows(tables, accountId).findTransaction(idempotencyKey));

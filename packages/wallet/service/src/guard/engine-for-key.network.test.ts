@@ -592,3 +592,30 @@ test("submitting a transaction never sends a later build with the same idempoten
   expect(await submitTransaction(engine, cheap)).toEqual(log);
   expect(new Set(network.proposed.map(({ prefix }) => prefix.fee))).toEqual(new Set([FEE]));
 });
+
+test("a cancellation needs approval for its fee, is audited, and returns the payment's amount to the limit", async () => {
+  const { engine, guard, newKey, accountOf } = await openService();
+  const account = await accountOf(await newKey({ dailyLimits: limit(MOB + 2n * FEE) }));
+  network.fates.push("forgotten");
+  await account.pay(order(MOB, { idempotencyKey: "a" }));
+  const broke = await accountOf(await newKey({ dailyLimits: limit(FEE - 1n) }));
+  await expect(broke.cancel("a")).rejects.toMatchObject({
+    code: "LimitExceeded",
+    data: { outcome: "unknown" },
+  });
+  const junior = await accountOf(await newKey({ approvalAbove: limit(0n) }));
+  await expect(junior.cancel("a")).rejects.toMatchObject({ code: "ApprovalNeeded", retryable: true });
+  expect(guard.log.approvals).toMatchObject([{ payout: { cancels: "a", payees: [], fee: mob(FEE) } }]);
+
+  await account.cancel("a");
+  await eventually(async () =>
+    expect((await engine.reads.findPaymentLog(account.id, "a"))?.status).toBe("failed"),
+  );
+  await expect(account.pay(order(MOB + 1n))).rejects.toMatchObject({
+    code: "LimitExceeded",
+    data: { spent: FEE },
+  });
+  await account.pay(order(MOB));
+  const entries = await guard.log.read(0, 100);
+  expect(entries.filter(({ value }) => value.action === "cancellation_requested")).toHaveLength(3);
+});

@@ -3,6 +3,7 @@
  * engine and its accounts are listed explicitly, so adding a member causes a compile error until it is handled here.
  */
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
+import { cancellationIdOf } from "@mobilecoin-ts/sdk/internal";
 import { forwardAccountLists, forwardEngineLists } from "../compat/sync-lists.ts";
 import type { ServiceAccount, ServiceOrder, TransactionLog, WalletEngine } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
@@ -154,6 +155,15 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
         (authorize) => account.submit(logId, { ...options, authorize }),
       );
     },
+    async cancel(cancels, options = {}) {
+      if (options.isDryRun) return account.cancel(cancels, options);
+      await guard.recordCancellation(payer, { accountId: id, idempotencyKey: cancels });
+      const idempotencyKey = cancellationIdOf(cancels);
+      return guard.run(payer, { accountId: id, idempotencyKey, cancels }, idempotencyKey, (authorize) =>
+        account.cancel(cancels, { ...options, authorize }),
+      );
+    },
+    mayLand: (idempotencyKey) => account.mayLand(idempotencyKey),
     syncFunds: (order) => account.syncFunds(order),
     async claimGift(code, options) {
       // A claim spends only the gift, so no limit applies, but the key must still be valid.
@@ -214,7 +224,7 @@ async function runOrder<T>(
       "send change to a subaddress that is neither assigned nor monitored",
     );
   return guard.run(payer, { ...order, accountId: account.id }, idempotencyKey, (authorize) =>
-    step({ ...order, idempotencyKey, authorize }),
+    step({ ...order, idempotencyKey, isFirstRequest: order.idempotencyKey === undefined, authorize }),
   );
 }
 
@@ -241,7 +251,8 @@ function runStored<T>(
  * is subject to the same checks as building it.
  */
 function reveal<T>(context: KeyContext, log: TransactionLog, read: () => Promise<T>): Promise<T> {
-  if (log.status !== "signed") return read();
+  // A payment that is being cancelled is pending even if it was never submitted.
+  if (log.status !== "signed" && !log.isCancelling) return read();
   const { id, scopes } = context.payer.currentKey();
   if (scopes.includes("build") || scopes.includes("submit")) return runStored(context, log, read);
   throw new WalletServiceError(

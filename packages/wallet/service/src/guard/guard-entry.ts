@@ -11,6 +11,8 @@ const ACTIONS = [
   /** An allowed payment got no transaction, so it no longer counts towards the key's limits. */
   "payout_void",
   "payout_refused",
+  /** A caller requested to cancel the payment that `payout` names. The fee, if there is one, has its own entry. */
+  "cancellation_requested",
   /** The ledger shows spending that the store has no record of. It counts towards the limits of every key. */
   "outflow_found",
   "approval_asked",

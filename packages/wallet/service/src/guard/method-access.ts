@@ -25,6 +25,7 @@ export const METHOD_ACCESS = {
   build_tx_blueprint: scope("build"),
   build_unsigned_burn_transaction: scope("build"),
   build_unsigned_transaction: scope("build"),
+  cancel_transaction: scope("submit"),
   check_b58_type: scope("read"),
   check_gift_code_status: scope("read"),
   check_receiver_receipt_status: scope("read"),

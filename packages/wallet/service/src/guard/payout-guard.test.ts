@@ -83,7 +83,9 @@ function pay(id: string, value: bigint, options: Options = {}): Promise<string> 
 }
 
 const failWith = (code: "NodeUnavailable" | "OutcomeUnknown") => async () => {
-  throw new SdkError(code, "the node did not respond");
+  throw new SdkError(code, "the node did not respond", {
+    data: { outcome: code === "OutcomeUnknown" ? "unknown" : "unpaid" },
+  });
 };
 const findOutflow = (value: bigint, accountId = "hot") =>
   log.add({ by: "ledger", action: "outflow_found", payout: payoutOf({ accountId }, outflow(value)) });

@@ -1,7 +1,7 @@
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
-import { SdkError } from "@mobilecoin-ts/sdk";
 import type { Authorize, Outflow, TransactionStatus, WalletEngine, WalletReads } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
+import { hasUnknownOutcome } from "../engine/payments/unknown-outcome.ts";
 import { type ApiKey, dependsOnHistory, hasPayoutRules } from "./api-key.ts";
 import { type Approval, createId } from "./approval.ts";
 import type { TrackedApproval } from "./approvals.ts";
@@ -91,11 +91,16 @@ export class PayoutGuard {
         this.#countCalls(call.payment, -1),
       );
     } catch (error) {
-      const mayBeSent = error instanceof SdkError && error.code === "OutcomeUnknown";
       // If the entry cannot be stored, the payment continues to count against the limits, which errs on the safe side.
-      if (!mayBeSent) await this.#voidIfUnbuilt(call).catch(() => {});
+      if (!hasUnknownOutcome(error)) await this.#voidIfUnbuilt(call).catch(() => {});
       throw error;
     }
+  }
+
+  /** Records that an API key is cancelling a payment. Throws the same errors as `Payer.currentKey`. */
+  async recordCancellation(payer: Payer, payment: PaymentId): Promise<void> {
+    const payout = { ...payment, payees: [], fee: undefined };
+    await this.#log.add({ by: payer.currentKey().id, action: "cancellation_requested", payout });
   }
 
   /** Reads the status of an API key's payments that may have failed, so that its limit usage is exact. */

@@ -17,6 +17,8 @@ export interface Payout {
   readonly fee: Amount | undefined;
   /** The redemption memo, in hex. It determines who is credited for a burn. */
   readonly redemptionMemo?: string | undefined;
+  /** The idempotency key of the payment that this one cancels. */
+  readonly cancels?: string | undefined;
 }
 
 interface Payee {
@@ -33,6 +35,7 @@ export const payout: Shape<Payout> = struct<Payout>({
   payees: ["payees", list(payee)],
   fee: ["fee", optional(amount)],
   redemptionMemo: ["redemption_memo", optional(text)],
+  cancels: ["cancels", optional(shortText(10_000))],
 });
 
 /** A placeholder for the address of a new gift code, which differs in every request. */
@@ -45,10 +48,11 @@ export interface PayoutRequest extends Pick<ServiceOrder, "memo" | "isGift"> {
   readonly idempotencyKey?: string | undefined;
   /** Whether the request refers to a stored transaction instead of describing a payment. */
   readonly isStored?: boolean;
+  readonly cancels?: string;
 }
 
 export function payoutOf(
-  { accountId, idempotencyKey, memo, isGift }: PayoutRequest,
+  { accountId, idempotencyKey, memo, isGift, cancels }: PayoutRequest,
   { payees, fee }: Outflow,
 ): Payout {
   const addressOf = (to: PublicAddress | undefined) =>
@@ -59,6 +63,7 @@ export function payoutOf(
     fee,
     payees: payees.map(({ to, amount }) => ({ address: addressOf(to), amount })),
     ...(memo?.kind === "burn" && { redemptionMemo: bytesToHex(memo.redemptionMemo) }),
+    ...(cancels !== undefined && { cancels }),
   };
 }
 

@@ -1,10 +1,12 @@
 import { type Document, DocumentError } from "@mobilecoin-ts/documents";
+import type { ErrorData } from "@mobilecoin-ts/runtime";
 import { type Counter, type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { errorLocation, HttpError, parseJsonDocument } from "@mobilecoin-ts/service/http";
 import type { WalletEngine } from "../engine/engine.ts";
 import type { Caller, Guard } from "../guard/guard.ts";
 import { errorResponse, RpcError } from "./error.ts";
 import type { Method } from "./method.ts";
+import { readRequestOutcome, type SpendingRequest } from "./request-outcome.ts";
 import { type ResponseBody, readAhead } from "./response-body.ts";
 import type { ServiceFacts } from "./service-facts.ts";
 import { isIdempotencyKeyName } from "./values/idempotency-key.ts";
@@ -101,6 +103,7 @@ export class JsonRpcApi {
 
   async #handleRequest(request: Document, caller: Caller, options: CallOptions): Promise<ApiResponse> {
     const known: { id?: Json; method?: string } = {};
+    let spending: SpendingRequest | undefined;
     try {
       if (!isObject(request)) throw new RpcError("InvalidRequest", "a request must be a JSON object");
       known.id = idOf(request.get("id"));
@@ -113,8 +116,13 @@ export class JsonRpcApi {
           "UnknownMethod",
           "unknown method; send a GET request to this URL to list the methods",
         );
-      if (options.hasMisplacedKey === true || hasIdempotencyKey(request)) throw misplacedKeyError();
+      if (options.hasMisplacedKey === true || hasIdempotencyKey(request)) {
+        spending = { method, params: undefined };
+        throw misplacedKeyError();
+      }
+      spending = { method, params: request.get("params") };
       const engine = await this.#admit(caller, method);
+      spending.engine = engine;
       const context = { engine, facts: this.#options.facts, logger: this.#logger };
       const result = await method.call(context, request.get("params") ?? undefined);
       const body = isJsonText(result)
@@ -123,7 +131,11 @@ export class JsonRpcApi {
       this.#logger.debug({ method: name }, "call succeeded");
       return { status: 200, body };
     } catch (error) {
-      return this.#rejection(error, known);
+      return this.#rejection(
+        error,
+        known,
+        spending && (await readRequestOutcome(spending, asInvalidRequest(error))),
+      );
     }
   }
 
@@ -142,9 +154,14 @@ export class JsonRpcApi {
   #rejection(
     error: unknown,
     { id = null, method }: { readonly id?: Json; readonly method?: string },
+    outcome?: ErrorData,
   ): ApiResponse<string> {
     const called = method === undefined ? undefined : this.methods.get(method);
-    const { status, error: body, code } = errorResponse(asInvalidRequest(error), called?.scope === "submit");
+    const {
+      status,
+      error: body,
+      code,
+    } = errorResponse(asInvalidRequest(error), called?.scope === "submit", outcome);
     const call = { method: called?.name, code };
     if (code === "Internal")
       this.#logger.error({ ...call, at: errorLocation(error) }, "call failed unexpectedly");

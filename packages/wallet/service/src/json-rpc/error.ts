@@ -1,4 +1,4 @@
-import { CodedError, type CodedErrorOptions } from "@mobilecoin-ts/runtime";
+import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 import { type FullServiceError, fullServiceErrorOf } from "./full-service-errors.ts";
 import { type Json, jsonName } from "./values/json.ts";
 
@@ -69,13 +69,18 @@ export interface RpcErrorResponse {
  * because it may contain a secret.
  *
  * @param maySubmit Whether the method submits transactions. An unexpected exception then leaves the outcome unknown.
+ * @param outcome The facts about the call's payment, for an error that does not state them itself.
  */
-export function errorResponse(error: unknown, maySubmit = false): RpcErrorResponse {
+export function errorResponse(error: unknown, maySubmit = false, outcome: ErrorData = {}): RpcErrorResponse {
   if (!(error instanceof CodedError)) {
     const advice = maySubmit
       ? ". The transaction may have been submitted, so check its log or repeat the call with the same idempotency_key or tx_proposal"
       : "";
-    return errorResponse(new RpcError("Internal", `the service failed unexpectedly; see its log${advice}`));
+    return errorResponse(
+      new RpcError("Internal", `the service failed unexpectedly; see its log${advice}`),
+      maySubmit,
+      outcome,
+    );
   }
   const known: CodedError<string> = error;
   const [code, message] = Object.entries(KINDS).find(([name]) => name === known.code)?.[1] ?? INTERNAL;
@@ -93,7 +98,10 @@ export function errorResponse(error: unknown, maySubmit = false): RpcErrorRespon
         code: known.code,
         retryable: known.retryable,
         facts: Object.fromEntries(
-          Object.entries(known.data).map(([name, fact]) => [jsonName(name), fact.toString()]),
+          Object.entries({ ...outcome, ...known.data }).map(([name, fact]) => [
+            jsonName(name),
+            fact.toString(),
+          ]),
         ),
       },
     },

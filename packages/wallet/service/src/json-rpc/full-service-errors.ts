@@ -1,4 +1,5 @@
 import type { CodedError, ErrorData } from "@mobilecoin-ts/runtime";
+import { wouldMislead } from "../engine/payments/unknown-outcome.ts";
 
 /** An error in full-service's format. full-service clients match on these strings, so they are part of the API. */
 export interface FullServiceError {
@@ -76,13 +77,10 @@ function insufficientFunds({ tokenId, available, fee, required }: ErrorData): Fu
  * Returns full-service's equivalent of an error, or undefined if there is no equivalent. The result never quotes
  * recovery phrases or gift codes.
  */
-export function fullServiceErrorOf({
-  code,
-  data,
-  message,
-}: CodedError<string>): FullServiceError | undefined {
+export function fullServiceErrorOf(error: CodedError<string>): FullServiceError | undefined {
+  const { code, data, message } = error;
   // Clients pay again if they see a rejection or a lack of funds, but this payment may still be made.
-  if (data.outcome === "unknown") return { serverError: "SdkError(OutcomeUnknown)", details: message };
+  if (wouldMislead(error)) return { serverError: "SdkError(OutcomeUnknown)", details: message };
   switch (code) {
     case "AccountExists":
       return database(variant("AccountAlreadyExists", "Account already exists", data.id));

@@ -20,6 +20,7 @@ describe("a list over HTTP", () => {
     id: idOf(n),
     accountId: "a1",
     status: "succeeded",
+    outcome: "paid",
     idempotencyKey: `${n}`,
     inputs: [],
     outputs: [],

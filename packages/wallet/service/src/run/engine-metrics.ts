@@ -13,7 +13,7 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   const pending = new Set<string>();
   const loaded = (async () => {
     for await (const log of engine.reads.transactionLogs({ status: "pending" }))
-      pending.add(namePayment(log));
+      if (isPendingWork(log)) pending.add(namePayment(log));
   })().catch((err: unknown) =>
     logger.warn({ err }, "cannot count the payments that were pending at startup"),
   );
@@ -65,7 +65,7 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   });
   const payments = metrics.counter({
     name: `${PREFIX}_payments_total`,
-    help: "Payments that succeeded or failed since startup",
+    help: "Payments that succeeded, failed or were cancelled since startup",
     labels: ["outcome"],
   });
   // Prometheus detects an increase only in a series that already exists.
@@ -75,9 +75,10 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     help: "Failed requests to the ledger or to nodes",
   });
   const noteLog = (log: TransactionLog): void => {
-    if (log.status === "pending") pending.add(namePayment(log));
+    if (isPendingWork(log)) pending.add(namePayment(log));
     // Count only transitions out of `pending`, because logs also change for other reasons.
-    else if (pending.delete(namePayment(log))) payments.inc({ outcome: log.status });
+    else if (log.status !== "pending" && pending.delete(namePayment(log)))
+      payments.inc({ outcome: log.isCancelled ? "cancelled" : log.status });
   };
   let isReachable = true;
   let wasMismatched = false;
@@ -98,6 +99,12 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     } else void loaded.then(() => noteLog(event.log));
   };
   return engine.watch(note);
+}
+
+/** Returns whether a log is a payment that clients are waiting for, and not an old failure or a cancellation. */
+function isPendingWork({ status, cancels, isFailureHidden, doubt }: TransactionLog): boolean {
+  if (status !== "pending" || cancels !== undefined) return false;
+  return !isFailureHidden || doubt?.hadFailedInBackup === false;
 }
 
 /** Returns a payment's identity. A log id is not suitable, because it can change if the payment is rebuilt. */

@@ -28,7 +28,7 @@ export async function migrateAccount(
 }
 
 async function copyAccount(
-  { connection, tables, writer, logger }: AccountContext,
+  { connection, tables, writer, logger, horizon }: AccountContext,
   account: MigratedAccount,
   { comments, keyImages = [], transactions }: TakenAccount,
 ): Promise<void> {
@@ -49,16 +49,21 @@ async function copyAccount(
     await store(batch.map(({ log, tx }) => rows.toTransactionEntry(log.idempotencyKey, tx)));
     for (const declared of logs) opened.index.add({ declared });
     await writer.flush();
-    for (const transaction of batch) await trackIfOpen(account, transaction);
+    for (const transaction of batch) await trackIfOpen(horizon, account, transaction);
     progress.add(batch.length);
   }
 }
 
 /** Adds a transaction whose outcome is unknown to the wallet's journal, so that the ledger decides its status. */
-async function trackIfOpen({ opened }: OpenedAccount, { log, tx }: TakenTransaction): Promise<void> {
+async function trackIfOpen(
+  horizon: AccountContext["horizon"],
+  { opened }: OpenedAccount,
+  { log, tx }: TakenTransaction,
+): Promise<void> {
   const { idempotencyKey, status } = log;
   if (status !== "pending" && status !== "signed") return;
-  const { status: known } = await opened.payments.runStep(idempotencyKey, undefined, (wallet) =>
+  await horizon.recordLifetime(tx.prefix.tombstoneBlock, opened.settledCount);
+  const { status: known } = await opened.payments.runStep(idempotencyKey, {}, (wallet) =>
     wallet.adopt(idempotencyKey, tx, { isSent: status === "pending" }),
   );
   // The journal outlives the logs of a removed account, and does not report a finished payment again.

@@ -47,6 +47,7 @@ export const BLANK_LOG: TransactionLog = {
   id: "",
   accountId: "",
   status: "built",
+  outcome: "unknown",
   idempotencyKey: "",
   inputs: [],
   outputs: [],

@@ -13,6 +13,7 @@ export type Fact =
   | "key32"
   | "wrapped"
   | "address"
+  | "absent"
   | "null"
   /** A value that matches one of several formats. */
   | { readonly either: readonly Fact[] }
@@ -90,8 +91,12 @@ const transactionLog = members({
   ...{ value_map: mapOf("decimal"), fee_amount: amount, submitted_block_index: maybe("decimal") },
   ...{ tombstone_block_index: maybe("decimal"), finalized_block_index: maybe("decimal") },
   ...{ status: "text", sent_time: "null", comment: "text" },
-  // This service adds this field to full-service's format.
+  // This service adds these fields to full-service's format.
   idempotency_key: "text",
+  outcome: "text",
+  doubt: { either: ["absent", { members: { had_failed_in_backup: "bool", end_block_index: "decimal" } }] },
+  is_cancelled: { either: ["absent", "bool"] },
+  cancels: { either: ["absent", "text"] },
 });
 
 const spentTxo: Members = {

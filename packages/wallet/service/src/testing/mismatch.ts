@@ -41,6 +41,7 @@ export function mismatch(value: unknown, fact: Fact, path = "result"): string | 
 const firstOf = (found: readonly (string | undefined)[]) => found.find((one) => one !== undefined);
 
 function isOf(value: unknown, kind: string): boolean {
+  if (kind === "absent") return value === undefined;
   if (kind === "null") return value === null;
   if (kind === "bool") return typeof value === "boolean";
   if (kind === "integer") return Number.isInteger(value);

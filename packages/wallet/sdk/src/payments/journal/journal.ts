@@ -98,12 +98,17 @@ export class Journal {
    * stored.
    *
    * @param attemptId Defaults to the confirmed attempt, or to the newest one.
+   * @param isPrivate Whether the transaction stays with the caller. If so, nothing is recorded.
    * @throws SdkError `UnknownPayment`.
    */
-  async exportTransaction(id: string, attemptId?: string): Promise<BuiltTransaction | undefined> {
+  async exportTransaction(
+    id: string,
+    attemptId?: string,
+    isPrivate = false,
+  ): Promise<BuiltTransaction | undefined> {
     const isWanted = (attempt: { readonly id: string }) => attempt.id === (attemptId ?? attempt.id);
     let record = await this.read(id);
-    if (record.attempts.some(isWanted)) record = await this.apply(id, { type: "exported" });
+    if (!isPrivate && record.attempts.some(isWanted)) record = await this.apply(id, { type: "exported" });
     const current = record.attempts.findLast(isWanted);
     if (current !== undefined || attemptId === undefined) return current?.built;
     const attempt = record.allAttempts.find(isWanted);

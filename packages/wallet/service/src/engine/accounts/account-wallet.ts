@@ -20,6 +20,7 @@ import type { EngineHeights, RecoveryProgress } from "../engine.ts";
 import type { HardwareWallet } from "../hardware-wallet.ts";
 import { otherStore } from "../ledger/chain-guard.ts";
 import type { FailureFinality } from "../payments/failure-finality.ts";
+import type { RestoreHorizon } from "../payments/restore-horizon.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { Totals } from "../store/tables.ts";
 import { AccountIndex, type Update } from "../views/account-index.ts";
@@ -52,6 +53,7 @@ export interface AccountContext extends RebuildContext {
   ) => Promise<OpenWallet>;
   readonly records: EngineRecords;
   readonly finality: FailureFinality;
+  readonly horizon: RestoreHorizon;
   readonly hardwareWallet: HardwareWallet;
   readonly clock: Clock;
   readonly heights: () => EngineHeights;
@@ -123,6 +125,7 @@ export class AccountWallet {
       context,
       {
         blockCount: () => wallet.blockCount,
+        restoreCount: () => context.horizon.restoreCount,
         onOutputs: (txos, arrivals) => {
           this.deposits.note(txos, arrivals);
           context.onActivity(owner.id);
@@ -144,7 +147,7 @@ export class AccountWallet {
     });
     this.#savePhase = BigInt(Buffer.from(this.index.key, "base64url").readUInt8());
     wallet.watch({
-      // Clients receive a transaction only through `wallet.transaction`.
+      // Clients receive a transaction only through `payments.exportTransaction`.
       isPrivate: true,
       output: ({ output }) => {
         const txo: OwnTxo = output;
@@ -249,7 +252,7 @@ export class AccountWallet {
   applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
     if (this.blockCount > block.index) return this.isIdle;
     const isSaveDue = (block.index + this.#savePhase) % BLOCKS_PER_SAVE === 0n;
-    if (isSaveDue || !this.isIdle || this.#context.finality.isProvisional) return false;
+    if (isSaveDue || !this.isIdle || this.#context.horizon.isProvisional) return false;
     if (!this.wallet.applyBlock(block, heights) || !this.index.isCommitted) return false;
     this.#settledCount = this.wallet.blockCount;
     return true;
@@ -280,10 +283,10 @@ export class AccountWallet {
         await this.#reconcileFailures();
       if (this.#settledCount === undefined) {
         if (blockCount < target) return;
-        await this.#context.finality.setHorizons(blockCount, await Array.fromAsync(this.#listOvertaken()));
+        await this.#context.horizon.set(blockCount, await Array.fromAsync(this.#listOvertaken()));
         this.#inherited = [];
       }
-      await this.#context.finality.correctHorizon(blockCount);
+      await this.#context.horizon.correct(blockCount);
       this.#settledCount = blockCount;
       this.#finishedLookups = lookups;
       this.#needsSync = this.#lookups !== lookups;

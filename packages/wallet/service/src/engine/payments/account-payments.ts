@@ -1,5 +1,6 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
+import { addressesEqual, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { CodedError } from "@mobilecoin-ts/runtime";
 import {
   type OpenWallet,
   type Payment,
@@ -8,6 +9,7 @@ import {
   SdkError,
   type UnsignedPayment,
 } from "@mobilecoin-ts/sdk";
+import { cancellationIdOf } from "@mobilecoin-ts/sdk/internal";
 import {
   type Amount,
   keyImagesOf,
@@ -23,7 +25,10 @@ import type { AccountContext, AccountWallet } from "../accounts/account-wallet.t
 import { walletOrderOf } from "../accounts/order-options.ts";
 import { txoIdOf } from "../accounts/txo-id.ts";
 import type {
+  Authorize,
   BuiltTransaction,
+  CancelOptions,
+  CancelResult,
   ClaimOptions,
   FinishedTransaction,
   ServiceAccount,
@@ -37,6 +42,7 @@ import { WalletServiceError } from "../error.ts";
 import type { AccountKeys } from "../store/account-record.ts";
 import type { LogRecord } from "../views/log-record.ts";
 import type { OwnTxo } from "../views/own-txo.ts";
+import type { CallNotes } from "../views/payment-indexer.ts";
 import { builtOutputsOf, loggedInputOf, loggedOutputOf, nameLog, txOutsOf } from "../views/payment-view.ts";
 import { logNotFound, type Queries } from "../views/queries.ts";
 import { readCurrent } from "../views/reads.ts";
@@ -52,25 +58,35 @@ import {
   keyOfTransaction,
 } from "./payment-ids.ts";
 import { requireSweepable, runSweep } from "./sweep.ts";
-import { toUnknownOutcome } from "./unknown-outcome.ts";
+import {
+  hasUnknownOutcome,
+  isUnsent,
+  toUnknownOutcome,
+  toUnpaidOutcome,
+  type Uncertainty,
+} from "./unknown-outcome.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
 
 export interface PaymentsContext extends AccountContext {
   readonly queries: Queries;
+  /** Queries the network's minimum fee. Returns undefined if the token is not accepted. */
+  readonly readMinimumFee: (tokenId: bigint) => Promise<bigint | undefined>;
   /** Splits an account's outputs if its pool is short, so that the `next` payment remains possible. It never throws. */
   readonly refillPool: (accountId: string, next: readonly Amount[]) => Promise<void>;
   /** Stops an account's splits and automatic merges until the result is disposed. */
   readonly pausePool: (accountId: string) => Promise<Disposable>;
 }
 
-/** A payment's idempotency key, the caller's comment, and the call to the wallet. */
-type Step = [
-  idempotencyKey: string,
-  comment: string | undefined,
-  run: (wallet: OpenWallet) => Promise<Payment>,
-];
+/** A payment's idempotency key, the notes for its log, and the call to the wallet. */
+type Step = [idempotencyKey: string, notes: CallNotes, run: (wallet: OpenWallet) => Promise<Payment>];
+
+/** The payment of a spending call. */
+interface Call {
+  readonly idempotencyKey: string;
+  readonly isFirstRequest?: boolean | undefined;
+}
 
 /** The base class of an account. It implements the payment methods of `ServiceAccount` with the SDK's wallet. */
 export abstract class AccountPayments extends AccountListMethods implements Spender {
@@ -83,6 +99,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   abstract readonly requiresSpendSubaddress: boolean;
   abstract readonly keyImageImports: number;
   readonly #context: PaymentsContext;
+  /** The spending calls in progress. */
+  readonly #calls = new Set<Call>();
 
   constructor(context: PaymentsContext) {
     super();
@@ -98,46 +116,134 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
-    using _hold = this.#hold(order.idempotencyKey);
-    const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    const building =
-      canSign(this) && !order.isUnsigned
-        ? this.#signed(idempotencyKey, order.comment, (wallet) => wallet.prepare(payees, options))
-        : this.#logged(idempotencyKey, order.comment, (wallet) => wallet.prepareUnsigned(payees, options));
-    const { id } = await building.catch((error: unknown) => {
-      // A build takes no signal, so it aborts only if the account's wallet closes.
-      if (!(error instanceof Error && error.name === "AbortError")) throw error;
-      throw new WalletServiceError(
-        "Closed",
-        "the transaction was not built, because the account was resynced or removed, or the service is shutting down",
-        { cause: error },
-      );
+    const call = identify(order);
+    const { idempotencyKey, isFirstRequest } = call;
+    using _hold = this.#hold(idempotencyKey);
+    return await this.#spend(call, async () => {
+      const { payees, options } = await this.#walletOrder({ ...order, idempotencyKey });
+      const failed = await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees));
+      if (failed !== undefined) return this.describe(failed.id);
+      const notes = { comment: order.comment, isFirstRequest };
+      const building =
+        canSign(this) && !order.isUnsigned
+          ? this.#signed(idempotencyKey, notes, (wallet) => wallet.prepare(payees, options))
+          : this.#logged(idempotencyKey, notes, (wallet) => wallet.prepareUnsigned(payees, options));
+      const { id, status, tombstoneBlockIndex } = await building.catch((error: unknown) => {
+        // A build takes no signal, so it aborts only if the account's wallet closes.
+        if (!(error instanceof Error && error.name === "AbortError")) throw error;
+        throw new WalletServiceError(
+          "Closed",
+          "the transaction was not built, because the account was resynced or removed, or the service is shutting down",
+          { cause: error },
+        );
+      });
+      if (status === "built") await this.#recordLifetime(tombstoneBlockIndex);
+      return this.describe(id);
     });
-    return this.describe(id);
   }
 
   async pay(
     order: ServiceOrder,
     { comment = order.comment, signal }: SubmitOptions = {},
   ): Promise<TransactionLog> {
-    if (!canSign(this)) throw viewOnly();
-    using _hold = this.#hold(order.idempotencyKey);
-    const { payees, options, idempotencyKey } = await this.#walletOrder(order);
-    const amounts = order.payees.map(({ amount }) => amount);
-    if (order.inputs === undefined) await this.#context.refillPool(this.id, amounts);
-    return await this.#signed(idempotencyKey, comment, (wallet) =>
-      wallet.pay(payees, { ...options, ...(signal && { signal }) }),
-    ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
+    const call = identify(order);
+    const { idempotencyKey, isFirstRequest } = call;
+    using _hold = this.#hold(idempotencyKey);
+    return await this.#spend(call, async () => {
+      if (!canSign(this)) throw viewOnly();
+      const { payees, options } = await this.#walletOrder({ ...order, idempotencyKey });
+      const failed = await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees));
+      if (failed !== undefined) return failed;
+      const amounts = order.payees.map(({ amount }) => amount);
+      if (order.inputs === undefined) await this.#context.refillPool(this.id, amounts);
+      return this.#signed(idempotencyKey, { comment, isFirstRequest }, (wallet) =>
+        wallet.pay(payees, { ...options, ...(signal && { signal }) }),
+      );
+    });
   }
 
   async sweep(order: SweepOrder, { signal }: Pick<SubmitOptions, "signal"> = {}): Promise<TransactionLog> {
-    requireSweepable(this);
-    using _hold = this.#hold(order.idempotencyKey);
-    const { idempotencyKey } = await this.#walletOrder({ ...order, payees: [] });
-    using _pause = await this.#context.pausePool(this.id);
-    return await this.#logged(idempotencyKey, order.comment, (wallet) =>
-      runSweep(wallet, order, idempotencyKey, signal),
-    ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
+    const call = identify(order);
+    const { idempotencyKey, isFirstRequest } = call;
+    using _hold = this.#hold(idempotencyKey);
+    return await this.#spend(call, async () => {
+      requireSweepable(this);
+      await this.#walletOrder({ ...order, idempotencyKey, payees: [] });
+      const failed = await this.#findFailedInBackup(idempotencyKey, ({ outputs }) =>
+        outputs.every(({ recipient }) => addressesEqual(recipient, order.to)),
+      );
+      if (failed !== undefined) return failed;
+      using _pause = await this.#context.pausePool(this.id);
+      return await this.#logged(idempotencyKey, { comment: order.comment, isFirstRequest }, (wallet) =>
+        runSweep(wallet, order, idempotencyKey, signal),
+      );
+    });
+  }
+
+  /**
+   * Returns the log of a payment that had failed in a restored backup, while that failure is in doubt. Its request must
+   * not build anything, because the payee may have been paid in another way since.
+   *
+   * @throws SdkError `IdempotencyKeyReused` if `isRepeated` finds that the request has other terms.
+   */
+  async #findFailedInBackup(
+    idempotencyKey: string,
+    isRepeated: (log: TransactionLog) => boolean,
+  ): Promise<TransactionLog | undefined> {
+    const log = this.#context.horizon.restoreCount > 0n ? await this.#findLog(idempotencyKey) : undefined;
+    if (!log?.doubt?.hadFailedInBackup) return undefined;
+    if (isRepeated(log)) return log;
+    throw new SdkError(
+      "IdempotencyKeyReused",
+      "the idempotency key belongs to a payment with different payees or amounts; use a new key for each payment",
+      { data: { outcome: "unpaid" } },
+    );
+  }
+
+  cancel(idempotencyKey: string, options: CancelOptions = {}): Promise<CancelResult> {
+    const call = { idempotencyKey };
+    return this.#spend(call, async () => {
+      const { wallet, payments } = this.opened;
+      const payment = (await wallet.payment(idempotencyKey)) ?? logNotFound(idempotencyKey);
+      const { tokenId, purpose, status } = payment;
+      const isOpen = payment.outcome === "unpaid" ? status.state !== "void" : status.state === "waiting";
+      // Discarding costs nothing, and is final unless a copy of the transaction may exist.
+      if (isOpen && purpose !== "adopted" && !options.isDryRun) await wallet.discard(idempotencyKey);
+      const hasFailed = async () =>
+        (await wallet.payment(idempotencyKey))?.status.state === "void" &&
+        !(await this.#findUncertainty(call));
+      const isNeeded = payment.outcome !== "paid" && !(await hasFailed());
+      if (isNeeded && !canSign(this))
+        throw new WalletServiceError(
+          "ViewOnly",
+          "a cancellation needs the spend key; wait until the payment is confirmed or expires",
+        );
+      if (isNeeded && !options.isDryRun) await this.#sendCancellation(payment, options);
+      const cancellationId = cancellationIdOf(idempotencyKey);
+      for (const key of [idempotencyKey, cancellationId]) await payments.reindex(key);
+      const [log, cancellation] = [await this.#findLog(idempotencyKey), await this.#findLog(cancellationId)];
+      const outcome = log?.outcome ?? ((await hasFailed()) ? "unpaid" : "unknown");
+      const charged = cancellation?.outcome === "unpaid" ? undefined : cancellation?.fee.value;
+      const minimum = isNeeded && options.isDryRun ? await this.#context.readMinimumFee(tokenId) : undefined;
+      return { log, outcome, cancellation, fee: { value: minimum ?? charged ?? 0n, tokenId } };
+    });
+  }
+
+  async #sendCancellation(
+    { id, changeSubaddress }: Payment,
+    { maxFee, authorize }: CancelOptions,
+  ): Promise<void> {
+    const check = this.#checkBuilds(authorize, changeSubaddress);
+    const options = { ...check, untilAccepted: true, ...(maxFee !== undefined && { maxFee }) };
+    await this.#withSigner(cancellationIdOf(id), () =>
+      this.opened.wallet.cancel(id, options).catch((error: unknown) => {
+        throw toNotSynced(error) ?? error;
+      }),
+    );
+  }
+
+  async mayLand(idempotencyKey: string): Promise<boolean> {
+    return (await this.#findUncertainty({ idempotencyKey })) !== undefined;
   }
 
   async syncFunds(order: ServiceOrder): Promise<void> {
@@ -166,16 +272,17 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     }
     // Another transaction may have created the same payee outputs, or may still create them.
     const show = ({ id }: TransactionLog) => this.#read((queries) => queries.transactionLog(id));
-    let shown = await show(log);
-    if (shown.status === "failed") {
-      throw new WalletServiceError(
-        "TransactionFailed",
-        "this transaction can no longer enter the ledger, and it paid nothing; build a new one with the same idempotency_key, if it had one",
-        { data: { id: logId } },
-      );
-    }
-    const attempt = found?.attempt ?? payment?.attempts.find(({ id }) => id === payment.txHash);
-    try {
+    return this.#spend({ idempotencyKey }, async () => {
+      let shown = await show(log);
+      if (shown.doubt?.hadFailedInBackup) return shown;
+      if (shown.status === "failed") {
+        throw new WalletServiceError(
+          "TransactionFailed",
+          "this transaction can no longer enter the ledger, and it paid nothing; build a new one with the same idempotency_key, if it had one",
+          { data: { id: logId } },
+        );
+      }
+      const attempt = found?.attempt ?? payment?.attempts.find(({ id }) => id === payment.txHash);
       if (shown.status !== "succeeded") {
         if (payment?.status.state === "void" || attempt?.state === "failed") throw superseded(shown);
         if (payment === undefined || attempt === undefined) {
@@ -189,10 +296,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       if (shown.status === "succeeded" && options.tx && !(await this.#hasLanded(options.tx, shown)))
         throw superseded(shown);
       return shown;
-    } catch (error) {
-      if (shown.status === "succeeded" || shown.status === "pending") throw toUnknownOutcome(error, shown);
-      return this.#reportFailure(error, idempotencyKey);
-    }
+    });
   }
 
   /** Returns whether a succeeded log was paid by this transaction, and not by an equivalent one. */
@@ -225,27 +329,62 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       // Signing changes an attempt's id.
       attemptId = (await findAttempt(this.opened.wallet, tx))?.attempt?.id ?? attemptId;
     }
-    return this.#logged(id, comment, (wallet) =>
+    return this.#logged(id, { comment }, (wallet) =>
       wallet.submit(id, { attempt: attemptId, ...(signal && { signal }) }),
     );
   }
 
-  /** Throws the error of a call that sends a payment, with a warning if the payment may be made nevertheless. */
-  async #reportFailure(error: unknown, idempotencyKey: string): Promise<never> {
-    const isUnpaid = await this.opened.wallet.payment(idempotencyKey).then(
-      (payment) =>
-        payment?.status.state === "void" && !payment.isCancelled
-          ? this.#context.finality.isPastHorizon(this.opened, idempotencyKey)
-          : (payment?.outcome ?? "unpaid") === "unpaid",
+  /** Runs a spending call, and adds its payment's outcome and idempotency key to any error. */
+  async #spend<T>(call: Call, task: () => Promise<T>): Promise<T> {
+    this.#calls.add(call);
+    try {
+      return await task();
+    } catch (error) {
+      // The error is still complete without the log's id.
+      const log = await this.#findLog(call.idempotencyKey).catch(() => undefined);
+      const failed = { ...call, ...(log && { id: log.id }) };
+      // These errors reject the request permanently, regardless of the outcome of the payment that has its key.
+      const isOtherRequest =
+        error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
+      if (isOtherRequest && !hasUnknownOutcome(error)) throw toUnpaidOutcome(error, call);
       // An unreadable journal does not show that nothing was sent.
-      () => false,
+      const found = await this.#findUncertainty(call).catch(() => "unreadable" as const);
+      const uncertainty = found ?? (hasUnknownOutcome(error) ? "elsewhere" : undefined);
+      // The APIs report an unexpected error as such, with an unknown outcome.
+      if (isUnsent(uncertainty) && !(error instanceof CodedError)) throw error;
+      throw uncertainty ? toUnknownOutcome(error, failed, uncertainty) : toUnpaidOutcome(error, failed);
+    } finally {
+      this.#calls.delete(call);
+    }
+  }
+
+  /** Returns the reason why a call's payment may be in the ledger, now or later, or undefined if it is unpaid. */
+  async #findUncertainty(call: Call): Promise<Uncertainty | undefined> {
+    const { idempotencyKey, isFirstRequest } = call;
+    const { finality, horizon, queries } = this.#context;
+    // A concurrent call may send the payment after the journal has been read.
+    const isBusy = [...this.#calls].some(
+      (other) => other !== call && other.idempotencyKey === idempotencyKey,
     );
-    const isOtherRequest =
-      error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
-    if (isUnpaid || isOtherRequest) throw error;
-    // The error is still complete without the log's id.
-    const log = await this.#findLog(idempotencyKey).catch(() => undefined);
-    throw toUnknownOutcome(error, { ...log, idempotencyKey });
+    const payment = await this.opened.wallet.payment(idempotencyKey);
+    if (payment?.isCancelled) return undefined;
+    const stored = payment && (await this.#read(({ logs }) => logs.findPayment(this.id, idempotencyKey)));
+    const log = stored?.entry?.value.log;
+    const payments = payment ? [payment] : [];
+    // Transactions that create the same payee outputs make the same payment.
+    for (const other of log ? await this.#findLogsOf(log.outputs) : []) {
+      if (other.status === "succeeded") return "sent";
+      const twin = await queries.account(other.accountId).opened.wallet.payment(other.idempotencyKey);
+      if (twin !== undefined) payments.push(twin);
+    }
+    const states = payments.filter(({ outcome }) => outcome !== "unpaid").map(({ status }) => status.state);
+    if (states.some((state) => !["prepared", "unsigned", "waiting"].includes(state))) return "sent";
+    if (states.length > 0) return states.includes("waiting") ? "elsewhere" : "exported";
+    const known = log ?? {
+      idempotencyKey,
+      restoresWhenGenerated: isFirstRequest ? horizon.restoreCount : undefined,
+    };
+    return isBusy || finality.mayHaveLostTransaction(this.opened, known) ? "elsewhere" : undefined;
   }
 
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
@@ -253,9 +392,9 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const idempotencyKey = keyOfClaim(code);
     using _hold = this.#hold(idempotencyKey);
     await this.#track(subaddress);
-    return await this.#logged(idempotencyKey, undefined, (wallet) =>
-      wallet.gifts.claim(code, { subaddress }),
-    ).catch((error: unknown) => this.#reportFailure(error, idempotencyKey));
+    return await this.#spend({ idempotencyKey }, () =>
+      this.#logged(idempotencyKey, {}, (wallet) => wallet.gifts.claim(code, { subaddress })),
+    );
   }
 
   async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
@@ -280,11 +419,11 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       tx: { ...tx, feeMapDigest: new Uint8Array(0) },
       txos,
     });
-    return this.#logged(idempotencyKey, undefined, () => wallet.acceptSigned(file));
+    return this.#logged(idempotencyKey, {}, () => wallet.acceptSigned(file));
   }
 
   async register(finished: FinishedTransaction): Promise<TransactionLog> {
-    const { tx, payees, changeSubaddress, authorize } = finished;
+    const { tx, payees, changeSubaddress, authorize, isFirstRequest, isPrivate = false } = finished;
     const { id: accountId, opened } = this;
     const idempotencyKey = keyOfTransaction(tx);
     const inputs = await this.#findInputs({ tx });
@@ -292,7 +431,9 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       this.#readMovement(tx.prefix, inputs, payees, changeSubaddress),
     );
     await this.#requireNoConflict(tx, payees);
+    if (finished.origin === "service") await this.#requireNotFailedInBackup(payees);
     await authorize?.(outflow);
+    await this.#recordLifetime(tx.prefix.tombstoneBlock);
     // Transactions built with the same caller-supplied `tx_private_key` share an output key, but each transaction needs
     // its own log.
     const usualId = nameLog(payees.map(({ txOut }) => txOut));
@@ -319,9 +460,17 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       comment: "",
     };
     opened.index.add({ declared });
-    return this.#logged(idempotencyKey, undefined, (wallet) =>
-      wallet.adopt(idempotencyKey, tx, { isSent: false }),
+    return this.#logged(idempotencyKey, { isFirstRequest }, (wallet) =>
+      wallet.adopt(idempotencyKey, tx, { isSent: false, isPrivate }),
     );
+  }
+
+  /** Rejects a new transaction that repeats the `tx_private_key` of a payment for which `#findFailedInBackup` would match. */
+  async #requireNotFailedInBackup(payees: Movement["payees"]): Promise<void> {
+    for (const stored of await this.#findLogsOf(payees)) {
+      const log = this.#context.queries.describeLog(stored);
+      if (log.doubt?.hadFailedInBackup) throw failedInBackup(log);
+    }
   }
 
   /**
@@ -346,8 +495,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   async describe(logId: string): Promise<BuiltTransaction> {
     const { idempotencyKey } = await this.#log(logId);
-    const { wallet, txos, owner } = this.opened;
-    const built = await wallet.transaction(idempotencyKey);
+    const { wallet, txos, owner, payments } = this.opened;
+    const built = await payments.exportTransaction(idempotencyKey);
     const payment = await wallet.payment(idempotencyKey);
     const log = (await this.#findLog(idempotencyKey)) ?? logNotFound(logId);
     if (payment === undefined || built === undefined) {
@@ -395,18 +544,31 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       throw new WalletServiceError("InvalidArgument", `input ${stray} does not belong to spend_subaddress`);
     }
     for (const index of [spendSubaddress, changeSubaddress]) await this.#track(index);
-    const check = async (built: UnsignedPayment, outputs: readonly PaymentOutput[]) => {
+    await this.#recordLifetime(order.tombstoneBlock);
+    return { payees, options: { ...options, ...this.#checkBuilds(authorize, changeSubaddress) } };
+  }
+
+  /** Records the lifetime of a transaction that does not have the service's default lifetime. */
+  async #recordLifetime(tombstoneBlock: bigint | undefined): Promise<void> {
+    if (tombstoneBlock !== undefined)
+      await this.#context.horizon.recordLifetime(tombstoneBlock, this.opened.settledCount);
+  }
+
+  /** Returns the option with which the wallet has each transaction authorized before it is signed. */
+  #checkBuilds(authorize: Authorize | undefined, changeSubaddress: bigint | undefined) {
+    if (authorize === undefined) return {};
+    const check = async (built: UnsignedPayment, outputs: readonly PaymentOutput[]): Promise<void> => {
       const { txPrefix } = built.unsigned;
       const paid = outputs.flatMap(({ publicKey, recipient, amount }) => {
         const txOut = txPrefix.outputs.find((one) => equalBytes(one.publicKey, publicKey));
         return txOut && recipient && amount ? [{ txOut, recipient, amount }] : [];
       });
       const spent = await this.#findInputs(built);
-      await authorize?.(
+      await authorize(
         (await this.#read(() => this.#readMovement(txPrefix, spent, paid, changeSubaddress))).outflow,
       );
     };
-    return { payees, options: { ...options, ...(authorize && { authorize: check }) }, idempotencyKey };
+    return { authorize: check };
   }
 
   /** Returns the funds that a transaction moves out of the account, and its outputs that the account can spend. */
@@ -438,9 +600,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     if (index !== undefined && !this.isTracked(index)) await this.lookAt(index);
   }
 
-  /** Hides a payment's failure during a call that may retry it. A call without a key starts a new payment. */
-  #hold(idempotencyKey: string | undefined): Disposable | undefined {
-    if (idempotencyKey === undefined) return undefined;
+  /** Hides a payment's failure during a call that may retry it. */
+  #hold(idempotencyKey: string): Disposable {
     return this.#context.finality.hold({ accountId: this.id, idempotencyKey });
   }
 
@@ -454,6 +615,11 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   #findLog(idempotencyKey: string): Promise<TransactionLog | undefined> {
     return this.#read((queries) => queries.findPaymentLog(this.id, idempotencyKey));
+  }
+
+  /** Returns the logs of all payments that create any of these outputs. */
+  #findLogsOf(outputs: readonly { readonly txOut: TxOut }[]): Promise<readonly LogRecord[]> {
+    return this.#read(({ logs }) => logs.findAll(outputs.map(({ txOut }) => bytesToHex(txOut.publicKey))));
   }
 
   /**
@@ -480,19 +646,25 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     return (await this.#findLog(id)) ?? logNotFound(id);
   }
 
+  /** Works like `#logged`, for a step that signs. */
+  #signed(...step: Step): Promise<TransactionLog> {
+    return this.#withSigner(step[0], () => this.#logged(...step));
+  }
+
   /**
-   * Works like `#logged`, for a step that signs. A hardware wallet account can spend only outputs whose key images are
-   * known, so this method requests the missing ones from the device first.
+   * Runs a task that signs a payment. A hardware wallet account can spend only outputs whose key images are known, so this
+   * method requests the missing ones from the device first.
    */
-  async #signed(...step: Step): Promise<TransactionLog> {
-    if (!this.isManagedByHardwareWallet) return this.#logged(...step);
+  async #withSigner<T>(idempotencyKey: string, task: () => Promise<T>): Promise<T> {
+    if (!this.isManagedByHardwareWallet) return task();
     // Repeating a payment that was already built must work without the device.
-    const known = (await this.#read(({ logs }) => logs.findPayment(this.id, step[0])))?.entry?.value.log;
+    const known = (await this.#read(({ logs }) => logs.findPayment(this.id, idempotencyKey)))?.entry?.value
+      .log;
     if (known === undefined || known.status === "failed") await this.syncWithHardwareWallet();
     for (;;) {
       const imports = this.keyImageImports;
       try {
-        return await this.#context.hardwareWallet.withSigning(this.id, () => this.#logged(...step));
+        return await this.#context.hardwareWallet.withSigning(this.id, task);
       } catch (error) {
         const isBehind = error instanceof WalletServiceError && error.code === "NotSynced";
         if (!isBehind && !(error instanceof SdkError && FUNDS_ERRORS.has(error.code))) throw error;
@@ -510,10 +682,39 @@ export function canSign(account: Pick<ServiceAccount, "kind" | "isManagedByHardw
   return account.kind === "full" || account.isManagedByHardwareWallet;
 }
 
+/** Returns the error for a request that cannot return the unchanged payment that had failed in a restored backup. */
+export function failedInBackup({ id, idempotencyKey, doubt }: TransactionLog): SdkError | WalletServiceError {
+  const message = `nothing was built, because this payment had failed in the restored backup and is in doubt until block ${doubt?.endBlockIndex}`;
+  return toUnknownOutcome(new SdkError("OutcomeUnknown", message), { id, idempotencyKey }, "elsewhere");
+}
+
+/** Returns the payment of an order. An order without an idempotency key starts a new one. */
+function identify({ idempotencyKey, isFirstRequest }: Partial<ServiceOrder>): Call {
+  return idempotencyKey === undefined
+    ? { idempotencyKey: generatedKey(), isFirstRequest: true }
+    : { idempotencyKey, isFirstRequest };
+}
+
+/** Returns whether a log pays exactly these payees, in any order. */
+function hasPayees({ outputs }: TransactionLog, payees: ServiceOrder["payees"]): boolean {
+  const unmatched = [...outputs];
+  for (const { to, amount } of payees) {
+    const index = unmatched.findIndex(
+      (output) =>
+        addressesEqual(output.recipient, to) &&
+        output.amount.value === amount.value &&
+        output.amount.tokenId === amount.tokenId,
+    );
+    if (index < 0) return false;
+    unmatched.splice(index, 1);
+  }
+  return unmatched.length === 0;
+}
+
 function superseded({ id, status }: TransactionLog): WalletServiceError {
   const outcome = status === "succeeded" ? "has made" : "may still make";
   const message = `this transaction cannot enter the ledger, but another one ${outcome} its payment`;
-  return new WalletServiceError("TransactionSuperseded", message, { data: { id } });
+  return new WalletServiceError("TransactionSuperseded", message, { data: { id, outcome: "unknown" } });
 }
 
 function viewOnly(): WalletServiceError {

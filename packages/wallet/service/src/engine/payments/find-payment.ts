@@ -22,7 +22,7 @@ export async function findAttempt(wallet: OpenWallet, tx: Tx): Promise<FoundPaym
     const { payment } = (await wallet.findPayment({ outputPublicKey: publicKey })) ?? {};
     if (payment === undefined) continue;
     for (const attempt of payment.attempts.filter(({ fee }) => fee.value === tx.prefix.fee)) {
-      const built = await wallet.transaction(payment.id, { attempt: attempt.id });
+      const built = await wallet.transaction(payment.id, { attempt: attempt.id, isPrivate: true });
       if (built && "tx" in built && equalBytes(txHash({ ...built.tx, feeMapDigest: tx.feeMapDigest }), hash))
         return { payment, attempt };
     }
@@ -104,7 +104,7 @@ async function hasReceipt(
     if (!publicKeys.every((key) => includes(created, key))) continue;
     if (!keyImages.every((key) => includes(attempt.keyImages, key))) continue;
     if (hash === undefined) return true;
-    const built = await wallet.transaction(id, { attempt: attempt.id });
+    const built = await wallet.transaction(id, { attempt: attempt.id, isPrivate: true });
     const named = built && txOutsOf(built).filter(({ publicKey }) => includes(publicKeys, publicKey));
     if (named?.some((txOut) => equalBytes(txOutHash(txOut), hash))) return true;
   }

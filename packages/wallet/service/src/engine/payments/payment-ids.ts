@@ -18,10 +18,6 @@ export function generatedKey(): string {
   return `generated-${bytesToHex(systemRandom(16))}`;
 }
 
-export function isGeneratedKey(key: string): boolean {
-  return /^generated-[0-9a-f]{32}$/.test(key);
-}
-
 /** Returns the idempotency key under which a finished transaction is registered. */
 export function keyOfTransaction(tx: Tx): string {
   return `transaction-${bytesToHex(txHash(tx))}`;

@@ -25,7 +25,7 @@ export async function storeOutcomes(
   const { owner, wallet } = account;
   for await (const log of stream(connection, logs.listByStatus(owner.id))) {
     let { status } = (log.status === "failed" && (await read(connection, logs.show(log.id)))) || log;
-    if (status === "failed" && !finality.isPastHorizon(account, log.idempotencyKey)) status = "pending";
+    if (status === "failed" && finality.mayHaveLostTransaction(account, log)) status = "pending";
     if (status !== "failed" && status === log.status && (await hasOneTransaction(wallet, log))) continue;
     const outcome = OUTCOMES.indexOf(status === "failed" || status === "succeeded" ? status : "pending");
     for (const name of [...log.otherIds, ...log.outputs.map(({ txOut }) => bytesToHex(txOut.publicKey))]) {

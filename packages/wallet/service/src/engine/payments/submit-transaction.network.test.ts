@@ -228,6 +228,6 @@ describe("an error warns that the outcome is unknown", () => {
   test("only if something was sent", async () => {
     const { account } = await openService();
     const paying = account.pay({ payees: [{ ...payees[0]!, amount: mob(200n * MOB) }] });
-    await expect(paying).rejects.not.toHaveProperty("data.outcome");
+    await expect(paying).rejects.toMatchObject({ code: "InsufficientFunds", data: { outcome: "unpaid" } });
   });
 });

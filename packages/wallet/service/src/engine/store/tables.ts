@@ -22,7 +22,15 @@ export const addressRecordCodec: Codec<AddressRecord> = message("Address", {
 
 /** The facts about a payment that its wallet's journal does not have. */
 export interface PaymentFacts
-  extends Pick<LogRecord, "idempotencyKey" | "comment" | "submittedBlockIndex" | "isSubmittedElsewhere"> {
+  extends Pick<
+    LogRecord,
+    | "idempotencyKey"
+    | "comment"
+    | "submittedBlockIndex"
+    | "isSubmittedElsewhere"
+    | "restoresWhenOpen"
+    | "restoresWhenGenerated"
+  > {
   /** A log with details that the journal lacks, because its transaction was built elsewhere, migrated or deleted. */
   readonly declared?: LogRecord | undefined;
 }
@@ -33,6 +41,8 @@ const paymentFactsCodec: Codec<PaymentFacts> = message("Payment", {
   submittedBlockIndex: f.uint64(3, { optional: true }),
   isSubmittedElsewhere: f.bool(4, { optional: true }),
   declared: f.message(5, logRecordCodec, { optional: true }),
+  restoresWhenOpen: f.uint64(6, { optional: true }),
+  restoresWhenGenerated: f.uint64(7, { optional: true }),
 });
 
 export interface StoredDeposit {

@@ -1,5 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import type { Quote } from "@mobilecoin-ts/sdk";
+import type { PaymentOutcome, Quote } from "@mobilecoin-ts/sdk";
 import type { Amount, BlockIndex, Tx, TxOut } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { Page } from "./page.ts";
@@ -9,6 +9,8 @@ export interface ServiceOrder {
   readonly payees: readonly { readonly to: PublicAddress; readonly amount: Amount }[];
   /** The key that identifies the payment. At most one payment is made per key. Defaults to a random key. */
   readonly idempotencyKey?: string;
+  /** @internal Whether the service generated the payment's identity for this request, so that no other store knows it. */
+  readonly isFirstRequest?: boolean;
   /** The ids of the exact outputs to spend. */
   readonly inputs?: readonly string[];
   /** The subaddress to spend from. Only its outputs are used as inputs, and it receives the change. */
@@ -59,12 +61,32 @@ export type Authorize = (outflow: Outflow) => Promise<void>;
 
 /** A signed transaction that did not come from `ServiceAccount.build`. */
 export interface FinishedTransaction
-  extends Pick<ServiceOrder, "changeSubaddress" | "memo" | "isGift" | "authorize"> {
+  extends Pick<ServiceOrder, "changeSubaddress" | "memo" | "isGift" | "authorize" | "isFirstRequest"> {
   readonly tx: Tx;
   /** The outputs that are not change. */
   readonly payees: readonly Omit<BuiltOutput, "sharedSecret">[];
   /** Who built the transaction. `service` means that this process built it, so `payees` is known to be accurate. */
   readonly origin: "service" | "caller";
+  /** @internal Whether no client receives the transaction before it has been submitted. */
+  readonly isPrivate?: boolean;
+}
+
+export interface CancelOptions {
+  /** The highest fee to pay, in smallest units of the payment's token. */
+  readonly maxFee?: bigint | undefined;
+  /** Whether to only return the fee, and change nothing. */
+  readonly isDryRun?: boolean | undefined;
+  readonly authorize?: Authorize;
+}
+
+export interface CancelResult {
+  /** The payment's log. A payment that has never had a transaction has none. */
+  readonly log: TransactionLog | undefined;
+  readonly outcome: PaymentOutcome;
+  /** The log of the transaction that cancels the payment, if there is one. */
+  readonly cancellation: TransactionLog | undefined;
+  /** The fee of the cancellation, or 0 if none was needed. In a dry run, it is the most that the call would cost now. */
+  readonly fee: Amount;
 }
 
 export interface ClaimOptions {
@@ -132,6 +154,18 @@ export interface TransactionLog {
    * payment with the same idempotency key.
    */
   readonly status: TransactionStatus;
+  /** Whether the payment was made, may still be made, or cannot be made without a new request. */
+  readonly outcome: PaymentOutcome;
+  /** Present while a failed payment is shown as pending, because a lost service may have retried it. */
+  readonly doubt?: RestoreDoubt;
+  /** @internal Whether the status is `pending` only because a failure is not final yet. */
+  readonly isFailureHidden?: boolean;
+  /** Whether the ledger contains a cancellation of this payment, so that its idempotency key can never pay. */
+  readonly isCancelled?: boolean | undefined;
+  /** @internal Whether the service has stopped sending this payment in order to cancel it. */
+  readonly isCancelling?: boolean | undefined;
+  /** The idempotency key of the payment that this transaction cancels. Such a transaction pays only its fee. */
+  readonly cancels?: string | undefined;
   readonly idempotencyKey: string;
   readonly inputs: readonly LoggedTxo[];
   readonly outputs: readonly LoggedOutput[];
@@ -153,6 +187,13 @@ export interface TransactionLog {
    * the store was restored from an older backup.
    */
   readonly isSubmittedElsewhere?: boolean | undefined;
+}
+
+export interface RestoreDoubt {
+  /** Whether the payment had already failed in the backup. If so, repeating its request builds nothing. */
+  readonly hadFailedInBackup: boolean;
+  /** The first block that cannot contain a lost transaction. It can increase until the service has seen a new block. */
+  readonly endBlockIndex: BlockIndex;
 }
 
 export interface LoggedTxo {

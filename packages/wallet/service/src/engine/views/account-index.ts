@@ -29,6 +29,7 @@ export type Update =
       readonly source: PaymentSource;
       readonly blockCount?: BlockCount;
       readonly comment?: string | undefined;
+      readonly isFirstRequest?: boolean | undefined;
     }
   /** The log of a transaction that was built elsewhere. It is ignored if the payment has a log. */
   | { readonly declared: LogRecord }
@@ -43,6 +44,8 @@ export interface IndexContext {
 export interface IndexObserver {
   /** Returns the number of blocks that the wallet has scanned. */
   readonly blockCount: () => BlockCount;
+  /** Returns the number of times that the store has been restored. */
+  readonly restoreCount: () => bigint;
   /** Receives committed outputs, and those among them that may be deposits. */
   readonly onOutputs: (txos: readonly OwnTxo[], arrivals: readonly PlacedTxo[]) => void;
   readonly onLog: (log: LogRecord) => void;
@@ -143,8 +146,12 @@ export class AccountIndex implements UpdateTarget<Update> {
       const encode = (log: Description) => logRecordCodec.encode(applyFacts(log, facts));
       if (rebuilt === undefined || !equalBytes(encode(rebuilt), encode(described)))
         facts = { ...facts, declared: applyFacts(described, facts) };
-      if (blockCount !== undefined)
+      if (blockCount !== undefined) {
         facts = { ...facts, comment, ...recordSubmission(facts, earlier, described, blockCount) };
+        const restores = this.#observer.restoreCount() || undefined;
+        if (described.status !== "failed") facts = { ...facts, restoresWhenOpen: restores };
+        if (update.isFirstRequest) facts = { ...facts, restoresWhenGenerated: restores };
+      }
     }
     const log = applyFacts(described, facts);
     const number =
@@ -166,8 +173,23 @@ export class AccountIndex implements UpdateTarget<Update> {
 }
 
 function applyFacts(described: Description, facts: PaymentFacts): LogRecord {
-  const { idempotencyKey, comment, submittedBlockIndex, isSubmittedElsewhere } = facts;
-  return { ...described, idempotencyKey, comment, submittedBlockIndex, isSubmittedElsewhere };
+  const {
+    idempotencyKey,
+    comment,
+    submittedBlockIndex,
+    isSubmittedElsewhere,
+    restoresWhenOpen,
+    restoresWhenGenerated,
+  } = facts;
+  return {
+    ...described,
+    idempotencyKey,
+    comment,
+    submittedBlockIndex,
+    isSubmittedElsewhere,
+    restoresWhenOpen,
+    restoresWhenGenerated,
+  };
 }
 
 /** Returns when a payment was submitted, given its log before and after a change at the height `blockCount`. */

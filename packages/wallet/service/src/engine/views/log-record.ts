@@ -1,5 +1,6 @@
 import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import type { PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
@@ -30,6 +31,14 @@ export interface LogRecord {
   readonly isMerge?: boolean | undefined;
   /** Whether an equivalent transaction paid the payees, instead of one of this payment's own. */
   readonly isPaidByOther?: boolean | undefined;
+  /** See the fields of `TransactionLog` that have these names. */
+  readonly isCancelled?: boolean | undefined;
+  readonly isCancelling?: boolean | undefined;
+  readonly cancels?: string | undefined;
+  /** The store's number of restores when the payment was last open. Undefined stands for 0. */
+  readonly restoresWhenOpen?: bigint | undefined;
+  /** The store's number of restores when the service generated the payment's key, if it did so after a restore. */
+  readonly restoresWhenGenerated?: bigint | undefined;
 }
 
 interface LogInput {
@@ -76,6 +85,11 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   otherIds: f.repeatedStrings(16),
   isMerge: f.bool(17, { optional: true }),
   isPaidByOther: f.bool(18, { optional: true }),
+  isCancelled: f.bool(19, { optional: true }),
+  isCancelling: f.bool(20, { optional: true }),
+  cancels: f.string(21, { optional: true }),
+  restoresWhenOpen: f.uint64(22, { optional: true }),
+  restoresWhenGenerated: f.uint64(23, { optional: true }),
 });
 
 /** Returns whether two outputs have the same public key, recipient and amount. Their memos and Fog hints may differ. */
@@ -85,9 +99,12 @@ export function paysSame(a: TxOut, b: TxOut): boolean {
   return equalBytes(a.maskedAmount.commitment, b.maskedAmount.commitment);
 }
 
-/** Converts a stored log to the form that the APIs use. */
+const FINAL_OUTCOMES: Partial<Record<string, PaymentOutcome>> = { succeeded: "paid", failed: "unpaid" };
+
+/** Converts a stored log to the form that the APIs use. `FailureFinality.describe` decides whether it is final. */
 export function transactionLogOf(log: LogRecord): TransactionLog {
-  const { fee, feeTokenId, createdAt, status, inputs, otherIds, isMerge, isPaidByOther, ...rest } = log;
+  const { fee, feeTokenId, createdAt, status, inputs, otherIds, isMerge, isPaidByOther, ...shown } = log;
+  const { restoresWhenOpen, restoresWhenGenerated, ...rest } = shown;
   // Gift claims and merges pay only the account itself. Clients expect every log to have an output, so the change is
   // listed as the output.
   const [outputs, change] = log.outputs.length > 0 ? [log.outputs, log.change] : [log.change, []];
@@ -97,6 +114,7 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
     ...rest,
     // The cast is safe because only this service writes the status.
     status: status as TransactionStatus,
+    outcome: FINAL_OUTCOMES[status] ?? "unknown",
     inputs: inputs.map(({ txoId, value, tokenId }) => ({ txoId, amount: { value, tokenId } })),
     outputs: outputs.map(toLoggedOutput),
     change: change.map(toLoggedOutput),

@@ -15,11 +15,17 @@ export interface PaymentIndexerOptions {
   readonly flush: () => Promise<void>;
 }
 
+/** The details that a call adds to its payment's log. */
+export interface CallNotes {
+  readonly comment?: string | undefined;
+  readonly isFirstRequest?: boolean | undefined;
+}
+
 interface Change {
   readonly payment: Payment;
   readonly built: BuiltPayment | undefined;
   readonly blockCount: BlockCount;
-  readonly comment: string | undefined;
+  readonly notes: CallNotes | undefined;
   isAdded: boolean;
 }
 
@@ -30,8 +36,10 @@ export class PaymentIndexer {
   readonly #reads = new TaskQueue();
   /** The latest change of each payment that is not in the tables yet, keyed by idempotency key. */
   readonly #unindexed = new Map<string, Change>();
-  /** The comments that callers attached to payments in progress, keyed by idempotency key. */
-  readonly #comments = new Map<string, string>();
+  /** The notes of the calls in progress, keyed by idempotency key. */
+  readonly #notes = new Map<string, CallNotes>();
+  /** The keys of the open payments that the wallet built, and whose outcome is `unpaid`. */
+  readonly #unsent = new Set<string>();
   /** The calls to `reindex` that have not seen their payment change. */
   readonly #rereads = new Set<{ readonly idempotencyKey: string }>();
 
@@ -53,11 +61,29 @@ export class PaymentIndexer {
     return this.#unindexed.get(idempotencyKey)?.payment;
   }
 
+  /** Returns whether a payment has a transaction, but no node, client or signer has seen it. */
+  isUnsent(idempotencyKey: string): boolean {
+    return this.#unsent.has(idempotencyKey);
+  }
+
+  /** Returns a payment's transaction for a client, who can then submit it. */
+  async exportTransaction(idempotencyKey: string): Promise<BuiltPayment | undefined> {
+    const built = await this.#options.wallet.transaction(idempotencyKey);
+    // The wallet does not report this change of the outcome.
+    this.#unsent.delete(idempotencyKey);
+    return built;
+  }
+
   /** Indexes a change that the wallet reported, and resolves once it is stored. */
   index(payment: Payment, built: BuiltPayment | undefined): Promise<void> {
     // Read the block count now, because the payment may already be in a block by the time it is indexed.
     const blockCount = this.#options.blockCount();
-    const change = { payment, built, blockCount, comment: this.#comments.get(payment.id), isAdded: false };
+    const change = { payment, built, blockCount, notes: this.#notes.get(payment.id), isAdded: false };
+    // The log of an adopted transaction also stands for others that have the same payee outputs.
+    const isUnsent =
+      payment.outcome === "unpaid" && payment.status.state !== "void" && payment.purpose !== "adopted";
+    if (isUnsent) this.#unsent.add(payment.id);
+    else this.#unsent.delete(payment.id);
     this.#unindexed.set(payment.id, change);
     for (const reread of this.#rereads)
       if (reread.idempotencyKey === payment.id) this.#rereads.delete(reread);
@@ -71,7 +97,7 @@ export class PaymentIndexer {
     this.#rereads.add(reread);
     try {
       const payment = await wallet.payment(idempotencyKey);
-      const built = payment && (await wallet.transaction(idempotencyKey));
+      const built = payment && (await wallet.transaction(idempotencyKey, { isPrivate: true }));
       // A change that the wallet reported meanwhile is newer than what was read.
       await (payment && this.#rereads.has(reread) ? this.index(payment, built) : this.#retry(idempotencyKey));
     } finally {
@@ -85,19 +111,20 @@ export class PaymentIndexer {
       await this.#retry(idempotencyKey).catch(onFailure);
   }
 
-  /** Runs a step of a payment, and resolves with that payment once its log, with the caller's comment, is stored. */
+  /** Runs a step of a payment, and resolves with that payment once its log, with the call's notes, is stored. */
   async runStep(
     idempotencyKey: string,
-    comment: string | undefined,
+    notes: CallNotes,
     step: (wallet: OpenWallet) => Promise<Payment>,
   ): Promise<Payment> {
-    if (comment !== undefined) this.#comments.set(idempotencyKey, comment);
+    const earlier = this.#notes.get(idempotencyKey);
+    this.#notes.set(idempotencyKey, { ...earlier, ...notes, comment: notes.comment ?? earlier?.comment });
     try {
       const payment = await step(this.#options.wallet);
       await this.#retry(payment.id);
       return payment;
     } finally {
-      this.#comments.delete(idempotencyKey);
+      this.#notes.delete(idempotencyKey);
       await this.#reads.run(async () => {});
     }
   }
@@ -114,10 +141,10 @@ export class PaymentIndexer {
 
   async #store(change: Change): Promise<void> {
     const { ledger, add, flush } = this.#options;
-    const { payment, built, blockCount, comment } = change;
+    const { payment, built, blockCount, notes } = change;
     await this.#reads.run(async () => {
       if (change.isAdded) return;
-      add({ source: await readPaymentSource(ledger, payment, built), blockCount, comment });
+      add({ source: await readPaymentSource(ledger, payment, built), blockCount, ...notes });
       change.isAdded = true;
     });
     await flush();

@@ -120,17 +120,22 @@ export function describePayment(
     .flatMap((payees) => payees.map(({ publicKey }) => bytesToHex(publicKey)));
   const ids = new Set([...attemptIds, ...(earlier ? [earlier.id, ...earlier.otherIds] : [])]);
   ids.delete(details.id);
+  // A payment is also abandoned if its newest transaction has failed before an older one.
+  const isCancelling = status.state === "abandoned" && attempts.at(-1)?.state !== "failed";
   return {
     ...details,
     otherIds: [...ids].sort(),
     accountId: owner.id,
     idempotencyKey: payment.id,
-    status: STATUSES[status.state],
+    status: isCancelling ? "pending" : STATUSES[status.state],
     inputs: hasLostInputs ? earlier.inputs : details.inputs,
     finalizedBlockIndex: status.state === "paid" ? status.blockIndex : undefined,
     createdAt: earlier?.createdAt ?? BigInt(payment.createdAt.getTime()),
     isMerge: payment.purpose === "merge",
     isPaidByOther: status.state === "paid" && built === undefined,
+    isCancelled: payment.isCancelled || undefined,
+    isCancelling: isCancelling || undefined,
+    cancels: payment.cancels,
   };
 }
 

@@ -28,7 +28,7 @@ import type { FailureFinality } from "../payments/failure-finality.ts";
 import { readOutflow } from "../payments/outflow.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
 import { LogIndex, type UnconfirmedFailures } from "./log-index.ts";
-import { type LogRecord, transactionLogOf } from "./log-record.ts";
+import type { LogRecord } from "./log-record.ts";
 import { findOutput } from "./output-index.ts";
 import { type AccountTxo, listReceived } from "./received-outputs.ts";
 import { readTotals } from "./totals.ts";
@@ -235,8 +235,7 @@ export class Queries {
 
   /** Converts a stored log. A failure is shown as pending until it is final. */
   describeLog(log: LogRecord): TransactionLog {
-    const isUnconfirmed = log.status === "failed" && !this.#context.finality.isFinal(log);
-    return transactionLogOf(isUnconfirmed ? { ...log, status: "pending" } : log);
+    return this.#context.finality.describe(log);
   }
 
   *deposits(after?: DepositCursor, limit = DEFAULT_DEPOSIT_LIMIT): Read<readonly Deposit[]> {

@@ -66,7 +66,7 @@ export async function rebuildLogs(
     // A migrated log may have no payment, and is final if it has succeeded.
     const payment = declared?.status === "succeeded" ? undefined : await wallet.payment(idempotencyKey);
     if (payment !== undefined) {
-      const built = await wallet.transaction(idempotencyKey);
+      const built = await wallet.transaction(idempotencyKey, { isPrivate: true });
       // The caller retries a skipped payment, and reports the error then.
       const source = await readPaymentSource(context.ledger, payment, built).catch(() => undefined);
       if (source === undefined) skipped.push(idempotencyKey);

@@ -1,11 +1,12 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
-import { canSign } from "../../engine/payments/account-payments.ts";
+import { canSign, failedInBackup } from "../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { RpcError } from "../error.ts";
 import { VIEW_ONLY } from "../full-service-errors.ts";
 import { method } from "../method.ts";
-import { transactionLogModel } from "../models/transaction-log.ts";
+import { amountModel } from "../models/amounts.ts";
+import { outcomeModel, transactionLogModel } from "../models/transaction-log.ts";
 import { type SignedTransaction, txProposalModel, txProposalParameter } from "../models/tx-proposal.ts";
 import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
@@ -18,12 +19,21 @@ import {
   readBurnOrder,
   readPaymentOrder,
 } from "./orders.ts";
+import { settled } from "./settled.ts";
 
 const submitParameters = {
   txProposal: txProposalParameter,
   comment: take.optional(take.text),
   accountId: take.optional(take.code),
   idempotencyKey: take.optional(take.code),
+};
+
+const cancelParameters = {
+  accountId: take.code,
+  transactionLogId: take.optional(take.code),
+  idempotencyKey: take.optional(take.code),
+  maxFeeValue: take.optional(take.u64),
+  dryRun: take.optional(take.bool),
 };
 
 const proposal = { txProposal: txProposalModel, transactionLogId: text };
@@ -43,6 +53,7 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
   if (!canSign(account)) throw viewOnly();
   const built = await account.build(order);
   if (built.tx !== undefined) return { ...built, tx: built.tx };
+  if (built.log.doubt?.hadFailedInBackup) throw failedInBackup(built.log);
   throw new RpcError(
     "InvalidParams",
     `this idempotency_key has already been paid, and its transaction is not stored here; see transaction log ${built.log.id}`,
@@ -100,7 +111,38 @@ export const transactionMethods = [
     result: { transactionLog: nullable(transactionLogModel) },
     run: async ({ engine }, params) => ({ transactionLog: await submit(engine, params) }),
   }),
+  method("cancel_transaction", {
+    summary:
+      "Cancels a payment by its log id or idempotency_key, unless it lands first; dry_run only returns the fee.",
+    params: cancelParameters,
+    result: {
+      outcome: outcomeModel,
+      transactionLog: nullable(transactionLogModel),
+      cancellationLog: nullable(transactionLogModel),
+      feeAmount: amountModel,
+    },
+    async run({ engine }, params) {
+      const account = settled(engine, params.accountId);
+      const options = { maxFee: params.maxFeeValue, isDryRun: params.dryRun };
+      const { outcome, log, cancellation, fee } = await account.cancel(
+        await findKey(engine, params),
+        options,
+      );
+      return { outcome, transactionLog: log, cancellationLog: cancellation, feeAmount: fee };
+    },
+  }),
 ];
+
+/** Returns the idempotency key of the payment to cancel. @throws RpcError `InvalidParams` */
+async function findKey(
+  { reads }: WalletEngine,
+  { accountId, transactionLogId, idempotencyKey }: ValuesOf<typeof cancelParameters>,
+): Promise<string> {
+  if (transactionLogId === undefined && idempotencyKey !== undefined) return idempotencyKey;
+  if (transactionLogId !== undefined && idempotencyKey === undefined)
+    return (await reads.ownLog(accountId, transactionLogId)).idempotencyKey;
+  throw new RpcError("InvalidParams", "specify either transaction_log_id or idempotency_key");
+}
 
 /** Submits a transaction proposal. As in full-service, the log is returned only if the caller specifies the account. */
 async function submit(

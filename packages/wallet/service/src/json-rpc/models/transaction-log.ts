@@ -1,6 +1,19 @@
 import { z } from "zod";
 import type { LoggedOutput, LoggedTxo, TransactionLog } from "../../engine/engine.ts";
-import { address, decimal, hex, listOf, mapOf, model, nullable, plain, text } from "../values/results.ts";
+import {
+  address,
+  bool,
+  decimal,
+  hex,
+  listOf,
+  mapOf,
+  model,
+  named,
+  nullable,
+  omitIfUndefined,
+  plain,
+  text,
+} from "../values/results.ts";
 import { amountModel } from "./amounts.ts";
 
 const loggedInputModel = model(
@@ -17,6 +30,21 @@ const loggedOutputModel = model(
     recipientPublicAddressB58: recipient,
   }),
 );
+
+export const outcomeModel = plain(
+  z
+    .enum(["paid", "unknown", "unpaid"])
+    .describe(
+      "`unknown` means that the payment may still be made. `unpaid` means that it cannot be made without a new request.",
+    ),
+);
+
+/** The fields that the logs of both API versions add to full-service's, if they apply. */
+export const optionalLogFields = {
+  doubt: omitIfUndefined(named("RestoreDoubt", { hadFailedInBackup: bool, endBlockIndex: decimal })),
+  isCancelled: omitIfUndefined(bool),
+  cancels: omitIfUndefined(text),
+};
 
 export const transactionLogModel = model(
   "TransactionLog",
@@ -41,6 +69,8 @@ export const transactionLogModel = model(
     sentTime: nullable(text),
     comment: text,
     idempotencyKey: text,
+    outcome: outcomeModel,
+    ...optionalLogFields,
   },
   (log: TransactionLog) => ({
     id: log.id,
@@ -59,5 +89,9 @@ export const transactionLogModel = model(
     sentTime: undefined,
     comment: log.comment,
     idempotencyKey: log.idempotencyKey,
+    outcome: log.outcome,
+    doubt: log.doubt,
+    isCancelled: log.isCancelled,
+    cancels: log.cancels,
   }),
 );

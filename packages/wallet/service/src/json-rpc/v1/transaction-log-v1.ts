@@ -1,5 +1,6 @@
 import type { LoggedOutput, TransactionLog, Txo, WalletEngine, WalletReads } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
+import { optionalLogFields, outcomeModel } from "../models/transaction-log.ts";
 import {
   bool,
   decimal,
@@ -9,6 +10,7 @@ import {
   listOf,
   model,
   nullable,
+  omitIfUndefined,
   text,
   type WrittenBy,
 } from "../values/results.ts";
@@ -37,6 +39,9 @@ const logFields = {
   comment: text,
   failureCode: nullable(integer),
   failureMessage: nullable(text),
+  outcome: omitIfUndefined(outcomeModel),
+  idempotencyKey: omitIfUndefined(text),
+  ...optionalLogFields,
 };
 
 /** A v1 transaction log: either a transaction that an account sent, or one output that it received. */
@@ -80,6 +85,11 @@ export async function sentLog(
     finalizedBlockIndex: log.finalizedBlockIndex,
     status: `tx_status_${log.status === "signed" ? "built" : log.status}`,
     comment: log.comment,
+    outcome: log.outcome,
+    idempotencyKey: log.idempotencyKey,
+    doubt: log.doubt,
+    isCancelled: log.isCancelled,
+    cancels: log.cancels,
   };
 }
 
@@ -144,5 +154,10 @@ function receivedLog(txo: Txo, accountId: string, assignedAddressId: string | un
     finalizedBlockIndex: txo.receivedBlockIndex,
     status: "tx_status_succeeded",
     comment: "",
+    outcome: undefined,
+    idempotencyKey: undefined,
+    doubt: undefined,
+    isCancelled: undefined,
+    cancels: undefined,
   };
 }

@@ -185,7 +185,13 @@ async function payOnce(
   signal.throwIfAborted();
   const paying = payer.account(monitor.accountId);
   const { changeSubaddress } = order;
-  const log = await paying.register({ ...paymentOf(proposal), origin: "service", changeSubaddress, memo });
+  const log = await paying.register({
+    ...paymentOf(proposal),
+    origin: "service",
+    isPrivate: true,
+    changeSubaddress,
+    memo,
+  });
   await paying.submit(log.id, { tx: proposal.tx, signal });
   return proposal;
 }

@@ -1,6 +1,6 @@
-import { Code } from "@connectrpc/connect";
+import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet, SdkError, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { type SubmitTxResponse, TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
@@ -206,3 +206,25 @@ test("a payment's error arrives before its deadline, and reports whether it was 
     rawMessage: "no node accepted the payment before the deadline",
   });
 });
+
+test.each([0, 32])(
+  "a payment with a %i-byte tx_private_key that reaches no node is unpaid",
+  async (length) => {
+    const { client, order } = await openService();
+    const outlayList = [{ ...outlay, txPrivateKey: new Uint8Array(length).fill(7) }];
+    const send = () =>
+      client.sendPayment({ ...order, outlayList }).then(() => expect.unreachable(), ConnectError.from);
+    const unreached = new SdkError("NodeUnavailable", "no node", { data: { taken: "no" } });
+    const failing = vi.spyOn(network, "propose").mockRejectedValue(unreached);
+    const unsent = await send();
+    expect([unsent.rawMessage, unsent.metadata.get("payment-outcome")]).toEqual([
+      "NodeUnavailable: no node",
+      "unpaid",
+    ]);
+    failing.mockRestore();
+    network.fate = "rejected";
+    const { metadata } = await send();
+    expect(metadata.get("payment-outcome")).toBe("unknown");
+    expect(metadata.has("payment-idempotency-key")).toBe(length === 0);
+  },
+);

@@ -212,7 +212,10 @@ async function release(
   proposal: TxProposal,
   details: Pick<FinishedTransaction, "changeSubaddress" | "memo" | "isGift">,
 ): Promise<void> {
-  await engine.account(monitor.accountId).register({ ...paymentOf(proposal), ...details, origin: "service" });
+  const isFirstRequest = proposal.outlays.every(({ txPrivateKey }) => txPrivateKey === undefined);
+  await engine
+    .account(monitor.accountId)
+    .register({ ...paymentOf(proposal), ...details, origin: "service", isFirstRequest });
 }
 
 /** Returns the paying monitor and its keys, after checking that the monitor covers the change subaddress. */

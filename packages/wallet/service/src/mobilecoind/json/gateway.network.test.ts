@@ -102,6 +102,14 @@ test("reports failures as plain text", async () => {
   const unread = await fetch(`${url}/monitors`, { method: "POST", body: "{}" });
   expect(unread.status).toBe(415);
   const headers = { "content-type": "application/json" };
+  const { b58_address_code } = await get(`${monitor}/subaddresses/4/public-address`);
+  const body = JSON.stringify({ receiver_b58_address_code: b58_address_code, value: String(9n * MOB) });
+  const unpaid = await fetch(`${url}${monitor}/subaddresses/0/pay-address-code`, {
+    method: "POST",
+    headers,
+    body,
+  });
+  expect(unpaid.headers.get("payment-outcome")).toBe("unpaid");
   const wrong = await fetch(`${url}/monitors`, { method: "POST", headers, body: '{"account_key": {}}' });
   expect([wrong.status, await wrong.text()]).toEqual([422, expect.stringContaining("view_private_key")]);
   expect((await fetch(`${url}/nothing`)).status).toBe(404);

@@ -14,6 +14,7 @@ import { isIdempotencyKeyName } from "../../json-rpc/values/idempotency-key.ts";
 import { formatJsonLine } from "../../json-rpc/values/json.ts";
 import { type Authenticator, authenticationError, callerOf, requiresKey } from "../../pages/caller.ts";
 import { hasIdempotencyKeyOutsideBody } from "../../pages/misplaced-idempotency-key.ts";
+import { OUTCOME_HEADERS } from "../errors.ts";
 import { type MobilecoindClient, PathValues, type Route } from "./route.ts";
 import { accountRoutes } from "./routes/account-routes.ts";
 import { codeRoutes } from "./routes/code-routes.ts";
@@ -53,7 +54,13 @@ export interface MobilecoindJsonOptions extends ServiceServerOptions {
 export function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<HttpServer> {
   const { client, guard } = options;
   const app = httpApp().onError((error, c) => {
-    if (error instanceof ConnectError) return sendText(c, 200, `Failed: ${error.rawMessage}`);
+    if (error instanceof ConnectError) {
+      for (const name of Object.values(OUTCOME_HEADERS)) {
+        const value = error.metadata.get(name);
+        if (value !== null) c.env.outgoing.setHeader(name, value);
+      }
+      return sendText(c, 200, `Failed: ${error.rawMessage}`);
+    }
     if (error instanceof HttpError && error.code === "InvalidField") return sendText(c, 422, error.message);
     throw error;
   });

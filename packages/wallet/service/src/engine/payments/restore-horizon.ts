@@ -1,0 +1,250 @@
+/**
+ * A restored store lacks the transactions that the lost service built after the backup. That service may have retried any
+ * payment that it knew until the moment of the restore, so those transactions have all expired only at the block count of
+ * the restore plus the longest transaction lifetime. That block count is called the horizon.
+ */
+import { record } from "@mobilecoin-ts/documents";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import type { Store } from "@mobilecoin-ts/sdk";
+import { type BlockCount, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
+import { RESTORE_MARK, type RestoreMark, readMark } from "../../backup/restore-mark.ts";
+import { decimal } from "../../records/shapes.ts";
+import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
+import type { LogRecord } from "../views/log-record.ts";
+
+/** The key of the horizon that applies to all payments. No idempotency key is blank. */
+const ALL = "";
+
+/** The shortest lifetime that a store records, in blocks. It is the default lifetime of every API. */
+const MIN_LIFETIME = 50n;
+
+interface Chain {
+  /** Returns the highest block count that the node or the ledger has reported. */
+  knownBlockCount(): BlockCount;
+  /** Queries the node, and then returns `knownBlockCount`. */
+  readBlockCount(): Promise<BlockCount>;
+  /** Returns the time at which a block was signed, in Unix seconds, if it is known. */
+  readTimestamp(index: bigint): Promise<bigint | undefined>;
+}
+
+/** A record of named numbers, with a copy in memory. */
+class StoredNumbers<Name extends string> {
+  readonly #stored: StoredValue<ReadonlyMap<string, bigint>>;
+  #values: ReadonlyMap<string, bigint> = new Map();
+
+  constructor(records: EngineRecords, kind: string) {
+    this.#stored = new StoredValue<ReadonlyMap<string, bigint>>(records, [kind, ""], record(decimal));
+  }
+
+  get names(): readonly string[] {
+    return [...this.#values.keys()];
+  }
+
+  get(name: Name): bigint | undefined {
+    return this.#values.get(name);
+  }
+
+  async load(): Promise<void> {
+    this.#values = new Map(await this.#stored.get());
+  }
+
+  /** Stores the changes atomically, and removes the numbers whose new value is undefined. */
+  async update(changes: Readonly<Partial<Record<Name, bigint | undefined>>>): Promise<void> {
+    const values = new Map(this.#values);
+    for (const [name, value] of Object.entries<bigint | undefined>(changes)) {
+      if (value === undefined) values.delete(name);
+      else values.set(name, value);
+    }
+    await this.#stored.update(() => values);
+    this.#values = values;
+  }
+}
+
+export class RestoreHorizon {
+  readonly #store: Store;
+  readonly #chain: Chain;
+  readonly #updates = new TaskQueue();
+  /** Block counts by idempotency key. */
+  readonly #horizons: StoredNumbers<string>;
+  /** The values with which the horizon was set. They are removed once a later block has been seen. */
+  readonly #start: StoredNumbers<"time" | "height" | "lifetime">;
+  /** The fields are described in docs/stored-data.md. */
+  readonly #restores: StoredNumbers<"count" | "longest" | "assumed" | "marked">;
+
+  constructor({ store, records }: { readonly store: Store; readonly records: EngineRecords }, chain: Chain) {
+    this.#store = store;
+    this.#chain = chain;
+    this.#horizons = new StoredNumbers(records, "failure-horizons");
+    this.#start = new StoredNumbers(records, "restore-start");
+    this.#restores = new StoredNumbers(records, "restores");
+  }
+
+  /**
+   * Reads the stored state, and applies a restore mark. Call it before any account is opened.
+   *
+   * @param hasAccounts Whether the store has accounts, and so may have built transactions.
+   * @param defaultLifetime The lifetime of the service's transactions, if it is configured.
+   */
+  async load(hasAccounts: boolean, defaultLifetime = 0n): Promise<void> {
+    const restores = this.#restores;
+    for (const stored of [this.#horizons, this.#start, restores]) await stored.load();
+    const mark = await this.#store.get(RESTORE_MARK);
+    if (restores.get("count") === undefined) {
+      // Release 0.4 recorded neither restores nor lifetimes.
+      const count = this.#horizons.get(ALL) === undefined ? 0n : 1n;
+      const isUsed = hasAccounts || mark !== undefined;
+      await restores.update({ count, assumed: isUsed ? MAX_TOMBSTONE_BLOCKS : undefined });
+    }
+    await this.#raiseLifetime(max(MIN_LIFETIME, defaultLifetime));
+    if (mark === undefined) return;
+    await this.#applyMark(readMark(mark));
+    // After a crash at this point, the restore is counted twice, which has the same effect.
+    await this.#store.update(RESTORE_MARK, () => undefined);
+  }
+
+  /** The number of times that the store has been restored. */
+  get restoreCount(): bigint {
+    return this.#restores.get("count") ?? 0n;
+  }
+
+  /** Whether the horizon may be based on a lagging node. If so, call `correct` before settling a block. */
+  get isProvisional(): boolean {
+    return this.#start.names.length > 0;
+  }
+
+  /** The idempotency keys that have a horizon of their own. */
+  get keys(): readonly string[] {
+    return this.#horizons.names.filter((key) => key !== ALL);
+  }
+
+  /**
+   * Returns the block count at which every lost transaction of a payment has expired, or undefined if `blockCount` has
+   * reached it. Without a payment, the result applies to every payment that the lost service may have known.
+   */
+  findEnd(
+    blockCount: BlockCount,
+    payment?: Pick<LogRecord, "idempotencyKey" | "restoresWhenGenerated">,
+  ): BlockCount | undefined {
+    const isNewer = payment?.restoresWhenGenerated === this.restoreCount;
+    const own = payment && this.#horizons.get(payment.idempotencyKey);
+    const marked = isNewer ? undefined : this.#restores.get("marked");
+    const end = max(own, isNewer ? undefined : this.#horizons.get(ALL));
+    if (marked !== undefined) return max(end, max(blockCount, this.#chain.knownBlockCount()) + marked);
+    return blockCount < end ? end : undefined;
+  }
+
+  /** Returns the number of blocks until the horizon of a restore, or undefined if there is no wait. */
+  countRemaining(blockCount: BlockCount): bigint | undefined {
+    return max(this.#restores.get("marked"), (this.#horizons.get(ALL) ?? 0n) - blockCount) || undefined;
+  }
+
+  /**
+   * Returns whether a receipt without a log may belong to a lost payment that a replacement has paid or can still pay.
+   *
+   * @param hasOutput Looks up the receipt's public keys, which a replacement shares, in at least `blockCount` blocks.
+   */
+  async mayBeReplaced(
+    tombstone: bigint,
+    blockCount: BlockCount,
+    hasOutput: () => Promise<boolean>,
+  ): Promise<boolean> {
+    await this.correct(blockCount);
+    if (this.countRemaining(blockCount) !== undefined) return true;
+    return tombstone <= (this.#horizons.get(ALL) ?? 0n) && hasOutput();
+  }
+
+  /**
+   * Records a transaction's lifetime if it is the longest so far. Call it before the transaction is stored.
+   *
+   * @param settledCount The paying account's block count, or undefined if it has not reached the network's yet.
+   */
+  async recordLifetime(tombstoneBlock: bigint, settledCount: BlockCount | undefined): Promise<void> {
+    const measure = () => tombstoneBlock - max(settledCount, this.#chain.knownBlockCount());
+    if (measure() <= (this.#restores.get("longest") ?? 0n)) return;
+    // If the node is unreachable, the lifetime is overestimated, which only lengthens the wait after a restore.
+    if (settledCount === undefined) await this.#chain.readBlockCount().catch(() => {});
+    const isValid = measure() <= MAX_TOMBSTONE_BLOCKS;
+    await this.#raiseLifetime(isValid ? measure() : MAX_TOMBSTONE_BLOCKS);
+  }
+
+  /**
+   * Postpones the horizon by the blocks that may have existed when it was set, but that the node did not have. A block
+   * without a timestamp is one of them, until the wait is as long as the network's longest lifetime.
+   */
+  async correct(blockCount: BlockCount): Promise<void> {
+    if (!this.isProvisional) return;
+    await this.#updates.run(async () => {
+      const [time, lifetime] = [this.#start.get("time"), this.#start.get("lifetime")];
+      const [height = 0n, horizon] = [this.#start.get("height"), this.#horizons.get(ALL)];
+      if (time === undefined || lifetime === undefined || horizon === undefined) return;
+      let next = max(horizon - lifetime);
+      for (; next < blockCount; next++) {
+        const signedAt = await this.#chain.readTimestamp(next);
+        if (signedAt ? signedAt >= time : next + lifetime >= height + MAX_TOMBSTONE_BLOCKS) break;
+      }
+      if (next + lifetime > horizon) await this.#horizons.update({ [ALL]: next + lifetime });
+      if (next < blockCount) await this.#start.update(NO_START);
+    });
+  }
+
+  /**
+   * Stores the horizons. Each account calls this when it first catches up with the network.
+   *
+   * @param overtaken The pending payments that lost an input while the store was closed. Another wallet was active
+   * then, which may be the original of this store even if no command has marked the store as restored.
+   */
+  set(blockCount: BlockCount, overtaken: readonly LogRecord[]): Promise<void> {
+    return this.#updates.run(async () => {
+      for (const { idempotencyKey, submittedBlockIndex: start, tombstoneBlockIndex: end } of overtaken) {
+        if (start === undefined || end === undefined) continue;
+        // A replacement is built before the original expires, and lasts equally long.
+        const horizon = (blockCount >= end ? end : blockCount) + end - start;
+        if (horizon > (this.#horizons.get(idempotencyKey) ?? blockCount))
+          await this.#horizons.update({ [idempotencyKey]: horizon });
+      }
+      const marked = this.#restores.get("marked");
+      if (marked === undefined) return;
+      // An account can catch up with an outdated local ledger before the node has responded.
+      const height = max(blockCount, marked > 0n ? await this.#chain.readBlockCount() : 0n);
+      // The backup may have been taken during the wait after an earlier restore.
+      const lifetime = max(marked, (this.#horizons.get(ALL) ?? 0n) - height);
+      await this.#start.update(
+        lifetime > 0n ? { height, lifetime, time: BigInt(Date.now()) / 1000n } : NO_START,
+      );
+      await this.#horizons.update({ [ALL]: height + lifetime });
+      await this.#restores.update({ marked: undefined });
+    });
+  }
+
+  async #applyMark({ lifetime, isMinimum }: RestoreMark): Promise<void> {
+    const restores = this.#restores;
+    const count = this.restoreCount + 1n;
+    if (isMinimum) {
+      const recorded = max(restores.get("longest"), restores.get("assumed"));
+      const unfinished = max(restores.get("marked"), this.#start.get("lifetime"));
+      return restores.update({ count, marked: max(lifetime, recorded, unfinished) });
+    }
+    // The operator's value replaces the wait of an earlier restore. Unless it is 0, it also describes the clients' use.
+    const assumed = lifetime > 0n ? undefined : restores.get("assumed");
+    await restores.update({
+      count,
+      marked: lifetime,
+      assumed,
+      longest: max(lifetime, restores.get("longest")),
+    });
+    await this.#horizons.update({ [ALL]: undefined });
+  }
+
+  #raiseLifetime(longest: bigint): Promise<void> {
+    return this.#updates.run(async () => {
+      if (longest > (this.#restores.get("longest") ?? 0n)) await this.#restores.update({ longest });
+    });
+  }
+}
+
+const NO_START = { time: undefined, height: undefined, lifetime: undefined };
+
+/** Returns the largest value, or 0 if none is positive. */
+function max(...values: readonly (bigint | undefined)[]): bigint {
+  return values.reduce<bigint>((largest, value = 0n) => (value > largest ? value : largest), 0n);
+}
