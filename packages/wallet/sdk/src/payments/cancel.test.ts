@@ -73,6 +73,15 @@ test("a failed payment is marked as cancelled after a restart, so that a copy of
   expect(await wallet.payment("order-1")).toMatchObject(cancelled);
 });
 
+test("a copy of a cancellation's lock is not reported as a cancellation, because a view-only wallet would skip it", async () => {
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.pay(invoice, key);
+  await wallet.cancel("order-1", { untilAccepted: true });
+  ledger.append(ledger.proposed[1]?.prefix.outputs ?? []);
+  expect(await wallet.cancel("order-1", polling)).toMatchObject({ ...cancelled, isCancelled: false });
+});
+
 test("a cancellation over Fog has the usual two outputs, and keeps funds on the payment's subaddress", async () => {
   const network = await MemoryFogNetwork.create();
   network.fund(invoice.to, Array<bigint>(40).fill(1n));

@@ -173,8 +173,10 @@ export class KeyEvidence {
       const mayBeGenuine = stamp.isAuthentic || this.#recordsIndex(txOut, opened.sharedSecret, payload);
       return owned.maySpendIn(blockIndex) || (isRemote && mayBeGenuine) ? "contested" : thirdParty;
     }
-    if (stamp?.isAuthentic || owned.maySpendIn(blockIndex))
-      return stamp !== undefined && this.#statesCancellation(payload) ? "cancelled" : "reused";
+    if (owned.maySpendIn(blockIndex))
+      return stamp && this.#statesCancellation(payload) ? "cancelled" : "reused";
+    // This may be a copy, which a wallet without the spend key skips. It is therefore never reported as a cancellation.
+    if (stamp?.isAuthentic) return "reused";
     // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
     return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? thirdParty : "contested";
   }
