@@ -64,6 +64,14 @@ test("the error of a request is not paid because its key has paid other terms", 
   await expect(wallet.pay(larger, key)).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
 });
 
+test("a concurrent call with other terms does not make the retry of a paid key look unpaid", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
+  const mistaken = outcomeOf(wallet.pay({ ...invoice, amount: 2n }, key));
+  expect((await wallet.pay(invoice, key)).outcome).toBe("paid");
+  expect((await mistaken)?.outcome).toBe("unpaid");
+});
+
 test("a callback's error and a signal's reason are thrown unchanged, and have an outcome in another thread too", async () => {
   await using wallet = await walletOf(shop, ledger);
   const denied = new Error("over the limit");

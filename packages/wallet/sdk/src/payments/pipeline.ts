@@ -124,10 +124,9 @@ export class Pipeline {
   async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
     if (unsigned === undefined) this.#requireSigner();
     const known = await this.#known(intent, undefined);
-    requireSameTerms(
-      { ...known, terms: this.tracker.find(intent.id)?.state.intent?.terms ?? known.terms },
-      intent.terms,
-    );
+    // A concurrent call may be using the key without having stored anything yet.
+    const claimed = known.state.kind === "new" ? this.tracker.find(intent.id)?.state.intent : undefined;
+    if (claimed !== undefined) requireSameTerms({ ...known, terms: claimed.terms }, intent.terms);
     if (known.state.kind !== "paid") await this.#reloadForSending(intent.id);
     const isOutdated = await this.#isOutdated(known, intent);
     const isUnsent = known.state.kind === "prepared" || known.state.kind === "unsigned";

@@ -3,9 +3,8 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, CodedError, pause } from "@mobilecoin-ts/runtime";
 import { outcomeUnknown } from "../errors.ts";
 import type { Intent } from "../intent.ts";
-import { newRecord, requireSameTerms } from "../journal/state.ts";
 import type { WaitOptions } from "../prepared-payment.ts";
-import type { PaymentTerms } from "../terms.ts";
+import { canonicalTerms, type PaymentTerms } from "../terms.ts";
 import { Leases } from "./leases.ts";
 import { isStale } from "./result.ts";
 import { type StepOptions, Submission, type SubmissionContext } from "./submission.ts";
@@ -108,7 +107,7 @@ export class Tracker {
    * it is cancelled instead, unless a later call takes it over or a node may have accepted the payment.
    *
    * @param task Must await `waitForTurn` before it calls `accepted`. That function returns whether there were earlier calls.
-   * @throws SdkError `IdempotencyKeyReused` if an earlier call has other terms, or `OutcomeUnknown` if the wallet is closed.
+   * @throws SdkError `OutcomeUnknown` if the wallet is closed.
    */
   async call<T>(
     { id, terms }: Call,
@@ -117,8 +116,6 @@ export class Tracker {
   ): Promise<T> {
     const calls = this.#calls.get(id) ?? new Set<QueuedCall>();
     const earlier = [...calls];
-    const claimed = earlier.find((other) => other.terms !== undefined)?.terms;
-    if (claimed && terms) requireSameTerms(newRecord({ id, terms: claimed }, 0n), terms);
     const { promise: finished, resolve: finish } = Promise.withResolvers<void>();
     const call = { terms, finished, hasResult: false };
     this.#calls.set(id, calls.add(call));
@@ -133,9 +130,7 @@ export class Tracker {
         : error;
     } finally {
       call.hasResult = true;
-      // Only a call with terms can take over a submission that may have to build a transaction.
-      const isWanted = () => [...calls].some((other) => !other.hasResult && other.terms !== undefined);
-      await this.#cancelIfAborted(id, isWanted).finally(() => {
+      await this.#cancelIfAborted(id, calls).finally(() => {
         calls.delete(call);
         if (calls.size === 0) this.#leave(id);
         finish();
@@ -202,10 +197,15 @@ export class Tracker {
     return AbortSignal.any([this.closing, signal ?? this.closing]);
   }
 
-  async #cancelIfAborted(id: string, isWanted: () => boolean): Promise<void> {
+  async #cancelIfAborted(id: string, calls: ReadonlySet<QueuedCall>): Promise<void> {
     const submission = this.find(id);
     const signal = submission && this.#lastSignals.get(submission);
-    if (submission === undefined || !signal?.aborted || isWanted()) return;
+    if (submission === undefined || !signal?.aborted) return;
+    const { intent } = submission.state;
+    const canTakeOver = ({ hasResult, terms }: QueuedCall) =>
+      !hasResult && terms !== undefined && canonicalTerms(terms) === canonicalTerms(intent?.terms ?? terms);
+    const isWanted = () => [...calls].some(canTakeOver);
+    if (isWanted()) return;
     const cancelled = submission.cancel(signal.reason, isWanted);
     // If the wallet is closing, do not wait for a proposal in progress, because the caller receives no guaranteed
     // outcome anyway.
