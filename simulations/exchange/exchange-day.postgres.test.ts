@@ -10,6 +10,7 @@ const REQUIRED_EVENTS = [
   ...["v1Requests", "v2Requests", "grpcRequests", "gatewayRequests", "batchPayments", "transferPayments"],
   ...["giftsClaimed", "merges", "restores", "failovers", "reimports", "rebuilds", "conflicts", "drills"],
   ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost", "lostRetries", "invoices"],
+  ...["cancels", "lateCancels", "cancelsOfFailures", "refunds", "sweeps", "recoveries", "failuresInBackup"],
 ];
 
 async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonly string[]): Promise<void> {

@@ -2,6 +2,8 @@ import type { Mutation } from "../mutations/apply-mutation.ts";
 import type { Property } from "./world/world.ts";
 
 const SERVICE = "packages/wallet/service/src";
+const PAYMENTS = "engine/payments/account-payments.ts";
+const SWEEP = "../../sdk/src/payments/sweep.ts";
 const CLASSIFIER = "engine/deposits/block-classifier.ts";
 const DEPOSIT_FEED = "engine/deposits/deposit-feed.ts";
 const FEED_ORDER = "engine/deposits/feed-order.ts";
@@ -17,7 +19,7 @@ function mutation(name: string, violates: Property, ...edits: readonly Edit[]): 
   };
 }
 
-/** Mutations that reintroduce known bugs: first in payment statuses, then in limits, and then in the deposit feed. */
+/** Mutations that reintroduce known bugs: first in payment statuses and sweeps, then in limits, and then in the deposit feed. */
 export const MUTATIONS: readonly Mutation<Property>[] = [
   // A receipt is looked up in the ledger, although the service replaces a transaction that has lost its input.
   mutation("grpc-failed-but-paid", "wrongPayout", [
@@ -39,7 +41,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   // Submitting a transaction that cannot land returns the status of its payment.
   mutation("superseded-is-accepted", "wrongPayout", [
-    "engine/payments/account-payments.ts",
+    PAYMENTS,
     "!(await this.#hasLanded(options.tx, shown))",
     "false",
   ]),
@@ -49,6 +51,25 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "async #reconcileFailures(): Promise<void> {",
     "async #reconcileFailures(): Promise<void> { if (this.#context.ledger.isOverFog) return;",
   ]),
+  // After a restore, repeating the request of a payment that had failed in the backup pays it.
+  mutation("restore-rebuilds-failure", "wrongPayout", [
+    PAYMENTS,
+    "if (!log?.doubt?.hadFailedInBackup) return undefined;",
+    "return undefined;",
+  ]),
+  // A payment is reported as unpaid as soon as a node has accepted its cancellation.
+  mutation("pending-cancel-is-final", "wrongPayout", [
+    PAYMENTS,
+    "const outcome = log?.outcome ??",
+    'const outcome = isNeeded ? "unpaid" : log?.outcome ??',
+  ]),
+  // A sweep that is retried after a crash includes the deposits that have arrived since its first call.
+  mutation(
+    "sweep-recomputes-amount",
+    "wrongSweep",
+    [SWEEP, "if (bytes === undefined) {", "if (true) {"],
+    [SWEEP, "(current) => current ?? own", "() => own"],
+  ),
 
   // An API key is checked when a call arrives, but not when its withdrawal has finished waiting for change.
   mutation("revoked-key-still-pays", "limitExceeded", [
@@ -72,6 +93,11 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "guard/payout.ts",
     "...(fee === undefined ? [] : [fee])",
     "",
+  ]),
+  mutation("cancel-fee-not-counted", "limitExceeded", [
+    "guard/engine-for-key.ts",
+    "account.cancel(cancels, { ...options, authorize })",
+    "account.cancel(cancels, options)",
   ]),
   mutation("no-fee-cap", "limitExceeded", [
     "guard/payout-guard.ts",

@@ -8,8 +8,9 @@ import { FeedReader } from "./actors/feed-reader.ts";
 import { Operator } from "./actors/operator.ts";
 import { Overspender } from "./actors/overspender.ts";
 import { merge } from "./actors/signed-payments.ts";
-import { prepareSweep } from "./actors/sweeps.ts";
+import { Sweeper } from "./actors/sweeper.ts";
 import { METHODS, Teller } from "./actors/teller.ts";
+import { prepareSweep } from "./actors/treasury.ts";
 import { attempt } from "./world/api-client.ts";
 import {
   addressOf,
@@ -38,10 +39,12 @@ export interface Workload {
  * daily limits: after a restore, all spending that is missing from the backup counts against those limits.
  */
 const RECOVERIES = ["failovers", "restarts", "restores", "restores"] as const;
+/** The crashes that interrupt a sweep, as positions in a cycle of 16: a restart, a restore and a failover. */
+const SWEEP_CRASHES = [1, 6, 12];
 const MAX_CONCURRENT_WITHDRAWALS = 20;
 const CLOSING_BURST = 4;
-/** The number of treasury sweeps in a run. The last sweep has this many inputs. */
-const SWEEPS = 5;
+/** The number of abandoned treasury transactions in a run. The last one has this many inputs. */
+const TREASURY_BUILDS = 5;
 /** The number of decoy outputs in the ledger. There are enough to fill the rings of a transaction with 16 inputs. */
 const DECOYS = 120;
 const RESERVE = 10_000n * UNIT;
@@ -55,6 +58,7 @@ export class Schedule {
   readonly #teller: Teller;
   readonly #feed: FeedReader;
   readonly #biller: Biller;
+  readonly #sweeper: Sweeper;
   readonly #durationMs: number;
   #startedAt = 0;
 
@@ -66,6 +70,7 @@ export class Schedule {
     this.#teller = new Teller(world, this.operator);
     this.#feed = new FeedReader(world);
     this.#biller = new Biller(world);
+    this.#sweeper = new Sweeper(world);
     this.#durationMs = Math.max(40_000, 12_000 * workload.kills, 250 * workload.withdrawals);
   }
 
@@ -81,12 +86,14 @@ export class Schedule {
       this.#every(2_000, traded.signal, () => this.operator.decideApprovals(random)),
     ]);
     const day = async () => {
+      const drills = new Drills(this.#world, this.#teller, this.operator);
+      await drills.cancelWithinLimit();
       network.isFaulty = true;
       await this.#trade(overspenders);
       network.isFaulty = false;
       traded.abort();
-      await new Drills(this.#world, this.#teller, this.operator).run();
-      await this.#closingWithdrawals();
+      await drills.run();
+      await Promise.all([this.#closingWithdrawals(), this.#sweeper.replay()]);
       closed.abort();
     };
     await Promise.all([routines, day()]);
@@ -129,13 +136,16 @@ export class Schedule {
       this.#spread(withdrawals, MAX_CONCURRENT_WITHDRAWALS, (random, i) =>
         this.#teller.withdraw(random, METHODS[(firstMethod + i) % METHODS.length]!),
       ),
+      this.#spread(Math.ceil(withdrawals / 10) + 1, MAX_CONCURRENT_WITHDRAWALS, (random) =>
+        this.#teller.withdrawAndCancel(random),
+      ),
       this.#spread(Math.ceil(deposits / 100), 2, (random) =>
         depositGift(world, random, operator.pickCustomer(random, HOT)),
       ),
       this.#spread(Math.ceil(deposits / 500), 1, (random) =>
         merge(world, operator.pickCustomer(random, HOT)),
       ),
-      this.#spread(SWEEPS, 1, (_, i) => prepareSweep(world, i + 1)),
+      this.#spread(TREASURY_BUILDS, 1, (_, i) => prepareSweep(world, i + 1)),
       ...overspenders.map((overspender) => this.#spread(requests, 3, (_, turn) => overspender.act(turn))),
       this.#spread(Math.max(STORIES.length, Math.ceil(deposits / 50)), 2, (random, i) =>
         this.#biller.bill(random, i),
@@ -165,9 +175,15 @@ export class Schedule {
     // The first restore loses everything that has happened so far that day.
     const backupFor = (random: FuzzRandom) =>
       world.counts.restores ? random.pick(backups.slice(-4)) : backups[0];
-    const replays: Promise<void>[] = [];
+    const background: Promise<void>[] = [];
     await this.#spread(this.#workload.kills, 1, async (random, i) => {
       const recovery = RECOVERIES[i % RECOVERIES.length]!;
+      if (SWEEP_CRASHES.includes(i % 16)) {
+        const merging = Promise.withResolvers<void>();
+        const sweep = this.#sweeper.sweep(merging.resolve);
+        background.push(sweep);
+        await Promise.race([merging.promise, sweep]);
+      }
       if (recovery === "failovers") await service.failOver();
       else {
         const dropsDerivedTables = i === 1 || random.once(3);
@@ -178,19 +194,19 @@ export class Schedule {
         if (dropsDerivedTables) world.count("rebuilds");
       }
       world.count(recovery);
-      if (recovery === "restores") replays.push(this.#teller.replay(random));
+      if (recovery === "restores") background.push(this.#teller.replay(random));
       await operator.addCustomer();
       if (i % 4 === 1) {
         await operator.reimport(random.pick([HOT, COLD]));
         world.count("reimports");
-        replays.push(this.#teller.replay(random));
+        background.push(this.#teller.replay(random));
       }
       if (i === 0) await operator.importTwice();
       backups.push(await service.backUp());
-      // Prevent an unhandled rejection if a replay fails before it is awaited below.
-      for (const replay of replays) replay.catch(() => {});
+      // Prevent an unhandled rejection if a task fails before it is awaited below.
+      for (const task of background) task.catch(() => {});
     });
-    await Promise.all(replays);
+    await Promise.all(background);
   }
 
   /** Makes concurrent withdrawals without faults. Each one must succeed on the first attempt. */

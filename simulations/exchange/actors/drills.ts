@@ -9,16 +9,36 @@ import { z } from "zod";
 import { readLedger } from "../../../testkit/bookkeeper/read-ledger.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { type ApiClient, ApiError, anything, attempt } from "../world/api-client.ts";
-import { addressOf, b58, HOT, OUTSIDE, SUPERVISED_KEY, TOP_UP, UNIT } from "../world/parties.ts";
+import {
+  addressOf,
+  b58,
+  HOT,
+  OUTSIDE,
+  PETTY_CASH_KEY,
+  SUPERVISED_KEY,
+  TOP_UP,
+  UNIT,
+} from "../world/parties.ts";
 import type { Order } from "../world/records.ts";
 import { LONGEST_LIFETIME } from "../world/storage.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import { NotYet, type World } from "../world/world.ts";
+import { cancelPayment } from "./cancellations.ts";
 import { deposit, outputTo } from "./depositors.ts";
-import { builtPayment, createParams, type KeyedPayment, payWithKey, sendWithKey } from "./keyed-payments.ts";
+import {
+  builtPayment,
+  cancelWithKey,
+  createParams,
+  type KeyedPayment,
+  payWithKey,
+  sendWithKey,
+  TOO_LOW_FEE,
+  toPayment,
+} from "./keyed-payments.ts";
 import { sendOnce } from "./one-call-payments.ts";
 import { createApiKey, type Operator } from "./operator.ts";
-import { fetchStatus, isFinal, loggedStatus } from "./statuses.ts";
+import { RecoveryDrill } from "./recovery.ts";
+import { awaitOutcome, loggedStatus } from "./statuses.ts";
 import type { Teller } from "./teller.ts";
 
 /** A subaddress of the hot account that has one output, so that each of its payments waits for the previous change. */
@@ -53,8 +73,13 @@ export class Drills {
     world.isDrilling = true;
     await this.#submitOutdatedProposal();
     const expired = await this.#outage();
+    await this.#cancelTooLate();
+    // A failure takes long to become final after a restore, so these drills take their backups before the first one.
+    const recover = await new RecoveryDrill(world, this.#teller, this.#operator).prepare();
+    const restore = await this.#prepareRestore(expired);
     await this.#loseRetry();
-    await this.#restore(expired);
+    await restore();
+    await recover();
     world.isDrilling = false;
     world.count("drills");
   }
@@ -171,6 +196,55 @@ export class Drills {
     }
   }
 
+  /** Cancels a payment that the nodes hold back, and then release just ahead of its cancellation. */
+  async #cancelTooLate(): Promise<void> {
+    const world = this.#world;
+    const { network } = world;
+    const order = await this.#takeOrder();
+    const payment = toPayment(order, "the payment that is cancelled too late");
+    const dropped: Tx[] = [];
+    network.dropped = dropped;
+    await world.until(payment.key, () => sendWithKey(world, payment));
+    const release = async () => {
+      await world.clock.sleep(1_500);
+      network.dropped = undefined;
+      for (const tx of dropped) network.broadcast(tx);
+    };
+    await Promise.all([
+      release(),
+      this.#teller.refundIfUnpaid(order, cancelWithKey(world, this.#random, payment)),
+    ]);
+  }
+
+  /**
+   * Cancels a payment with a restricted key, and then requests one that fits its limit only without that fee. Call it
+   * before the trading day, while the minimum fee is at its lowest and no restore has used up the limit.
+   */
+  async cancelWithinLimit(): Promise<void> {
+    const world = this.#world;
+    const { account, dailyLimits } = PETTY_CASH_KEY;
+    const { api } = await createApiKey(world, "petty cash", {
+      scopes: ["read", "submit"],
+      daily_limits: { ...dailyLimits },
+    });
+    const send = (key: string, value: bigint, fee?: bigint) => {
+      const params = {
+        account_id: world.accountIds.get(account),
+        recipient_public_address: b58(addressOf(OUTSIDE, 0)),
+        amount: { value, token_id: 1n },
+        idempotency_key: key,
+        fee_value: fee,
+      };
+      return api.rpc("v2", "build_and_submit_transaction", params, loggedStatus);
+    };
+    const key = "the cancelled petty payment";
+    await attempt(send(key, 10n, TOO_LOW_FEE));
+    await cancelPayment(world, this.#random, { key, repeat: () => send(key, 10n), account, api });
+    if (world.records.cancellations.get(key)?.result !== "cancelled")
+      world.report("unavailable", "a restricted key could not cancel a payment within its limit");
+    await attempt(send("the petty payment above the limit", 200n));
+  }
+
   /** Restores a backup that lacks the pending retry of an expired payment. The retry lands after the service has synced. */
   async #loseRetry(): Promise<void> {
     const world = this.#world;
@@ -195,7 +269,8 @@ export class Drills {
     const { built: expired, logId } = await send(4n);
     const submitExpired = async () => {
       const result = await attempt(submit(expired));
-      if (!(result instanceof ApiError) || result.code === "TransactionFailed")
+      // Until the restored service has found the retry, it returns the failure from its backup, and marks it as such.
+      if (result instanceof ApiError ? result.code === "TransactionFailed" : !result.hadFailedInBackup)
         world.report("wrongPayout", "submitting a superseded transaction returned a payment status");
     };
     await this.#awaitOutcome(payment.key, logId);
@@ -219,19 +294,14 @@ export class Drills {
 
   /** Waits for a payment's outcome, and pays its order under a new key if it fails. */
   #repayIfFailed({ order, payment, logId }: Expired): Promise<void> {
-    let isRepayment = false;
-    return this.#teller.settle([order], (name) => {
-      if (isRepayment) return payWithKey(this.#world, this.#random, toPayment(order, name));
-      isRepayment = true;
-      return this.#awaitOutcome(payment.key, logId);
-    });
+    return this.#teller.resume(order, this.#awaitOutcome(payment.key, logId));
   }
 
   /**
-   * Restores a backup that lacks two things: the retry that paid an expired payment, and approval requests that the
-   * operator has reviewed but not yet approved.
+   * Returns a function that restores a backup which lacks two things: the retry that paid an expired payment, and
+   * approval requests that the operator has reviewed but not yet approved.
    */
-  async #restore(expired: Expired): Promise<void> {
+  async #prepareRestore(expired: Expired): Promise<() => Promise<void>> {
     const world = this.#world;
     const { service } = world;
     const { api } = await createApiKey(world, "large payments", {
@@ -242,16 +312,17 @@ export class Drills {
     await this.#requestLargePayments(api, 110n * UNIT);
     const reviewed = await this.#operator.listApprovalRequests();
     await payWithKey(world, this.#random, { ...expired.payment, keepsKey: true });
-    await service.restart({ backup, dropsDerivedTables: this.#random.once(2) });
-    await this.#awaitSync();
 
-    const checkWithdrawal = this.#repayIfFailed(expired);
     const approveLate = async () => {
       await this.#requestLargePayments(api, 900n * UNIT, 2);
       for (const request of reviewed) await attempt(this.#operator.decide(request, true));
       await this.#requestLargePayments(api, 900n * UNIT);
     };
-    await Promise.all([checkWithdrawal, approveLate()]);
+    return async () => {
+      await service.restart({ backup, dropsDerivedTables: this.#random.once(2) });
+      await this.#awaitSync();
+      await Promise.all([this.#repayIfFailed(expired), approveLate()]);
+    };
   }
 
   /**
@@ -288,10 +359,7 @@ export class Drills {
   }
 
   #awaitOutcome(name: string, logId: string | undefined) {
-    return this.#world.until(name, async () => {
-      const status = await fetchStatus(this.#world, this.#random, { logId });
-      return isFinal(status) ? status : new NotYet(`the status is ${status}`);
-    });
+    return awaitOutcome(this.#world, this.#random, name, { logId });
   }
 
   #takeOrder(): Promise<Order> {
@@ -301,8 +369,4 @@ export class Drills {
   #blockAfter(count: bigint): bigint {
     return this.#world.network.ledger.blockCount + count;
   }
-}
-
-function toPayment({ customer, amount }: Order, key: string): KeyedPayment {
-  return { version: "v2", key, payees: [{ to: { party: OUTSIDE, subaddress: customer }, amount }] };
 }

@@ -4,9 +4,10 @@ import { txCodec, txOutCodec } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { type ApiClient, ApiError, attempt } from "../world/api-client.ts";
-import { b58, HOT, TOP_UP } from "../world/parties.ts";
+import { b58, HOT, OUTSIDE, TOP_UP } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
+import { cancelPayment } from "./cancellations.ts";
 import { deposit } from "./depositors.ts";
 import {
   createReceipt,
@@ -26,7 +27,11 @@ export interface KeyedPayment {
   /** Whether the exchange retries a failed payment with this key. Otherwise, it never uses the key again. */
   readonly keepsKey?: boolean;
   readonly tombstone?: bigint;
+  readonly fee?: bigint;
 }
+
+/** A fee for which nodes reject a transaction. The service cannot trust that, so the payment's outcome stays unknown. */
+export const TOO_LOW_FEE = 1n;
 
 const proposal = z.looseObject({
   tx_proto: z.string(),
@@ -36,12 +41,19 @@ export const builtPayment = z.object({ tx_proposal: proposal });
 
 /** A response with a log, and with a proposal from which the client can derive receipts. */
 const sentPayment = z.looseObject({ tx_proposal: z.unknown().optional() }).transform((response) => {
-  const { id: logId, status } = loggedStatus.parse(response);
-  return { status, logId, receipt: readReceipt(response.tx_proposal) };
+  const { id: logId, ...log } = loggedStatus.parse(response);
+  return { ...log, logId, receipt: readReceipt(response.tx_proposal) };
 });
 
-/** Makes a payment and returns its final status, which is the first one that any API reports. */
-export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
+export function toPayment({ customer, amount }: Order, key: string): KeyedPayment {
+  return { version: "v2", key, payees: [{ to: { party: OUTSIDE, subaddress: customer }, amount }] };
+}
+
+/**
+ * Makes a payment and returns its final status, which is the first one that any API reports. If the payment had failed
+ * in a restored backup, the exchange cancels it, or waits for the end of the doubt if it keeps the key.
+ */
+export async function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
   const { api } = world;
   const { version, key, keepsKey } = payment;
   let tracking: (Tracking & { readonly dataLosses: number }) | undefined;
@@ -66,7 +78,8 @@ export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayme
     const tracked = tracking;
     if (tracked === undefined) {
       const { dataLosses } = world;
-      const { status, ...references } = await send();
+      const { status, hadFailedInBackup, ...references } = await send();
+      if (hadFailedInBackup && !keepsKey) return "failedInBackup";
       tracking = { ...references, dataLosses };
       return status;
     }
@@ -75,20 +88,31 @@ export function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayme
     return tracked.dataLosses === world.dataLosses ? status : "forgotten";
   };
 
-  return world.until(key, async () => {
+  const result = await world.until(key, async () => {
     const status = await attempt(poll());
     if (status instanceof ApiError) {
       // The transaction log may have been lost in a restore or a re-import.
       if (status.code !== "NoResponse") tracking = undefined;
       await handleRejection(world, payment, status);
-      throw status;
+      if (status.outcome !== "unpaid" || keepsKey || !random.once(3)) throw status;
+      world.count("unpaidErrors");
+      return "failed";
     }
+    if (status === "failedInBackup") return status;
     // After a restore from backup, the service may report the transaction as built but not submitted.
     if (status !== "pending") tracking = undefined;
     if (status === "failed" && world.isCalm) world.report("unavailable", `${key} failed without a fault`);
     const isRetried = status === "failed" && keepsKey;
     return isFinal(status) && !isRetried ? status : new NotYet(`the status is ${status}`);
   });
+  if (result !== "failedInBackup") return result;
+  world.count("failuresInBackup");
+  return cancelWithKey(world, random, payment);
+}
+
+/** Cancels a payment of the hot account, and returns its final status. */
+export function cancelWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
+  return cancelPayment(world, random, { key: payment.key, repeat: () => sendWithKey(world, payment) });
 }
 
 /** Sends a payment's request once, and returns its status and its references. */
@@ -131,7 +155,7 @@ async function handleRejection(
 
 export function createParams(
   world: World,
-  { version, key, payees, from, tombstone }: KeyedPayment,
+  { version, key, payees, from, tombstone, fee }: KeyedPayment,
   keyName = "idempotency_key",
 ) {
   const pairs = payees.map(({ to, amount: { value, tokenId } }) => [
@@ -142,6 +166,7 @@ export function createParams(
     account_id: world.accountIds.get(HOT),
     [keyName]: key,
     tombstone_block: tombstone,
+    [version === "v1" ? "fee" : "fee_value"]: fee,
     [version === "v1" ? "addresses_and_values" : "addresses_and_amounts"]: pairs,
     ...(from !== undefined && { spend_subaddress: b58(world.address(HOT, from)) }),
   };

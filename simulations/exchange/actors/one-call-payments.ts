@@ -4,15 +4,12 @@ import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { type ApiClient, ApiError, attempt, u64 } from "../world/api-client.ts";
 import { b58, HOT } from "../world/parties.ts";
-import { NotYet, type World } from "../world/world.ts";
+import type { World } from "../world/world.ts";
 import { addressToApi, buildFunded, gatewayPath, type SinglePayment } from "./signed-payments.ts";
-import { fetchStatus, isFinal, type Outcome, type Receipt } from "./statuses.ts";
+import { awaitOutcome, type Outcome, type Receipt } from "./statuses.ts";
 
 /** `sendPayment` uses gRPC, and `payAddressCode` uses the JSON gateway. */
 type Call = "sendPayment" | "payAddressCode";
-
-/** The errors after which a payment may still be made. After any other error, the exchange repeats the call. */
-const MAY_BE_SENT = /^(NoResponse|OutcomeUnknown)|already sent/;
 
 const bytes = z.string().transform((hex) => hexToBytes(hex));
 const gatewayReceipts = z.object({
@@ -35,15 +32,12 @@ export async function payAndTrack(
       if (world.service.endpoints === undefined) return undefined;
       const result = await attempt(sendOnce(world, world.api, call, payment));
       if (!(result instanceof ApiError)) return { receipt: result };
-      if (MAY_BE_SENT.test(result.message)) return { receipt: undefined };
+      // The call is repeated only if its payment cannot land.
+      if (result.outcome !== "unpaid") return { receipt: undefined };
       throw result;
     },
   );
-  if (receipt === undefined) return undefined;
-  return world.until(payment.name, async () => {
-    const status = await fetchStatus(world, random, { receipt });
-    return isFinal(status) ? status : new NotYet(`the status is ${status}`);
-  });
+  return receipt && awaitOutcome(world, random, payment.name, { receipt });
 }
 
 export async function sendOnce(

@@ -106,6 +106,8 @@ export async function merge(world: World, customer: number): Promise<void> {
       world.api.grpc((client, options) => client.generateOptimizationTx(request, options)),
     );
     if (built instanceof ApiError || built.txProposal === undefined) continue;
+    for (const { publicKey } of built.txProposal.tx?.prefix?.outputs ?? [])
+      if (publicKey !== undefined) world.records.merges.add(bytesToHex(publicKey.data));
     const outcome = await settle(
       world,
       `the merge of customer ${customer}`,
@@ -223,7 +225,7 @@ export async function payOffline(world: World, payment: SinglePayment): Promise<
       ),
     );
     if (log instanceof ApiError) {
-      if (log.code === "TransactionFailed") return "failed";
+      if (log.code === "TransactionFailed" && log.outcome === "unpaid") return "failed";
       throw log;
     }
     if (log.status === "pending") logId = log.id;

@@ -4,9 +4,10 @@ import { keyImagesOf, type Tx, type TxOut, txOutHash } from "@mobilecoin-ts/tran
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
+import { paymentOutcome } from "../world/api-client.ts";
 import { addressOf, HOT, OUTSIDE } from "../world/parties.ts";
 import type { Order } from "../world/records.ts";
-import type { World } from "../world/world.ts";
+import { NotYet, type World } from "../world/world.ts";
 
 export type Outcome = NonNullable<Order["status"]>;
 
@@ -24,18 +25,33 @@ export interface Tracking {
   readonly receipt?: Receipt | undefined;
 }
 
-/** The id and status of a transaction log in either version of the API. */
+/** The status that clients derive from each outcome. */
+export const STATUSES = { paid: "succeeded", unknown: "pending", unpaid: "failed" };
+
+/**
+ * A transaction log in either version of the API. Its outcome decides the status, except that `built` shows that the
+ * payment must still be submitted. Parsing fails if a final status, on which full-service's clients rely, contradicts
+ * the outcome.
+ */
 export const loggedStatus = z
   .object({
-    transaction_log: z.object({
-      id: z.string().optional(),
-      transaction_log_id: z.string().optional(),
-      status: z.string(),
-    }),
+    transaction_log: z
+      .object({
+        id: z.string().optional(),
+        transaction_log_id: z.string().optional(),
+        status: z.string().transform((status) => status.replace("tx_status_", "")),
+        outcome: paymentOutcome,
+        doubt: z.object({ had_failed_in_backup: z.boolean() }).optional(),
+      })
+      .refine(
+        ({ status, outcome }) => (isFinal(status) ? status === STATUSES[outcome] : outcome !== "paid"),
+        "the log's status contradicts its outcome",
+      ),
   })
   .transform(({ transaction_log: log }) => ({
     id: log.id ?? log.transaction_log_id,
-    status: log.status.replace("tx_status_", ""),
+    status: log.outcome === "unknown" ? log.status : STATUSES[log.outcome],
+    hadFailedInBackup: log.doubt?.had_failed_in_backup === true,
   }));
 
 /** Placeholders for the receipt fields that the gateway requires, but that do not affect a failure. */
@@ -74,6 +90,19 @@ export async function fetchStatus(
     ...(receipt ? listReceiptSources(world, receipt) : []),
   ];
   return random.pick(sources)();
+}
+
+/** Polls a payment's status until it is final. */
+export function awaitOutcome(
+  world: World,
+  random: FuzzRandom,
+  name: string,
+  tracking: Tracking,
+): Promise<Outcome> {
+  return world.until(name, async () => {
+    const status = await fetchStatus(world, random, tracking);
+    return isFinal(status) ? status : new NotYet(`the status is ${status}`);
+  });
 }
 
 function listReceiptSources(world: World, { keyImages, tombstone, publicKey, txOutHash }: Receipt) {

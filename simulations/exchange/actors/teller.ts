@@ -1,9 +1,17 @@
 import type { FuzzRandom } from "../../fuzz/random.ts";
+import { attempt } from "../world/api-client.ts";
 import { COLD, HOT, OUTSIDE, TOKENS, UNIT } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
-import { type KeyedPayment, payWithKey } from "./keyed-payments.ts";
+import {
+  cancelWithKey,
+  type KeyedPayment,
+  payWithKey,
+  sendWithKey,
+  TOO_LOW_FEE,
+  toPayment,
+} from "./keyed-payments.ts";
 import { payAndTrack } from "./one-call-payments.ts";
 import type { Operator } from "./operator.ts";
 import { payByGateway, payByGift, payByGrpc, payElsewhere, payOffline } from "./signed-payments.ts";
@@ -50,6 +58,34 @@ export class Teller {
     await this.settle(orders, (name) => this.#pay(random, method, orders, name));
   }
 
+  /** Sends a withdrawal that the customer then cancels. It may be pending, rejected or expired by then. */
+  async withdrawAndCancel(random: FuzzRandom): Promise<void> {
+    const world = this.#world;
+    const order = await this.takeOrder(random, "v2", random.pick(TOKENS));
+    const payment = {
+      ...toPayment(order, `cancelled withdrawal ${order.number}`),
+      ...(random.once(4) && { from: order.customer }),
+    };
+    const tombstone = world.network.ledger.blockCount + 3n;
+    const flaw = random.pick([{}, {}, { fee: TOO_LOW_FEE }, { fee: TOO_LOW_FEE, tombstone }]);
+    await attempt(sendWithKey(world, { ...payment, ...flaw }));
+    if ("tombstone" in flaw) await world.clock.sleep(5_000);
+    await this.refundIfUnpaid(order, cancelWithKey(world, random, payment));
+  }
+
+  /** Waits for the outcome of an order's only payment, and records it. */
+  async refundIfUnpaid(order: Order, outcome: Promise<Outcome>): Promise<void> {
+    this.#record([order], await outcome);
+  }
+
+  /** Waits for the outcome of an order's payment, and pays the order under a new key if that payment has failed. */
+  async resume(order: Order, outcome: Promise<Outcome>): Promise<void> {
+    if ((await outcome) === "succeeded") return this.#record([order], "succeeded");
+    const world = this.#world;
+    world.count("repayments");
+    await this.settle([order], (key) => payWithKey(world, world.newRandom(), toPayment(order, key)));
+  }
+
   /**
    * Pays orders and records their outcome. Like the reference's clients, it pays again under a new name whenever a
    * payment is reported as failed.
@@ -65,7 +101,13 @@ export class Teller {
       outcome = await pay(`withdrawal ${number} (${method}), payment ${count}`);
     }
     if (outcome === undefined) return world.count("unknownOutcomes");
-    world.count(outcome === "succeeded" ? `${method}Payments` : "failedPayments");
+    this.#record(orders, outcome);
+  }
+
+  /** Records the final status of orders, and refunds them if it is a failure. */
+  #record(orders: readonly Order[], outcome: Outcome): void {
+    const world = this.#world;
+    world.count(outcome === "succeeded" ? `${orders[0]?.method}Payments` : "refunds");
     for (const order of orders) {
       order.status = outcome;
       if (outcome === "failed") world.records.balances.credit(order.customer, order.amount);

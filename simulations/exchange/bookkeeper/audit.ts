@@ -1,11 +1,21 @@
 import type { LedgerEntry } from "../../../testkit/bookkeeper/read-ledger.ts";
 import { readLedger } from "../../../testkit/bookkeeper/read-ledger.ts";
-import { EXCHANGE_ACCOUNTS, HOT, OUTSIDE, type Party, RESTRICTED_KEYS, THIEF } from "../world/parties.ts";
+import {
+  EXCHANGE_ACCOUNTS,
+  HOT,
+  OUTSIDE,
+  type Party,
+  PETTY_CASH_KEY,
+  RESTRICTED_KEYS,
+  THIEF,
+} from "../world/parties.ts";
 import type { Records } from "../world/records.ts";
-import type { Violation } from "../world/world.ts";
+import type { Property, Violation } from "../world/world.ts";
 import { checkBooks } from "./check-books.ts";
+import { checkCancellations } from "./check-cancellations.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
+import { checkSweeps } from "./check-sweeps.ts";
 
 /**
  * Returns every discrepancy between the ledger and the exchange's records, and every violation of an API key's rules.
@@ -27,15 +37,15 @@ export function audit(
     { key: OUTSIDE.key, subaddresses: Math.max(...EXCHANGE_ACCOUNTS.map(addressCount)) },
     ...[THIEF, ...records.gifts].map(({ key }) => ({ key, subaddresses: 1 })),
   ]);
-  const brokenRules = RESTRICTED_KEYS.flatMap((key) => [
-    ...checkLimits(transactions, key, records.approvals),
-  ]);
+  const label = (property: Property, messages: Iterable<string>) =>
+    Array.from(messages, (message) => ({ property, message }));
   return [
-    ...brokenRules.map((message) => ({ property: "limitExceeded", message }) as const),
-    ...Array.from(
-      checkInvoices(transactions, records),
-      (message) => ({ property: "wrongInvoice", message }) as const,
+    ...[...RESTRICTED_KEYS, PETTY_CASH_KEY].flatMap((key) =>
+      label("limitExceeded", checkLimits(transactions, key, records.approvals)),
     ),
+    ...label("wrongInvoice", checkInvoices(transactions, records)),
+    ...label("wrongSweep", checkSweeps(transactions, records.sweeps)),
+    ...label("wrongPayout", checkCancellations(transactions, records)),
     ...checkBooks(transactions, records, isFinal),
   ];
 }

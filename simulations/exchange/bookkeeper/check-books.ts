@@ -126,7 +126,11 @@ function* checkFeed(
   }
 }
 
-function orderPaidBy({ owner, subaddress, amount }: Coin, { orders, gifts }: Records): Order | undefined {
+/** Returns the order that an output pays, if there is one. */
+export function orderPaidBy(
+  { owner, subaddress, amount }: Coin,
+  { orders, gifts }: Records,
+): Order | undefined {
   const order = orders[Number(amount.value % UNIT) - 1];
   if (order?.amount.value !== amount.value || order.amount.tokenId !== amount.tokenId) return undefined;
   const { to } = order;

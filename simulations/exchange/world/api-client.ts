@@ -1,4 +1,6 @@
 import { type Client, ConnectError, createClient } from "@connectrpc/connect";
+import { abortable, CodedError } from "@mobilecoin-ts/runtime";
+import type { WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
 import type { VirtualClock } from "../../../testkit/time/virtual-clock.ts";
@@ -9,29 +11,34 @@ import type { UnreliableNetwork } from "./unreliable-network.ts";
 export class ApiError extends Error {
   readonly code: string;
   readonly retryable: boolean;
+  /** The outcome that the error reports for the request's payment. It is unknown if the error reports none. */
+  readonly outcome: z.output<typeof paymentOutcome>;
 
-  constructor(code: string, message: string, retryable = false) {
+  constructor(code: string, message: string, retryable = false, outcome?: unknown) {
     super(`${code}: ${message}`);
     this.code = code;
     this.retryable = retryable;
+    this.outcome = paymentOutcome.safeParse(outcome).data ?? "unknown";
   }
 }
 
 /** The schema for a 64-bit integer, which JSON may represent as a string or a number. */
 export const u64 = z.union([z.string(), z.number()]).transform((value) => BigInt(value));
 export const anything = z.unknown();
+export const paymentOutcome = z.enum(["paid", "unknown", "unpaid"]);
 
 const errorFields = z.object({
   code: z.string(),
   details: z.string().optional(),
   message: z.string().optional(),
   retryable: z.boolean().optional(),
+  facts: z.object({ outcome: z.string().optional() }).optional(),
 });
 const failure = z.object({
   error: z.union([z.object({ data: errorFields }).transform(({ data }) => data), errorFields]),
 });
 
-type Api = "v1" | "v2" | "http" | "grpc" | "gateway";
+type Api = "v1" | "v2" | "http" | "grpc" | "gateway" | "engine";
 
 /** The simulation state that an API client needs. */
 interface ClientContext {
@@ -72,7 +79,7 @@ export class ApiClient {
       try {
         return await call(createClient(MobilecoindAPI, grpc), { headers: this.#headers });
       } catch (error) {
-        throw error instanceof ConnectError ? mobilecoindError(error.rawMessage) : error;
+        throw error instanceof ConnectError ? mobilecoindError(error.rawMessage, error.metadata) : error;
       }
     });
   }
@@ -80,26 +87,45 @@ export class ApiClient {
   /** Calls mobilecoind's JSON gateway. Bodies are strings, because `JSON.parse` would round their 64-bit numbers. */
   gateway(path: string, body?: string): Promise<string> {
     return this.#request("gateway", async ({ gatewayUrl, signal }) => {
-      const text = await this.#fetch(gatewayUrl + path, body, signal);
-      if (!text.startsWith("{")) throw mobilecoindError(text.replace(/^Failed: /, ""));
+      const { text, headers } = await this.#fetch(gatewayUrl + path, body, signal);
+      if (!text.startsWith("{")) throw mobilecoindError(text.replace(/^Failed: /, ""), headers);
       throwIfFailure(JSON.parse(text));
       return text;
     });
   }
 
+  /** Calls the engine in the service's process, as the operator's own program would. No API key applies. */
+  engine<T>(call: (engine: WalletEngine) => Promise<T>): Promise<T> {
+    return this.#request("engine", async ({ engine, signal }) => {
+      try {
+        return await abortable(call(engine), signal);
+      } catch (error) {
+        throw new ApiError(error instanceof CodedError ? error.code : "Failed", String(error));
+      }
+    });
+  }
+
+  isReady(): Promise<boolean> {
+    return this.#request(
+      "http",
+      async ({ url, signal }) => (await this.#fetch(`${url}/ready`, undefined, signal)).ok,
+    );
+  }
+
   #json<T>(api: Api, path: string, body: object | undefined, response: z.ZodType<T>): Promise<T> {
     return this.#request(api, async ({ url, signal }) => {
-      const json: unknown = JSON.parse(await this.#fetch(url + path, JSON.stringify(body, decimals), signal));
+      const { text } = await this.#fetch(url + path, JSON.stringify(body, decimals), signal);
+      const json: unknown = JSON.parse(text);
       throwIfFailure(json);
       return response.parse(json);
     });
   }
 
-  async #fetch(url: string, body: string | undefined, signal: AbortSignal): Promise<string> {
+  async #fetch(url: string, body: string | undefined, signal: AbortSignal) {
     const headers = { ...this.#headers, "content-type": "application/json" };
     try {
       const response = await fetch(url, { headers, signal, ...(body && { method: "POST", body }) });
-      return await response.text();
+      return { ok: response.ok, headers: response.headers, text: await response.text() };
     } catch (error) {
       throw noResponse(String(error));
     }
@@ -136,11 +162,21 @@ export async function attempt<T>(request: Promise<T>): Promise<T | ApiError> {
 function throwIfFailure(json: unknown): void {
   const error = failure.safeParse(json).data?.error;
   if (error !== undefined)
-    throw new ApiError(error.code, error.details ?? error.message ?? "", error.retryable);
+    throw new ApiError(
+      error.code,
+      error.details ?? error.message ?? "",
+      error.retryable,
+      error.facts?.outcome,
+    );
 }
 
-function mobilecoindError(message: string): ApiError {
-  return new ApiError(/^(\w+):/.exec(message)?.[1] ?? "Failed", message);
+function mobilecoindError(message: string, headers: Headers): ApiError {
+  return new ApiError(
+    /^(\w+):/.exec(message)?.[1] ?? "Failed",
+    message,
+    false,
+    headers.get("payment-outcome"),
+  );
 }
 
 function noResponse(message: string): ApiError {

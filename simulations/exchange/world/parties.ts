@@ -36,6 +36,8 @@ export const HOT = party("hot", 1);
 export const COLD = party("cold", 2);
 /** The external account that receives withdrawals, with one subaddress per customer. */
 export const OUTSIDE = party("outside", 3);
+/** The account that is swept to cold storage. */
+export const SHOP = party("shop", 7);
 export const THIEF = party("thief", 4);
 
 /**
@@ -45,7 +47,7 @@ export const THIEF = party("thief", 4);
 export interface RestrictedKey {
   readonly account: Party;
   /** The daily spending limits, indexed by token id. */
-  readonly dailyLimits?: readonly bigint[];
+  readonly dailyLimits?: readonly (bigint | undefined)[];
   readonly approvalAbove?: readonly bigint[];
   readonly maxFee?: bigint;
   /** The subaddresses of `OUTSIDE` that the key may pay. */
@@ -63,7 +65,10 @@ export const RESTRICTED_KEYS: readonly RestrictedKey[] = [
   SUPERVISED_KEY,
 ];
 
-export const EXCHANGE_ACCOUNTS = [HOT, COLD, ...RESTRICTED_KEYS.map(({ account }) => account)];
+/** A key whose limit is so low that the fee of a cancellation matters. Sweeps spend only the account's other token. */
+export const PETTY_CASH_KEY: RestrictedKey = { account: SHOP, dailyLimits: [undefined, 350n] };
+
+export const EXCHANGE_ACCOUNTS = [HOT, COLD, SHOP, ...RESTRICTED_KEYS.map(({ account }) => account)];
 
 export function addressOf({ key }: Party, subaddress: number): PublicAddress {
   return key.subaddress(BigInt(subaddress));

@@ -53,6 +53,31 @@ export interface Bill {
   reported?: { readonly state: string; readonly received: bigint };
 }
 
+/** A payment that the exchange has asked to cancel, and the service's reports about it. */
+export interface Cancellation {
+  readonly account: Party;
+  /** Undefined if the service has reported neither, for example because the payment had failed already. */
+  result?: "cancelled" | "tooLate";
+  /** The fee of the cancellation, if the service has reported it as paid. */
+  fee?: bigint;
+}
+
+/** A sweep of the shop's account to cold storage. */
+export interface Sweep {
+  readonly key: string;
+  readonly reserve: bigint;
+  /** The ledger's block count at the first call. */
+  readonly firstBlock: number;
+  /** The amounts of the quotes that the operator approved. */
+  readonly approved: bigint[];
+  result?: {
+    /** The amount in the sweep's log, or undefined if the service reported that the key was already used. */
+    readonly amount: bigint | undefined;
+    /** False if a restore may have lost the amount of the first call. */
+    readonly isAmountFixed: boolean;
+  };
+}
+
 /** Balances by customer and token. */
 export class Balances {
   readonly values = new Map<string, bigint>();
@@ -78,6 +103,11 @@ export class Records {
   /** The outputs that the service still lists as uncertain at the end of the run. They are not credited. */
   readonly uncertain = new Set<string>();
   readonly orders: Order[] = [];
+  /** The requested cancellations, by the payment's idempotency key. */
+  readonly cancellations = new Map<string, Cancellation>();
+  readonly sweeps: Sweep[] = [];
+  /** The public keys of the outputs of the hot account's merges. */
+  readonly merges = new Set<string>();
   readonly bills: Bill[] = [];
   /** The ids of the invoice events that have arrived. */
   readonly invoiceEvents = new Set<string>();

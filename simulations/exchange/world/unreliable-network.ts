@@ -41,6 +41,8 @@ const ODDS = {
   /** A node restarts with fewer blocks. */
   restarts: 15,
   feeChanges: 12,
+  /** Of two conflicting transactions, the later one enters the block. */
+  reorders: 3,
   /** Fog view receives a block late. */
   fogViewLags: 3,
   /** Fog ledger receives a block late. */
@@ -108,6 +110,7 @@ export class UnreliableNetwork {
   closeBlock(): void {
     const entries = this.#incoming;
     const used = new Set(entries.flatMap(({ keyImages }) => keyImages.map((key) => bytesToHex(key))));
+    if (this.fails("reorders")) this.#pool.reverse();
     for (const tx of this.#pool) {
       const { outputs, fee, feeTokenId } = tx.prefix;
       const keyImages = keyImagesOf(tx.signature);

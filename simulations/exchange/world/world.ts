@@ -15,6 +15,8 @@ export type Property =
   /** A withdrawal was paid twice, or its final status contradicts the ledger. */
   | "wrongPayout"
   | "wrongBalance"
+  /** A sweep paid twice, took its reserve or a later deposit, or has a log that contradicts the ledger. */
+  | "wrongSweep"
   /** An invoice reuses a subaddress, lacks an event, or has a state that contradicts the ledger. */
   | "wrongInvoice"
   /** An API key did something that its scopes or payout rules forbid, or paid after it was revoked. */

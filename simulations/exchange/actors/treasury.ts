@@ -25,7 +25,7 @@ export async function prepareSweep(world: World, count: number): Promise<void> {
   const requiredHeight = network.ledger.blockCount + 1n;
   const amount = { value: BigInt(count) * VALUE - UNIT, tokenId: 0n };
   while (network.ledger.blockCount < requiredHeight) await world.clock.sleep(100);
-  await world.until(`sweep ${count}`, async () => {
+  await world.until(`treasury build ${count}`, async () => {
     const { endpoints } = service;
     const height = await api.rpc("v2", "get_network_status", {}, networkHeight);
     if (height < requiredHeight || endpoints !== service.endpoints) return undefined;
@@ -36,9 +36,9 @@ export async function prepareSweep(world: World, count: number): Promise<void> {
     if (built.code !== "InsufficientFunds") throw built;
     world.report(
       "unavailable",
-      `sweep ${count} was rejected although the service had seen the block that funds it: ${built.message}`,
+      `treasury build ${count} was rejected although the service had seen the block that funds it: ${built.message}`,
     );
     return true;
   });
-  world.count("sweeps");
+  world.count("treasuryBuilds");
 }

@@ -1,0 +1,85 @@
+import { ApiError, attempt } from "../world/api-client.ts";
+import { COLD, SHOP, UNIT } from "../world/parties.ts";
+import type { Sweep } from "../world/records.ts";
+import { NotYet, type World } from "../world/world.ts";
+import { deposit } from "./depositors.ts";
+
+/** The number of deposits before a sweep. With the reserve, they need two merges. */
+const SALES = 32;
+const RESERVE = 50n * UNIT;
+const TILL = { party: SHOP, subaddress: 0 };
+
+/** An actor that sweeps the shop's account to cold storage. No API has a route for that, so it calls the engine. */
+export class Sweeper {
+  readonly #world: World;
+  #isBusy = false;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  /**
+   * Makes one sweep, unless the previous one is still running.
+   *
+   * @param onMerging Called when the merges have started and another deposit has arrived, or if there is no sweep.
+   */
+  async sweep(onMerging: () => void): Promise<void> {
+    if (this.#isBusy) return onMerging();
+    this.#isBusy = true;
+    const world = this.#world;
+    const { clock, records, service } = world;
+    for (let i = 0; i < SALES; i++) deposit(world, TILL, { value: 30n * UNIT + BigInt(i), tokenId: 0n });
+    await clock.sleep(2_500);
+    const sweep: Sweep = {
+      key: `sweep ${records.sweeps.length + 1}`,
+      reserve: RESERVE,
+      firstBlock: Number(world.network.ledger.blockCount),
+      approved: [],
+    };
+    records.sweeps.push(sweep);
+    const { restores, crashedAt } = service;
+    const depositLate = async () => {
+      await clock.sleep(500);
+      deposit(world, TILL, { value: 700n * UNIT, tokenId: 0n });
+      onMerging();
+    };
+    const amount = await this.#repeatUntilPaid(sweep, (quoted) => {
+      if (sweep.approved.push(quoted) === 1) void depositLate();
+    });
+    sweep.result = { amount, isAmountFixed: service.restores === restores };
+    world.count("sweeps");
+    if (service.crashedAt !== crashedAt) world.count("interruptedSweeps");
+    this.#isBusy = false;
+  }
+
+  /** Repeats the latest sweep, which must not pay again even if a restore has lost its amount. */
+  async replay(): Promise<void> {
+    const sweep = this.#world.records.sweeps.at(-1);
+    if (sweep !== undefined) await this.#repeatUntilPaid(sweep, () => {});
+  }
+
+  /** Returns the amount that the key has paid, or undefined if only a lost store knew it. */
+  async #repeatUntilPaid({ key, reserve }: Sweep, onQuote: (amount: bigint) => void) {
+    const world = this.#world;
+    const { amount } = await world.until(key, async () => {
+      const log = await attempt(
+        world.api.engine((engine) =>
+          engine.account(world.accountIds.get(SHOP) ?? "").sweep({
+            to: world.address(COLD, 0),
+            tokenId: 0n,
+            idempotencyKey: key,
+            reserve,
+            approve: async (quote) => onQuote(quote.amount),
+          }),
+        ),
+      );
+      if (log instanceof ApiError) {
+        if (log.code === "IdempotencyKeyReused") return { amount: undefined };
+        throw log;
+      }
+      if (log.outcome !== "paid") return new NotYet(`the outcome is ${log.outcome}`);
+      return { amount: log.outputs[0]?.amount.value };
+    });
+    return amount;
+  }
+}
