@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet, SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
@@ -186,6 +186,11 @@ test("no API builds a payment that had failed in the backup until the doubt ends
   expect(data.code).toBe("IdempotencyKeyReused");
   const daemon = new Mobilecoind({ engine: service.engine, chainId: "local" }).client;
   await expect(daemon.sendPayment(payment)).rejects.toThrow(/OutcomeUnknown: nothing was built/);
+  // A cancellation fails with this code if the lost service's retry lands just before it.
+  const authorize = () => Promise.reject(new SdkError("IdempotencyKeyReused", "the lock is taken"));
+  await expect(service.account.cancel("old", { authorize })).rejects.toMatchObject({
+    data: { outcome: "unknown" },
+  });
   expect(network.proposed).toEqual([]);
   expect(await service.metrics.text()).toMatch(/^wallet_service_pending_payments\S* 0$/m);
 

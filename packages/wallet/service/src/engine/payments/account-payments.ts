@@ -86,6 +86,8 @@ type Step = [idempotencyKey: string, notes: CallNotes, run: (wallet: OpenWallet)
 interface Call {
   readonly idempotencyKey: string;
   readonly isFirstRequest?: boolean | undefined;
+  /** Whether the call cancels the payment. Its error then describes the cancellation, and not the payment. */
+  readonly isCancellation?: boolean;
 }
 
 /** The base class of an account. It implements the payment methods of `ServiceAccount` with the SDK's wallet. */
@@ -201,7 +203,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   cancel(idempotencyKey: string, options: CancelOptions = {}): Promise<CancelResult> {
-    const call = { idempotencyKey };
+    const call = { idempotencyKey, isCancellation: true };
     return this.#spend(call, async () => {
       const { wallet, payments } = this.opened;
       const payment = (await wallet.payment(idempotencyKey)) ?? logNotFound(idempotencyKey);
@@ -346,7 +348,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       // These errors reject the request permanently, regardless of the outcome of the payment that has its key.
       const isOtherRequest =
         error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
-      if (isOtherRequest && !hasUnknownOutcome(error)) throw toUnpaidOutcome(error, call);
+      if (isOtherRequest && !call.isCancellation && !hasUnknownOutcome(error))
+        throw toUnpaidOutcome(error, call);
       // An unreadable journal does not show that nothing was sent.
       const found = await this.#findUncertainty(call).catch(() => "unreadable" as const);
       const uncertainty = found ?? (hasUnknownOutcome(error) ? "elsewhere" : undefined);
