@@ -132,7 +132,11 @@ async function runCall(step: Step, part: (call: Call) => Promise<Progress>): Pro
 function addOutcome(step: Step, { intent }: Call, error: unknown): Promise<never> {
   const payments = {
     journal: { find: async (id: string) => step.find(id) },
-    tracker: { isBusy: (id: string) => step.findRunning(id) !== undefined },
+    tracker: {
+      isBusy: (id: string, { hasOtherTerms = false } = {}) =>
+        !hasOtherTerms && step.findRunning(id) !== undefined,
+    },
+    hasSweep: async () => false,
   };
   return runSpendingCall(payments, { id: intent.id }, () => Promise.reject(error));
 }

@@ -28,12 +28,12 @@ import {
   reportStaleLedger,
   reportUnknownSubaddresses,
 } from "./coverage.ts";
+import { describeOpenPayment } from "./open-payments.ts";
 import { findReportedOutcome, readStoredOutcome, warnOfEarlierPayment } from "./payment-failure.ts";
-import { isPayoutKey } from "./payout-keys.ts";
 import { isReverted } from "./reverted.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
 import { searchSubaddresses } from "./subaddress-search.ts";
-import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
+import { idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { prepareStoreDirectory } from "./wallet-stores.ts";
@@ -56,6 +56,8 @@ export interface WalletSession {
   readonly signal: AbortSignal;
   /** Lets the wallet submit transactions, including the pending ones of earlier commands, or only those that `filter` accepts. */
   readonly approve: (filter?: (tx: Tx) => boolean) => void;
+  /** Describes an open payment of an earlier command, and how to finish it. */
+  readonly describe: (payment: Payment) => string;
 }
 
 interface WalletSessionOptions extends WalletOptions {
@@ -87,9 +89,11 @@ export async function withWallet<T>(
   const canSubmit = sending !== undefined;
   const key = sending?.idempotencyKey;
   let isApproved: (tx: Tx) => boolean = () => false;
+  let hasSubmitted = false;
   const approve: WalletSession["approve"] = (filter = () => true) => {
     if (canSubmit) isApproved = filter;
   };
+  const describe = (payment: Payment) => describeOpenPayment(payment, options.account, options);
   accounts.requireOnNetwork(options.account);
   const account = await accounts.open(options.account);
   return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
@@ -99,7 +103,11 @@ export async function withWallet<T>(
       account,
       options,
       canSubmit,
-      isApproved: (tx) => isApproved(tx),
+      isApproved: (tx) => {
+        if (!isApproved(tx)) return false;
+        hasSubmitted = true;
+        return true;
+      },
       cleanup,
       signal,
     });
@@ -114,8 +122,11 @@ export async function withWallet<T>(
       });
     const explainStop = async (wallet: OpenWallet, error: unknown) => {
       if (key === undefined || !signal.aborted || error !== signal.reason) return error;
+      const advice = hasSubmitted
+        ? `the recipient was not paid, but merges or earlier payments may have been submitted, and each costs a fee; to continue, repeat the command with ${idempotencyKeyFlag(key)}`
+        : "this command sent nothing";
       return (await readStoredOutcome(wallet, key)) === "unpaid"
-        ? new CliError("stopped", { advice: "this command sent nothing", exitCode: INTERRUPTED })
+        ? new CliError("stopped", { advice, exitCode: INTERRUPTED })
         : error;
     };
     const { since } = options;
@@ -157,7 +168,7 @@ export async function withWallet<T>(
         await close(wallet);
         throw failure;
       }
-      return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve };
+      return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve, describe };
     };
     const session = await open(access).catch((error: unknown) => {
       if (error instanceof SdkError && isReverted(error)) {
@@ -170,7 +181,7 @@ export async function withWallet<T>(
     const { wallet } = session;
     for (const payment of wallet.openPayments) {
       const isOwn = payment.id === key || (payment.cancels ?? payment.id) === sending?.cancels;
-      if (!isOwn) terminal.err.write(`note: ${describeOpenPayment(payment, options)}\n`);
+      if (!isOwn) terminal.err.write(`note: ${describe(payment)}\n`);
     }
     if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
     try {
@@ -209,25 +220,6 @@ function reportUnverified({ snapshot }: OpenWallet, reason: unknown, terminal: T
     `warning: the balance excludes ${amounts.join(" and ")}, and payments may be missing, until your Ledger has checked ` +
       `which funds are spent: ${reasonOf(reason)}\n`,
   );
-}
-
-function describeOpenPayment(payment: Payment, options: WalletSessionOptions): string {
-  const { id, cancels, purpose, amount, tokenId } = payment;
-  const cancel = formatCancelCommand(options.account, cancels ?? id, options);
-  if (cancels !== undefined)
-    return `the cancellation of an earlier payment is not confirmed, so that payment may still complete; to finish cancelling it, run: ${cancel}`;
-  const command = isPayoutKey(id) ? "payout command" : `send command with ${idempotencyKeyFlag(id)}`;
-  return (
-    `an earlier payment of ${formatTokenAmount(amount, tokenId)} ${describeProgress(payment)}; ` +
-    `to finish it, rerun the original ${command}${purpose === "pay" ? `, or stop it with: ${cancel}` : ""}`
-  );
-}
-
-function describeProgress({ status, outcome }: Payment): string {
-  if (outcome === "unpaid") return "was not sent, and reserves its funds";
-  if (status.state === "waiting")
-    return "is waiting for change, and is sent only while its command is running";
-  return `${status.state === "refused" ? "was rejected by a node, but" : "is pending and"} may still complete`;
 }
 
 function isNotRunning(error: unknown): boolean {

@@ -26,6 +26,8 @@ function describe(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]
       return ["paid", amount, `to ${nameParty(entry, "recipient")}${others}`, fee || "fee included"];
     }
     case "selfTransfer": {
+      // Only a cancellation pays 0 to the account itself.
+      if (entry.payeeCount === 1 && entry.amount.value === 0n) return ["payment cancelled", amount, "", fee];
       const names = entry.counterparties.flatMap(({ subaddressIndex: index }) =>
         index === undefined || index === CHANGE_SUBADDRESS ? [] : nameSubaddress(index, subaddresses),
       );

@@ -51,8 +51,9 @@ test("cancels a pending payment without submitting it again, and its key never p
   const repeated = JSON.parse((await cancel("--json")).out);
   expect(repeated).toMatchObject({ idempotencyKey: "order-1", outcome: "unpaid", isCancelled: true });
   expect(await balance()).toEqual({ out: "9.9996 MOB\n", err: "" });
+  expect((await run("activity", "devnet-0")).out).toContain("payment cancelled");
   removeWalletStores(dataDir);
-  expect((await cancel()).error).toMatchObject({ exitCode: 1 });
+  expect((await cancel()).error).toMatchObject({ exitCode: 4 });
   const { error, out } = await send("--json");
   expect(String(error)).toContain('"order-1" was cancelled');
   expect(JSON.parse(out)).toEqual({ idempotencyKey: "order-1", outcome: "unpaid" });
@@ -75,11 +76,57 @@ test("discards an unsent payment without a fee, but does not vouch for another p
   const propose = vi.spyOn(ledger, "propose").mockRejectedValue(down);
   await send();
   propose.mockRestore();
-  expect((await balance()).err).toContain("was not sent");
+  expect((await balance()).err).toContain("was not sent;");
   expect((await cancel()).error).toMatchObject({
     exitCode: 4,
     message: expect.stringContaining("discarded"),
   });
   expect(ledger.proposed).toEqual([]);
   expect((await cancel()).out).toMatch(/^Cancelled/);
+});
+
+test("submits another lost payment whose change the cancellation needs", async () => {
+  ledger.fates.push("rejected", "forgotten");
+  await send();
+  await run("send", "--from", "devnet-0", "--to", to, "--amount", "9", "--no-wait");
+  expect((await cancel()).out).toMatch(/^Cancelled/);
+});
+
+test("does not claim to have cancelled a sweep whose key has paid another amount", async () => {
+  const sweep = (...flags: readonly string[]) =>
+    run("send", ...PAYMENT, "--to", to, "--all", "--no-wait", ...flags);
+  ledger.fates.push("forgotten", "forgotten");
+  await sweep();
+  removeWalletStores(dataDir);
+  await sweep("--reserve", "6");
+  await ledger.propose(ledger.proposed[0]!);
+  const advice = expect.stringContaining("check: mobilecoin activity devnet-0");
+  expect((await sweep()).error).toMatchObject({ advice });
+  expect((await cancel()).error).toMatchObject({ advice, exitCode: 4 });
+});
+
+test("describes a sweep that was stopped during a merge", async () => {
+  ledger = new MemoryLedger();
+  ledger.fund(payee, Array<bigint>(19).fill(1n));
+  ledger.fund(devnetAccount(0).defaultSubaddress, [MOB, MOB, MOB]);
+  ledger.fate = "forgotten";
+  const on = vi.spyOn(process, "on");
+  const sweep = run("send", ...PAYMENT, "--to", to, "--all");
+  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 30_000 });
+  on.mock.calls.findLast(([name]) => name === "SIGINT")?.[1]("SIGINT");
+  on.mockRestore();
+  expect((await sweep).error).toMatchObject({ advice: expect.stringContaining("merges") });
+  expect(await cancel()).toMatchObject({
+    error: { exitCode: 4, message: expect.stringContaining("has not built its payment") },
+    err: expect.stringMatching(/^note: an earlier merge .* except for one fee\n$/),
+  });
+});
+
+test("says that the key of a discarded payment stays usable", async () => {
+  ledger.fate = "forgotten";
+  await run("send", "--from", "devnet-0", "--to", to, "--amount", "9", "--no-wait");
+  const waiting = send();
+  await vi.waitUntil(async () => (await balance()).err.includes("waiting for change"), { timeout: 30_000 });
+  expect((await cancel()).out).toMatch(/^Discarded .* key stays usable/);
+  await waiting;
 });

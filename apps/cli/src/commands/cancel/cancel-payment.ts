@@ -16,8 +16,9 @@ import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { printJson, printLine, tableLines } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
-import { readStoredOutcome } from "../../wallet/payment-failure.ts";
+import { findReportedOutcome, readStoredOutcome } from "../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
+import { formatWalletFlags } from "../../wallet/suggested-flags.ts";
 import { resolveScope, type WalletScope } from "../../wallet/wallet-scope.ts";
 import { type WalletSession, withWallet } from "../../wallet/wallet-session.ts";
 
@@ -45,18 +46,22 @@ export async function cancelPayment(context: CommandContext, options: CancelOpti
   await withWallet(scope, { ...options, account, sending }, async (session) => {
     const { wallet } = session;
     const stored = await wallet.payment(idempotencyKey);
-    if (stored === undefined) {
-      throw new CliError(`this wallet's store has no payment with the idempotency key "${idempotencyKey}"`, {
-        advice: "check the account and the key, and run the command on the machine that sent the payment",
-      });
-    }
-    const payment = await stopPayment(scope, session, stored, { ...options, isConfirmed }).catch(
-      async (error: unknown) => {
-        const outcome = await readStoredOutcome(wallet, idempotencyKey);
-        if (options.json) printJson(terminal, { idempotencyKey, outcome, isCancelled: false });
-        throw explain(formatFees(error, stored.tokenId), outcome);
-      },
-    );
+    const history = `mobilecoin activity ${account}${formatWalletFlags(options)}`;
+    // Without a payment to cancel, the SDK only reports the reason. The fee limit rules out a transaction.
+    const stopping =
+      stored === undefined || isKeyReused(stored)
+        ? wallet.cancel(idempotencyKey, { maxFee: 0n, signal: session.signal })
+        : stopPayment(scope, session, stored, { ...options, isConfirmed });
+    const payment = await stopping.catch(async (error: unknown) => {
+      const isUnknown = findReportedOutcome(error, idempotencyKey) === "unknown";
+      const storedOutcome = await readStoredOutcome(wallet, idempotencyKey);
+      const outcome = isUnknown && storedOutcome === "unpaid" ? "unknown" : storedOutcome;
+      if (options.json) printJson(terminal, { idempotencyKey, outcome, isCancelled: false });
+      if (stored === undefined && error instanceof SdkError && error.is("UnknownPayment"))
+        throw explainMissing(error, idempotencyKey);
+      if (error instanceof SdkError && error.is("IdempotencyKeyReused")) throw explainReuse(history, outcome);
+      throw explain(formatFees(error, stored?.tokenId ?? 0n), outcome);
+    });
     const { outcome, status, isCancelled, tombstoneBlock } = payment;
     const blockIndex = status.state === "paid" ? status.blockIndex : undefined;
     const amount = formatAmount(payment);
@@ -76,8 +81,11 @@ export async function cancelPayment(context: CommandContext, options: CancelOpti
         },
       );
     }
-    const detail = isCancelled ? "Its idempotency key can never pay." : "This cost no fee.";
-    if (!options.json) printLine(terminal, `Cancelled the payment of ${amount}: it was not paid. ${detail}`);
+    if (isKeyReused(payment)) throw explainReuse(history, outcome);
+    const result = isCancelled
+      ? `Cancelled the payment of ${amount}: it was not paid. Its idempotency key can never pay.`
+      : `Discarded the payment of ${amount}: it was not paid, and this cost no fee. Its idempotency key stays usable.`;
+    if (!options.json) printLine(terminal, result);
   });
 }
 
@@ -112,9 +120,25 @@ async function stopPayment(
   scope.terminal.err.write(`${lines.join("\n")}\n`);
   if (!options.isConfirmed && !(await confirm(scope.terminal, "Cancel this payment?", signal)))
     throw new CliError("the cancellation was not confirmed");
-  // The wallet resubmits all pending payments in the background, including this one until its cancellation is stored.
-  session.approve((tx) => isAttemptOf(findCancellation(wallet, id), tx));
-  return wallet.cancel(id, { maxFee: fee, signal, onRetry: retryReporter(scope.terminal, tokenId) });
+  // The cancellation may need the change of another pending payment, so the wallet submits all except this one.
+  session.approve((tx) => {
+    const latest = wallet.openPayments.find((open) => open.id === id);
+    return !isAttemptOf(payment, tx) && !isAttemptOf(latest, tx);
+  });
+  const report = retryReporter(scope.terminal, tokenId);
+  const feeRise = new AbortController();
+  return wallet.cancel(id, {
+    maxFee: fee,
+    signal: AbortSignal.any([signal, feeRise.signal]),
+    // Only a new command can have a higher fee confirmed.
+    onRetry: (reason) =>
+      reason instanceof SdkError && reason.is("FeeTooHigh") ? feeRise.abort(reason) : report(reason),
+  });
+}
+
+/** Returns whether the ledger contains a different payment with this payment's key. */
+function isKeyReused({ status, isCancelled }: Payment): boolean {
+  return status.state === "void" && status.reason === "keyReused" && !isCancelled;
 }
 
 /** Returns whether a payment has no transaction that was submitted. */
@@ -131,6 +155,30 @@ function findCancellation(wallet: OpenWallet, id: string): Payment | undefined {
 function isAttemptOf(payment: Payment | undefined, tx: Tx): boolean {
   const hash = bytesToHex(txHash(tx));
   return payment?.attempts.some((attempt) => attempt.txHash === hash) === true;
+}
+
+function explainMissing({ data }: SdkError, key: string): CliError {
+  const exitCode = EXIT_CODES.unknown;
+  if (data.purpose === "sweep") {
+    return new CliError(`the sweep with the idempotency key "${key}" has not built its payment yet`, {
+      advice: `to stop it, press Ctrl-C in its "send --all" command if that is still running, and do not repeat that command; the merged funds stay in the account`,
+      exitCode,
+    });
+  }
+  return new CliError(`this wallet's store has no payment with the idempotency key "${key}"`, {
+    advice: "check the account and the key, and run the command on the machine that sent the payment",
+    exitCode,
+  });
+}
+
+function explainReuse(history: string, outcome: Payment["outcome"]): CliError {
+  return new CliError(
+    "nothing was cancelled, because the ledger already contains another payment with this idempotency key",
+    {
+      advice: `that payment may have paid the same recipient; before you use a new key, check: ${history}`,
+      exitCode: EXIT_CODES[outcome],
+    },
+  );
 }
 
 function explain(cause: unknown, outcome: Payment["outcome"]): CliError {

@@ -213,8 +213,16 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
       advice: "nothing was paid; to make the payment after all, use a new key",
     });
   }
+  const { outcome } = readOutcome(cause);
+  const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
   switch (cause instanceof SdkError && cause.code) {
     case "IdempotencyKeyReused":
+      if (outcome === "unknown") {
+        return new CliError(
+          `the idempotency key "${key}" was already used for a different payment, or for an earlier run that this wallet's store lacks`,
+          { cause, advice: `${NOT_SENT}; before you use a new key, check: ${history}` },
+        );
+      }
       return new CliError(`the idempotency key "${key}" was already used for a different payment`, {
         cause,
         advice: `${NOT_SENT}; repeat the original recipient, amount and token, or use a new key for an unrelated payment`,
@@ -224,11 +232,10 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
         `cannot determine from the ledger whether a payment was made with the idempotency key "${key}"`,
         {
           cause,
-          advice: `before you pay with a new key, ask the recipient and check: mobilecoin activity ${options.from}${formatWalletFlags(options)}`,
+          advice: `before you pay with a new key, ask the recipient and check: ${history}`,
         },
       );
   }
-  const { outcome } = readOutcome(cause);
   if (outcome === "paid") {
     return new CliError("the payment was made, but its details cannot be shown", {
       cause,

@@ -55,15 +55,6 @@ export async function sweepBalance(
     if (!(error instanceof SdkError)) return fail(error);
     const { outcome } = readOutcome(error);
     const history = `mobilecoin activity ${account.name}${order.suggestedFlags}`;
-    if (error.code === "IdempotencyKeyReused" && outcome === "unknown") {
-      throw new CliError(
-        `the idempotency key "${idempotencyKey}" was already used for a different payment, or for an earlier run that this wallet's store lacks`,
-        {
-          cause: error,
-          advice: `${NOT_SENT}; before you use a new key, check: ${history}`,
-        },
-      );
-    }
     const cause = formatFees(error, tokenId);
     const isUnaffordable = error.code === "InsufficientFunds" || error.code === "FeeTooHigh";
     if (outcome === "unknown" && isUnaffordable) {
@@ -123,30 +114,35 @@ async function checkRepeatedSweep(
 }
 
 /**
- * Reports the pending payments that a sweep waits for, because the balance includes their change.
+ * Reports the payments that a sweep waits for, because the balance includes their change.
  *
  * @throws CliError if one of them cannot complete.
  */
 async function announceWait(session: WalletSession, tokenId: bigint, { err }: Terminal): Promise<void> {
   const { wallet } = session;
   const pending = wallet.openPayments.filter(
-    (payment) => payment.tokenId === tokenId && payment.status.state === "underWay",
+    (payment) => payment.tokenId === tokenId && ["underWay", "waiting"].includes(payment.status.state),
   );
   if (pending.length === 0) return;
   const networkFee = await wallet.minimumFee(tokenId);
-  for (const { id, amount, fee = networkFee, tombstoneBlock } of pending) {
+  for (const payment of pending) {
+    const { amount, fee = networkFee, status, tombstoneBlock } = payment;
+    if (status.state === "waiting") {
+      err.write("waiting for an earlier payment that is waiting for change\n");
+      continue;
+    }
     // Only the original command can rebuild the transaction, because the user has to approve the new fee.
     if (fee < networkFee) {
-      const canRebuild = amount + networkFee <= sumFunds(session, tokenId);
-      const rerun = canRebuild ? `rerun that payment's command with ${idempotencyKeyFlag(id)}, or ` : "";
+      const canRebuild = payment.purpose === "pay" && amount + networkFee <= sumFunds(session, tokenId);
+      const rerun = canRebuild ? `${session.describe(payment)}; otherwise, ` : "";
       throw new CliError(
-        `--all is blocked by a pending payment whose fee of ${formatTokenAmount(fee, tokenId)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId)}`,
+        `--all is blocked by a pending transaction whose fee of ${formatTokenAmount(fee, tokenId)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId)}`,
         {
           advice: `${rerun}wait until it expires at block ${tombstoneBlock}; ${NOT_SENT}`,
         },
       );
     }
-    err.write(`waiting until the pending payment completes, or expires at block ${tombstoneBlock}\n`);
+    err.write(`waiting until the pending transaction completes, or expires at block ${tombstoneBlock}\n`);
   }
   // If no node has these payments, they complete only once the wallet submits them again.
   session.approve();

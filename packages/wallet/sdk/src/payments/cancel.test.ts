@@ -35,6 +35,7 @@ test("a cancellation spends the only output of a pending payment, and its key ne
   await expect(wallet.pay(invoice, key)).rejects.toMatchObject(error);
   await using other = await walletOf(shop, ledger);
   await expect(other.pay(invoice, key)).rejects.toThrow(error.message);
+  await expect(other.sweep(invoice.to, key)).rejects.toMatchObject(error);
   expect(ledger.proposed).toHaveLength(2);
 });
 
@@ -126,4 +127,24 @@ test("an unsent payment and a transaction without a lock cannot be cancelled", a
   await wallet.adopt("copy", built.tx, { isSent: false });
   await expect(wallet.cancel("copy")).rejects.toThrow("cannot cancel this transaction");
   expect(ledger.proposed).toEqual([]);
+});
+
+test("reports a fee rise that blocks an accepted cancellation, and a second call completes it", async () => {
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.pay(invoice, key);
+  const onRetry = vi.fn();
+  const first = wallet.cancel("order-1", { pollInterval: 1, resubmitInterval: 1, maxFee: FEE, onRetry });
+  await vi.waitUntil(() => ledger.proposed.length > 1, { timeout: 10_000, interval: 1 });
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  ledger.fate = "appended";
+  await vi.waitUntil(() => onRetry.mock.calls.length > 0, { timeout: 10_000 });
+  expect(String(onRetry.mock.calls[0])).toContain("call cancel again");
+  const second = wallet.cancel("order-1", { ...polling, maxFee: 2n * FEE });
+  expect(await Promise.all([first, second])).toMatchObject([cancelled, cancelled]);
+});
+
+test("a view-only wallet is not advised to sign a sweep offline", async () => {
+  await using wallet = await openWallet({ account: shop.viewAccountKey(), network: ledger });
+  await expect(wallet.sweep(invoice.to)).rejects.toThrow(/open it with a signer to sweep$/);
 });

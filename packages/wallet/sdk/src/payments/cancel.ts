@@ -7,7 +7,7 @@ import { SdkError } from "../error.ts";
 import { withChangeIndex } from "../sync/change-index.ts";
 import { readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
-import { keyContested, outcomeUnknown } from "./errors.ts";
+import { keyContested, outcomeUnknown, sweepKeyReused, sweepNotBuilt } from "./errors.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import { isCancelled, isOpen, liveAttempts, type PaymentRecord } from "./journal/state.ts";
 import { findOutcome } from "./outcome.ts";
@@ -25,13 +25,15 @@ export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">,
 export async function cancelPayment(
   core: PaymentContext,
   id: string,
-  { maxFee, authorize, untilAccepted, ...waiting }: CancelOptions,
+  { maxFee, authorize, untilAccepted, ...options }: CancelOptions,
 ): Promise<PaymentRecord> {
   const { pipeline } = core;
-  const { signal } = waiting;
+  const { signal, onRetry } = options;
+  const waiting = { ...options, onRetry: (reason: unknown) => onRetry?.(explainRetry(reason)) };
   const before = await examine(core, id, signal);
   if (before.isDecided) return before.record;
   requireSent(before.record);
+  pipeline.requireSigner("cancel a payment");
   const intent = {
     ...(await createCancellation(core, before.record)),
     maxFee: readValue(maxFee, before.record.terms.tokenId, "maxFee"),
@@ -46,8 +48,11 @@ export async function cancelPayment(
     signal?.throwIfAborted();
     failure = error;
   }
-  // The cancellation also fails if the payment has landed first. If this check fails, the first error is the relevant one.
-  const after = await examine(core, id, signal).catch(() => signal?.throwIfAborted());
+  // The cancellation also fails if the payment has landed first. If this check cannot finish, the first error is the relevant one.
+  const after = await examine(core, id, signal).catch((error: unknown) => {
+    signal?.throwIfAborted();
+    if (error instanceof SdkError && error.is("IdempotencyKeyReused")) throw error;
+  });
   if (after?.isDecided) return after.record;
   if (!(failure instanceof SdkError)) throw failure;
   const { code, message, retryable, cause } = failure;
@@ -56,14 +61,23 @@ export async function cancelPayment(
   throw new SdkError(code, `the cancellation did not complete: ${message}`, { data, retryable, cause });
 }
 
+function explainRetry(reason: unknown): unknown {
+  if (!(reason instanceof SdkError && reason.is("FeeTooHigh"))) return reason;
+  const message = `the fee has risen above maxFee, so nodes reject the cancellation; call cancel again with a maxFee of at least ${reason.data.fee}`;
+  return new SdkError("FeeTooHigh", message, { data: reason.data });
+}
+
 /**
  * Returns a payment's current record, and whether the ledger already contains its lock.
  *
- * @throws SdkError `UnknownPayment`, `InvalidPayment`, `IdempotencyKeyContested`, and any error from a sync.
+ * @throws SdkError `UnknownPayment`, `InvalidPayment`, `IdempotencyKeyContested`, `IdempotencyKeyReused` for a sweep, and
+ * any error from a sync.
  */
 async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSignal | undefined) {
   const { journal, settler } = pipeline;
-  const stored = await journal.read(id);
+  const found = await journal.find(id);
+  if (found === undefined && (await pipeline.hasSweep(id))) throw sweepNotBuilt();
+  const stored = found ?? (await journal.read(id));
   if (stored.state.kind === "paid" || isCancelled(stored)) return { record: stored, isDecided: true };
   requireLock(stored);
   await pipeline.sync(signal && { signal });
@@ -72,6 +86,7 @@ async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSi
     isThorough: true,
   });
   if (verdict.key === "contested") throw keyContested();
+  if (verdict.key === "reused" && (await pipeline.hasSweep(id))) throw sweepKeyReused();
   return { record, isDecided: record.state.kind === "paid" || verdict.key !== undefined };
 }
 

@@ -96,6 +96,31 @@ export function keyReused(data: { readonly outcome?: "unpaid" } = {}): SdkError 
   );
 }
 
+/** Returns whether an error means that the ledger shows another payment, and not a cancellation, under the key. */
+export function isReusedInLedger(error: unknown): boolean {
+  if (!(error instanceof SdkError && error.is("IdempotencyKeyReused"))) return false;
+  return error.data.outcome === undefined && error.data.by === undefined;
+}
+
+/** Returns the error for a sweep whose key has paid another amount, which an earlier run of that sweep may have fixed. */
+export function sweepKeyReused(): SdkError {
+  return new SdkError(
+    "IdempotencyKeyReused",
+    "the idempotency key was already used for a payment that is in the ledger but not in this store; it may be " +
+      "this sweep, made with another balance, so check the account's history before you use a new key",
+    { data: { outcome: "unknown" } },
+  );
+}
+
+export function sweepNotBuilt(): SdkError {
+  return new SdkError(
+    "UnknownPayment",
+    "the sweep with this idempotency key has not built its payment yet, so there is nothing to cancel; to stop the " +
+      "sweep, abort its call or end its process, and do not repeat it",
+    { data: { outcome: "unknown", purpose: "sweep" } },
+  );
+}
+
 export function keyCancelled(): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",

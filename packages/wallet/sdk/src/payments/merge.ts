@@ -1,10 +1,12 @@
 import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
+import { abortable } from "@mobilecoin-ts/runtime";
 import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountInput, amountWithToken, readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds } from "./errors.ts";
 import type { Intent } from "./intent.ts";
+import type { PaymentRecord } from "./journal/state.ts";
 import type { Payment } from "./payment.ts";
 import { sumOf } from "./plan/inputs.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
@@ -74,15 +76,27 @@ export interface NextMerge extends Pick<MergeStep, "stepsLeft" | "tokenId" | "am
   readonly inputs: readonly WalletTxOut[];
 }
 
-/** Waits until the selected payments that are pending now, including those of other processes, have landed or failed. */
+/**
+ * Waits until none of the selected payments that were requested so far is being built, waiting or pending. This includes
+ * the stored payments of other processes. Later requests do not extend the wait, so they cannot starve the caller.
+ */
 export async function waitForPending(
   { pipeline }: PaymentContext,
   isSelected: (terms: PaymentTerms) => boolean,
   waiting: WaitOptions,
 ): Promise<void> {
   await pipeline.resume();
-  for (const { id, terms, state } of [...pipeline.journal.open.values()]) {
-    if (isSelected(terms) && state.kind === "pending") await pipeline.ended(id, waiting);
+  const { open } = pipeline.journal;
+  const isInProgress = ({ state: { kind } }: PaymentRecord) => kind === "pending" || kind === "waiting";
+  const calls = pipeline.tracker
+    .listCalls()
+    .filter(({ id, terms = open.get(id)?.terms }) => terms !== undefined && isSelected(terms));
+  const stored = [...open.values()].filter((record) => isSelected(record.terms) && isInProgress(record));
+  await abortable(Promise.all(calls.map(({ finished }) => finished)), waiting.signal);
+  for (const { id } of [...calls, ...stored]) {
+    const record = open.get(id);
+    if (record !== undefined && isInProgress(record))
+      await pipeline.ended(id, waiting, (latest) => !isInProgress(latest));
   }
 }
 

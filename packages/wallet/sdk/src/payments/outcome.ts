@@ -58,10 +58,11 @@ const attached = new WeakMap<object, ErrorOutcome>();
  * ```ts
  * import { parseAmount, readOutcome } from "mobilecoin-ts/sdk";
  *
+ * const idempotencyKey = "order-42";
  * try {
- *   await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") });
+ *   await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") }, { idempotencyKey });
  * } catch (error) {
- *   const { outcome, idempotencyKey } = readOutcome(error);
+ *   const { outcome } = readOutcome(error);
  *   console.log(outcome === "unpaid" ? "Nothing was paid" : `Retry only with the key ${idempotencyKey}`);
  * }
  * ```

@@ -41,6 +41,7 @@ import {
 } from "./submit/result.ts";
 import type { SubmissionState, SubmissionTask } from "./submit/submission-state.ts";
 import { Tracker } from "./submit/tracker.ts";
+import { findSweep } from "./sweep-records.ts";
 import { cancellationIdOf, type RepeatOptions } from "./terms.ts";
 
 /** The default number of blocks after which a transaction expires. */
@@ -122,7 +123,7 @@ export class Pipeline {
    * returns that payment instead.
    */
   async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
-    if (unsigned === undefined) this.#requireSigner();
+    if (unsigned === undefined) this.requireSigner();
     const known = await this.#known(intent, undefined);
     // A concurrent call may be using the key without having stored anything yet.
     const claimed = known.state.kind === "new" ? this.tracker.find(intent.id)?.state.intent : undefined;
@@ -146,7 +147,7 @@ export class Pipeline {
    * it is in the ledger. A pending transaction is replaced if the intent has another fee, inputs or tombstone block.
    */
   async pay(request: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
-    this.#requireSigner();
+    this.requireSigner();
     return this.tracker.call(request, waiting, async (waitForTurn) => {
       let known = await this.#known(request, waiting.signal);
       if (known.state.kind === "paid") return known;
@@ -225,26 +226,32 @@ export class Pipeline {
   /**
    * Waits until a payment is paid or can never be paid, regardless of which process submits it.
    *
+   * @param isEnough Selects other states that end the wait.
    * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first. Throws the
    * signal's reason if the signal aborts.
    */
-  async ended(id: string, { signal, pollInterval }: WaitOptions): Promise<PaymentRecord> {
+  async ended(
+    id: string,
+    { signal, pollInterval, onRetry }: WaitOptions,
+    isEnough = hasFinished,
+  ): Promise<PaymentRecord> {
     const { clock, sync } = this.#options;
     const { closing } = this.tracker;
     let ended: PaymentRecord | undefined;
     const done = new AbortController();
     const unsubscribe = this.journal.subscribe((record) => {
-      if (record.id !== id || !hasFinished(record)) return;
+      if (record.id !== id || !isEnough(record)) return;
       ended ??= record;
       done.abort();
     });
+    const unsubscribeFromRetries = this.tracker.subscribeToRetries(id, onRetry);
     const wake = AbortSignal.any([done.signal, closing, ...(signal === undefined ? [] : [signal])]);
     try {
       while (ended === undefined) {
         const submission = this.tracker.find(id);
         const isTracked = submission !== undefined;
         const record = isTracked ? undefined : await this.journal.read(id);
-        if (record !== undefined && hasFinished(record)) return record;
+        if (record !== undefined && isEnough(record)) return record;
         signal?.throwIfAborted();
         if (closing.aborted) throw outcomeUnknown("the wallet was closed");
         if (record?.state.kind === "pending") this.tracker.resume();
@@ -260,6 +267,7 @@ export class Pipeline {
       throw outcomeUnknown("the payment's status cannot be read", error);
     } finally {
       unsubscribe();
+      unsubscribeFromRetries();
     }
   }
 
@@ -347,7 +355,13 @@ export class Pipeline {
     return hasOutdatedFees(built, await network.networkState());
   }
 
-  #requireSigner(): void {
-    if (this.#options.signer === undefined) throw signerNeeded();
+  /** Checks that the wallet can sign. For `action`, see `signerNeeded`. @throws SdkError `SpendKeyNeeded`. */
+  requireSigner(action?: string): void {
+    if (this.#options.signer === undefined) throw signerNeeded(action);
+  }
+
+  /** Returns whether a sweep has fixed its amount for an idempotency key. */
+  async hasSweep(id: string): Promise<boolean> {
+    return (await findSweep(this.#options.records, id)) !== undefined;
   }
 }

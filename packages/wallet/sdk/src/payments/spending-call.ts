@@ -1,4 +1,5 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
+import { isReusedInLedger, sweepKeyReused } from "./errors.ts";
 import type { Journal } from "./journal/journal.ts";
 import { attachOutcome, type ErrorOutcome, findOutcome, findStatedOutcome, withOutcome } from "./outcome.ts";
 import type { Tracker } from "./submit/tracker.ts";
@@ -13,6 +14,7 @@ export interface SpendingCall {
 interface Payments {
   readonly journal: Pick<Journal, "find">;
   readonly tracker: Pick<Tracker, "isBusy">;
+  readonly hasSweep: (id: string) => Promise<boolean>;
 }
 
 /** Runs a call that may send a payment, and adds the payment's outcome and id to any error that it throws. */
@@ -30,7 +32,11 @@ export async function runSpendingCall<T>(
         outcome: "unknown",
         idempotencyKey: typeof id === "string" ? id : undefined,
       });
-    throw withOutcome(error, await examineFailure(payments, id, error));
+    // If the store is unreadable, the key may belong to a sweep.
+    const isSweep =
+      isReusedInLedger(error) && typeof id === "string" && (await payments.hasSweep(id).catch(() => true));
+    const failure = isSweep ? sweepKeyReused() : error;
+    throw withOutcome(failure, await examineFailure(payments, id, failure));
   }
 }
 
@@ -48,8 +54,10 @@ async function examineFailure(
   }
   // An error states its own outcome if the journal's record does not describe the request.
   const stated = findStatedOutcome(error);
-  if (stated !== undefined && (stated.idempotencyKey ?? id) === id)
-    return { outcome: stated.outcome, idempotencyKey: id };
+  if (stated !== undefined && (stated.idempotencyKey ?? id) === id) {
+    const mayBeSwept = stated.outcome === "unpaid" && tracker.isBusy(id, { hasOtherTerms: true });
+    return { outcome: mayBeSwept ? "unknown" : stated.outcome, idempotencyKey: id };
+  }
   const outcome = await journal.find(id).then(
     (record) => (record === undefined ? "unpaid" : findOutcome(record)),
     // An unreadable journal does not show that nothing was sent.

@@ -173,3 +173,45 @@ test("rejects what it cannot honor, and an empty balance does not bind the key",
   await expect(empty).rejects.toMatchObject({ code: "InsufficientFunds", data: { outcome: "unpaid" } });
   expect((await wallet.sweep(encode(0n, 0n), key)).amount).toBe(MOB - FEE);
 });
+
+test("fixes its amount after earlier payments that are being built or waiting for change", async () => {
+  const ledger = fund(1);
+  await using wallet = await walletOf(alice, ledger);
+  ledger.fates.push("forgotten", "appended", "forgotten");
+  const earlier = [1, 2].map(() => wallet.pay({ to: cold, amount: MOB / 4n }, QUICKLY));
+  expect((await wallet.sweep(cold, key)).amount).toBe(MOB / 2n - 3n * FEE);
+  await Promise.all(earlier);
+});
+
+test("no error reports its key as unpaid while it runs, and `cancel` explains how to stop it", async () => {
+  const ledger = fund();
+  await using wallet = await walletOf(alice, ledger, await crashWhileMerging(ledger));
+  const unknown = { data: { outcome: "unknown" } };
+  await expect(wallet.cancel("cold")).rejects.toThrow("has not built its payment yet");
+  await expect(wallet.cancel("other")).rejects.toMatchObject(unknown);
+  await expect(wallet.submit("other")).rejects.toMatchObject(unknown);
+  const approve = async () => {
+    await expect(wallet.pay({ to: cold, amount: 9n * MOB }, key)).rejects.toMatchObject(unknown);
+    await expect(wallet.sweep(cold, { ...key, reserve: -1n })).rejects.toMatchObject(unknown);
+    throw new Error("declined");
+  };
+  const error = await wallet.sweep(cold, { ...key, approve }).catch((thrown: unknown) => thrown);
+  expect([error, readOutcome(error)]).toMatchObject([{ message: "declined" }, { outcome: "unpaid" }]);
+});
+
+test("reports an unknown outcome if its key pays the amount of a lost store", async () => {
+  const ledger = fund(1);
+  ledger.fate = "forgotten";
+  {
+    await using lost = await walletOf(alice, ledger);
+    await lost.sweep(cold, key);
+  }
+  await using wallet = await walletOf(alice, ledger);
+  const payment = await wallet.sweep(cold, { ...key, reserve: FEE });
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  const error = { code: "IdempotencyKeyReused", data: { outcome: "unknown" } };
+  await expect(payment.confirmed(QUICKLY)).rejects.toMatchObject(error);
+  await expect(wallet.sweep(cold, key)).rejects.toMatchObject(error);
+  await expect(wallet.cancel("cold")).rejects.toMatchObject(error);
+});

@@ -7,17 +7,15 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { readU64le } from "@mobilecoin-ts/crypto";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { RING_SIZE } from "@mobilecoin-ts/transaction";
-import { f, message } from "@mobilecoin-ts/wire";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { type AmountInput, amountWithToken } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
-import { insufficientFunds, keyStoredWithOtherTerms } from "./errors.ts";
+import { insufficientFunds, isReusedInLedger, keyStoredWithOtherTerms, sweepKeyReused } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { liveAttempts, type PaymentRecord } from "./journal/state.ts";
 import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
-import { findErrorOutcome, withOutcome } from "./outcome.ts";
 import { type Payee, type PayOptions, readTarget } from "./payee.ts";
 import type { Payment } from "./payment.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
@@ -25,6 +23,7 @@ import { planSweep } from "./plan/output-planner.ts";
 import { requireAcceptableFee } from "./plan/planner.ts";
 import { createQuote, type Quote } from "./plan/quote.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
+import { findSweep, storeSweep } from "./sweep-records.ts";
 import { canonicalTerms } from "./terms.ts";
 
 export interface SweepOptions
@@ -46,27 +45,17 @@ export interface SweepOptions
 export interface SweepContext extends PaymentContext {
   readonly records: WalletRecords;
   readonly createIntent: (payee: Payee, options: PayOptions) => Intent;
-  /** Throws if the wallet cannot sign, or its signer has failed to verify some outputs of the token. */
-  readonly requireSigner: (tokenId: bigint) => void;
+  /** Throws if the signer has failed to verify some outputs of the token. */
+  readonly requireVerified: (tokenId: bigint) => void;
 }
 
 /** The options of `pay` that would restrict or change a sweep's funds. Ignoring one could move more than intended. */
 const UNSUPPORTED = ["amount", "from", "inputs", "maxInputValue", "changeTo", "fee", "authorize"];
 
-/** The record kind for the amount of a sweep. The record's id is the idempotency key. */
-const SWEEP = "sweep";
-
-const sweepCodec = message<{ readonly amount: bigint; readonly terms: string }>("Sweep", {
-  amount: f.uint64(1),
-  terms: f.string(2),
-});
-
 /** Implements `OpenWallet.sweep`. Sweeps run one at a time, so that two of them never count the same funds. */
 export class Sweeps {
   readonly #core: SweepContext;
   readonly #queue = new TaskQueue();
-  /** The idempotency key of each call that is running or queued. */
-  readonly #calls: string[] = [];
 
   constructor(core: SweepContext) {
     this.#core = core;
@@ -74,14 +63,14 @@ export class Sweeps {
 
   async run(to: PublicAddress | string, options: SweepOptions, id: string): Promise<Payment> {
     const sweep = new Sweep(this.#core, to, { ...options, idempotencyKey: id });
-    this.#calls.push(id);
+    const release = this.#core.pipeline.tracker.registerSweep(id);
     let hasStarted = false;
     const result = this.#queue.run(async () => {
       hasStarted = true;
       try {
         return await sweep.run();
       } finally {
-        this.#calls.splice(this.#calls.indexOf(id), 1);
+        release();
       }
     });
     try {
@@ -90,9 +79,8 @@ export class Sweeps {
         hasStarted ? result : Promise.reject(error),
       );
     } catch (error) {
-      // A queued call with the same key may still make the payment.
-      const isRequested = error instanceof SdkError && this.#calls.includes(id);
-      throw isRequested ? withOutcome(error, { outcome: "unknown", idempotencyKey: id }) : error;
+      // The store may have been lost, so this applies even if the key has no sweep record.
+      throw isReusedInLedger(error) ? sweepKeyReused() : error;
     }
   }
 }
@@ -131,13 +119,14 @@ class Sweep {
   async run(): Promise<Payment> {
     this.#options.signal?.throwIfAborted();
     const { pipeline, pay } = this.#core;
+    pipeline.requireSigner("sweep");
     let quote: Quote | undefined;
     while (quote === undefined) {
       const intent = await this.#findFixed();
       if (intent === undefined) quote = await this.#fixAmount();
       else {
         await pipeline.drafter.refresh(this.#options.signal);
-        if ((await this.#checkKey(intent)).state.kind === "paid") return pay(intent, this.#options);
+        if ((await pipeline.drafter.check(intent)).state.kind === "paid") return pay(intent, this.#options);
         quote = await this.#approve(await this.#quoteFixed(intent));
       }
     }
@@ -160,13 +149,12 @@ class Sweep {
    */
   async #findFixed(): Promise<Intent | undefined> {
     const { records, pipeline } = this.#core;
-    const bytes = await records.get(SWEEP, this.#probe.id);
-    if (bytes === undefined) {
+    const stored = await findSweep(records, this.#probe.id);
+    if (stored === undefined) {
       const { terms } = (await pipeline.journal.find(this.#probe.id)) ?? {};
       if (terms !== undefined && terms.purpose !== "pay") throw keyStoredWithOtherTerms();
       return terms && this.#createIntent(terms.amount);
     }
-    const stored = sweepCodec.decode(bytes);
     const intent = this.#createIntent(stored.amount);
     if (canonicalTerms(intent.terms) === stored.terms) return intent;
     const problem = "the idempotency key belongs to a sweep with a different payee or token";
@@ -180,7 +168,7 @@ class Sweep {
     const { pipeline, records, source } = this.#core;
     const { drafter, planner } = pipeline;
     const tokenId = this.#tokenId;
-    // The balance includes the change of pending payments.
+    // The balance excludes the amounts of earlier payments, and includes their change.
     await waitForPending(this.#core, (terms) => terms.tokenId === tokenId, this.#options);
     const { blockCount, conditions, values } = await drafter.exclusively(
       async () => ({
@@ -194,8 +182,8 @@ class Sweep {
     const { fee, txOutCount } = conditions;
     const { amount, merges } = planSweep(values, conditions, this.#reserve);
     const intent = amount === 0n ? this.#probe : this.#createIntent(amount);
-    if ((await this.#checkKey(intent)).state.kind !== "new") return undefined;
-    this.#core.requireSigner(tokenId);
+    if ((await drafter.check(intent)).state.kind !== "new") return undefined;
+    this.#core.requireVerified(tokenId);
     if (amount === 0n) {
       if (values.length > 0) requireRingMembers(RING_SIZE, txOutCount);
       const problem = `nothing remains to sweep after the fee${this.#reserve > 0n ? " and the reserve" : ""}`;
@@ -206,10 +194,9 @@ class Sweep {
     if ((await planner.readConditions(tokenId)).fee !== fee) return undefined;
     this.#options.signal?.throwIfAborted();
     const terms = canonicalTerms(intent.terms);
-    const own = sweepCodec.encode({ amount, terms });
-    const stored = await records.update(SWEEP, intent.id, (current) => current ?? own);
+    const stored = await storeSweep(records, intent.id, { amount, terms });
     // Another process may have fixed a different amount first.
-    return sweepCodec.decode(stored ?? own).terms === terms ? quote : undefined;
+    return stored.terms === terms ? quote : undefined;
   }
 
   /** Returns the remaining cost of a sweep whose amount is fixed. */
@@ -268,29 +255,12 @@ class Sweep {
         .then((next) => ({ next: requireApproved(next, maxMerges) }))
         .catch((error: unknown) => ({ error, blocker: pipeline.drafter.blockerOf(intent, error) }));
       // The check follows the plan's sync, because another process or device may have made the payment with the funds.
-      if (!needsInputs(await this.#checkKey(intent))) break;
+      if (!needsInputs(await pipeline.drafter.check(intent))) break;
       if ("next" in plan) return plan.next;
       if (plan.blocker === undefined) throw explainFixedAmount(plan.error, intent);
       await pipeline.ended(plan.blocker, this.#options);
     }
     return undefined;
-  }
-
-  /** Works like `Drafter.check`, but does not claim that a sweep is unpaid if its key has paid another amount. */
-  async #checkKey(intent: Intent): Promise<PaymentRecord> {
-    const { drafter, journal } = this.#core.pipeline;
-    try {
-      return await drafter.check(intent);
-    } catch (cause) {
-      const isReused = cause instanceof SdkError && cause.is("IdempotencyKeyReused");
-      if (!isReused || findErrorOutcome(cause) || (await journal.find(intent.id))) throw cause;
-      throw new SdkError(
-        "IdempotencyKeyReused",
-        "the idempotency key was already used for a payment that is in the ledger but not in this store, so this call " +
-          "sent no payment; it may be this sweep, made with another balance, so check the account's history before you use a new key",
-        { cause, data: { outcome: "unknown" } },
-      );
-    }
   }
 }
 

@@ -41,11 +41,16 @@ export function requireSpendKey(keys: AccountKeys): AccountKey {
   );
 }
 
-/** Returns the error for a wallet that has neither the spend key nor a signer. */
-export function signerNeeded(): SdkError {
+/**
+ * Returns the error for a wallet that has neither the spend key nor a signer.
+ *
+ * @param action The requested action, if it cannot be signed offline.
+ */
+export function signerNeeded(action?: string): SdkError {
+  const advice =
+    action === undefined ? ", or sign offline with prepareUnsigned and acceptSigned" : ` to ${action}`;
   return new SdkError(
     "SpendKeyNeeded",
-    "this wallet is view-only and cannot sign: open it with a signer, or sign offline with " +
-      "prepareUnsigned and acceptSigned",
+    `this wallet is view-only and cannot sign: open it with a signer${advice}`,
   );
 }

@@ -12,7 +12,6 @@ import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { type MaxSpendable, type Quote, quoteOf } from "../payments/plan/quote.ts";
 import type { FeeLimit, SubmitOptions, WaitOptions } from "../payments/prepared-payment.ts";
 import { type SweepOptions, Sweeps } from "../payments/sweep.ts";
-import { signerNeeded } from "../signing/account-keys.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import { OfflineMethods } from "./offline-methods.ts";
 import { type OpenedWalletOptions, WalletCore } from "./wallet-core.ts";
@@ -38,10 +37,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
       ...core.context,
       records: options.records,
       createIntent: (payee, payOptions) => core.createIntent(payee, payOptions),
-      requireSigner: (tokenId) => {
-        if (options.signer === undefined) throw signerNeeded();
-        this.#requireVerified(tokenId);
-      },
+      requireVerified: (tokenId) => this.#requireVerified(tokenId),
     });
   }
 
@@ -157,7 +153,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
   }
 
   /**
-   * Pays the spendable balance of one token to an address, however many outputs hold it. It waits for pending payments,
+   * Pays the spendable balance of one token to an address, however many outputs hold it. It waits for earlier payments,
    * merges outputs as needed, and then resolves like `pay`. Gifts, offers and dust that costs more than it adds stay in
    * the account.
    *
@@ -257,8 +253,8 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * the cancellation was too late. The call is idempotent.
    *
    * @throws SdkError `InvalidPayment` if the payment has not left the wallet (use `discard`), or if it is a merge, a claim,
-   * a swap or an adopted transaction. `UnknownPayment`, and the same errors as `pay`. An error's outcome is that of the
-   * payment, and not of its cancellation.
+   * a swap or an adopted transaction. `UnknownPayment` if this store lacks the payment, or its sweep has not built it yet.
+   * Otherwise, throws the same errors as `pay`. An error's outcome is that of the payment, and not of its cancellation.
    * @example
    * ```ts
    * const maxFee = await wallet.minimumFee();

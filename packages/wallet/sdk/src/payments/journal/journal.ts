@@ -230,5 +230,8 @@ export class Journal {
 }
 
 function unknownPayment(): never {
-  throw new SdkError("UnknownPayment", "no payment is stored under this id");
+  // Another device may have paid the key.
+  throw new SdkError("UnknownPayment", "no payment is stored under this id", {
+    data: { outcome: "unknown" },
+  });
 }

@@ -43,6 +43,9 @@ export class Tracker {
   readonly #submissions = new Map<string, Submission>();
   /** The calls in progress for each payment, oldest first. */
   readonly #calls = new Map<string, Set<QueuedCall>>();
+  /** The sweep calls that are running or queued. */
+  readonly #sweeps = new Set<{ readonly id: string }>();
+  readonly #retryListeners = new Set<{ readonly id: string; readonly onRetry: WaitOptions["onRetry"] }>();
   /** The signal of the call that last ran each submission. */
   readonly #lastSignals = new WeakMap<Submission, AbortSignal>();
   readonly #background = new Map<Submission, Promise<void>>();
@@ -78,11 +81,39 @@ export class Tracker {
     return this.#submissions.get(id);
   }
 
-  /** Returns whether this process may still send a payment, whatever the journal has stored so far. */
-  isBusy(id: string): boolean {
+  /**
+   * Returns whether this process may still send a payment, whatever the journal has stored so far.
+   *
+   * @param hasOtherTerms Whether the caller requested other terms than the key's payment has. Only a sweep counts then,
+   * because its terms are not known in advance.
+   */
+  isBusy(id: string, { hasOtherTerms = false } = {}): boolean {
+    if ([...this.#sweeps].some((sweep) => sweep.id === id)) return true;
+    if (hasOtherTerms) return false;
     const mayStart = ({ hasResult, submission }: QueuedCall) =>
       !hasResult && (submission === undefined || isStale(submission.state));
     return this.find(id) !== undefined || [...(this.#calls.get(id) ?? [])].some(mayStart);
+  }
+
+  /** Makes a key busy while a sweep may build its payment. Returns a function that releases it. */
+  registerSweep(id: string): () => void {
+    const sweep = { id };
+    this.#sweeps.add(sweep);
+    return () => this.#sweeps.delete(sweep);
+  }
+
+  /** Reports why background tracking retries a payment. Returns an unsubscribe function. */
+  subscribeToRetries(id: string, onRetry: WaitOptions["onRetry"]): () => void {
+    const listener = { id, onRetry };
+    this.#retryListeners.add(listener);
+    return () => this.#retryListeners.delete(listener);
+  }
+
+  /** Returns the calls in progress. A payment that is still being built has a call, but no record. */
+  listCalls(): readonly (Pick<QueuedCall, "terms" | "finished"> & { readonly id: string })[] {
+    return [...this.#calls].flatMap(([id, calls]) =>
+      [...calls].map(({ terms, finished }) => ({ id, terms, finished })),
+    );
   }
 
   /** Returns the payment's in-progress submission, or creates one for `task` if there is none. */
@@ -251,9 +282,13 @@ export class Tracker {
   #track(submission: Submission): void {
     if (!this.#options.tracksInBackground || this.#background.has(submission)) return;
     const { closing: signal } = this;
+    const onRetry = (reason: unknown) => {
+      for (const listener of this.#retryListeners)
+        if (listener.id === submission.id) listener.onRetry?.(reason);
+    };
     const run = async () => {
       while (!signal.aborted && !submission.hasEnded) {
-        await this.ended(submission, { signal }).catch(() =>
+        await this.ended(submission, { signal, onRetry }).catch(() =>
           pause(this.#options.clock, UNREADABLE_PAUSE_MS, signal),
         );
       }
