@@ -77,7 +77,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "paidTwice",
     edits: replace(
       "evidence/key-evidence.ts",
-      'return stamp !== undefined && this.#statesCancellation(payload) ? "cancelled" : "reused";',
+      'return stamp && this.#statesCancellation(payload) ? "cancelled" : "reused";',
       "return thirdParty;",
     ),
   },
