@@ -1,5 +1,11 @@
 import type { Mutation } from "../mutations/apply-mutation.ts";
 import type { Property } from "./oracle/history.ts";
+import type { Feature } from "./plan.ts";
+
+interface WalletMutation extends Mutation<Property> {
+  /** The features that a run needs to reveal the bug. The search skips seeds that lack one. */
+  readonly features?: readonly Feature[];
+}
 
 const SDK = "packages/wallet/sdk/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
@@ -8,7 +14,7 @@ const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== 
 /**
  * Mutations that reintroduce known bugs. The first eleven bugs are from release 0.2, and the others were found later.
  */
-export const MUTATIONS: readonly Mutation<Property>[] = [
+export const MUTATIONS: readonly WalletMutation[] = [
   {
     // The lock is derived from the change subaddress, so changing that subaddress lets the same key pay again.
     name: "key-paid-twice",
@@ -68,6 +74,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A swap counts as landed if the account already owns an output that the offer requires.
     name: "swap-paid-but-not-made",
     violates: "falsePaid",
+    features: ["swaps"],
     edits: [
       {
         file: `${SDK}/payments/evidence/attempt-evidence.ts`,
@@ -92,6 +99,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The signer assumes that the account owns every output that its view key can open.
     name: "signer-summary",
     violates: "wrongSummary",
+    features: ["offline"],
     edits: [
       {
         file: "packages/protocol/transaction/src/builder/output-verifier.ts",
@@ -105,6 +113,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // transactions that another process has added.
     name: "void-with-two-processes",
     violates: "falseVoid",
+    features: ["secondProcess"],
     edits: [
       {
         file: `${SDK}/payments/evidence/settler.ts`,
@@ -118,6 +127,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The wallet never switches to a new lock after a third party has occupied the current one.
     name: "occupied-lock-key",
     violates: "blocked",
+    features: ["observer"],
     edits: [
       {
         file: `${SDK}/payments/evidence/key-evidence.ts`,
@@ -130,12 +140,14 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   {
     name: "empty-key",
     violates: "emptyKeyAccepted",
+    features: ["emptyKey"],
     edits: [{ file: `${SDK}/payments/arguments.ts`, find: 'key !== "" && ', replace: "" }],
   },
   {
     // A Fog wallet claims to see all of the account's funds.
     name: "confident-zero",
     violates: "hiddenFunds",
+    features: ["nonFogFunds"],
     edits: [
       { file: `${SDK}/sync/fog-outputs.ts`, find: '{ kind: "fogOnly" }', replace: '{ kind: "allBlocks" }' },
     ],
@@ -144,6 +156,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // Redirected change keeps the Fog hint of ordinary change, which breaks the account on Android.
     name: "redirected-hint",
     violates: "wrongHint",
+    features: ["payOptions", "randomKeys"],
     edits: [
       {
         file: `${SDK}/payments/plan/build.ts`,
@@ -168,6 +181,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The wallet does not look for occupied output keys if a transaction expires after fewer than three proposals.
     name: "expires-before-probe",
     violates: "blocked",
+    features: ["observer"],
     edits: [{ file: `${SDK}/payments/evidence/settler.ts`, find: "probes || hasExpired", replace: "probes" }],
   },
   {
@@ -175,6 +189,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // spent.
     name: "non-fog-input",
     violates: "paidTwice",
+    features: ["nonFogFunds"],
     edits: [
       {
         file: `${SDK}/payments/evidence/key-evidence.ts`,
@@ -187,6 +202,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A gift claim counts as landed if a third party pays for copies of its outputs.
     name: "copied-claim",
     violates: "falsePaid",
+    features: ["gifts", "viewKeyHolder"],
     edits: [
       {
         file: `${SDK}/payments/evidence/attempt-evidence.ts`,
@@ -210,6 +226,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   {
     name: "retry-after-rejection",
     violates: "paidTwice",
+    features: ["keyless"],
     edits: [
       {
         file: `${SDK}/payments/submit/reducer.ts`,
@@ -222,6 +239,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // An entry is attributed to the first payment in its block that has the same amount.
     name: "history-joins-by-amount",
     violates: "wrongEntry",
+    features: ["equalAmounts"],
     edits: [
       {
         file: `${SDK}/history/block-entries.ts`,
@@ -260,6 +278,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The newest attempt is sent instead of the one that the caller specified.
     name: "submit-ignores-attempt",
     violates: "wrongAttempt",
+    features: ["exactAttempt"],
     edits: [
       {
         file: `${SDK}/payments/pipeline.ts`,
@@ -272,6 +291,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A payment that waits for change does not notice that it was discarded.
     name: "discarded-waiting-is-sent",
     violates: "falseVoid",
+    features: ["waiting"],
     edits: [
       {
         file: `${SDK}/payments/journal/state.ts`,
@@ -284,6 +304,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A Fog wallet skips a position of the series whose payment it cannot see.
     name: "series-skips-hidden",
     violates: "brokenSeries",
+    features: ["series", "nonFogFunds"],
     edits: [
       {
         file: `${SDK}/payments/evidence/series.ts`,
@@ -296,6 +317,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The wallet moves to the next position of the series before its transaction has landed.
     name: "series-advances-early",
     violates: "brokenSeries",
+    features: ["series"],
     edits: [
       {
         file: `${SDK}/payments/evidence/series.ts`,
@@ -308,6 +330,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A payment that lost its position is rebuilt without the caller's approval.
     name: "series-authorizes-once",
     violates: "brokenSeries",
+    features: ["series"],
     edits: [
       {
         file: `${SDK}/payments/plan/drafter.ts`,
@@ -320,6 +343,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A cancellation takes a lock of its own instead of the payment's.
     name: "cancellation-misses-lock",
     violates: "falseVoid",
+    features: ["cancels"],
     edits: [
       { file: `${SDK}/payments/terms.ts`, find: "return cancels ?? id;", replace: "return id;" },
       {
@@ -335,6 +359,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A payment that a node rejected is reported as unpaid, although the node may have forwarded it.
     name: "rejected-is-unpaid",
     violates: "paidTwice",
+    features: ["keyless"],
     edits: [
       {
         file: `${SDK}/payments/outcome.ts`,

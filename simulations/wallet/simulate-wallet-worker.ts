@@ -11,9 +11,12 @@ const mutation = MUTATIONS.find(({ name }) => name === workerData);
 if (mutation !== undefined) applyMutation(mutation);
 // The SDK must be loaded after the mutation's hook is registered.
 const { simulateWallet } = await import("./simulate-wallet.ts");
+const { planOf } = await import("./plan.ts");
 const hasRealProofs = getEnvironmentData("hasRealProofs") === true;
 
 port.on("message", async (seed: number) => {
+  if (mutation?.features?.some((feature) => !planOf(seed, hasRealProofs).features.has(feature)))
+    return port.postMessage({ violations: [] });
   const start = process.hrtime.bigint();
   const run = await simulateWallet(seed, { hasRealProofs });
   const seconds = Number(process.hrtime.bigint() - start) / 1e9;
