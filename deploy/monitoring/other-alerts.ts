@@ -142,7 +142,7 @@ export const walletAlerts: AlertGroup = {
       lasting: "0m",
       severity: "warning",
       summary: "{{ $value }} payments from {{ $labels.instance }} failed",
-      todo: "These payments are not in any block and never will be, so it is safe to send them again with a new `idempotency_key`. Call `get_transaction_logs` to see which payments failed and why.",
+      todo: "These payments are not in any block and never will be. Call `get_transaction_logs` to see which payments failed and why, and pay again only those that your own books still owe. After a restore, failures surface when the doubt ends, and you may have refunded those payments or paid them in another way already.",
       example: { 'wallet_service_payments_total{instance="s",outcome="failed"}': "0x5 1x25" },
     },
     {

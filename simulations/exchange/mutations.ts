@@ -53,15 +53,15 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   // After a restore, repeating the request of a payment that had failed in the backup pays it.
   mutation("restore-rebuilds-failure", "wrongPayout", [
-    PAYMENTS,
+    "engine/payments/failed-in-backup.ts",
     "if (!log?.doubt?.hadFailedInBackup) return undefined;",
     "return undefined;",
   ]),
   // A payment is reported as unpaid as soon as a node has accepted its cancellation.
   mutation("pending-cancel-is-final", "wrongPayout", [
-    PAYMENTS,
-    "const outcome = log?.outcome ??",
-    'const outcome = isNeeded ? "unpaid" : log?.outcome ??',
+    "engine/payments/cancellation.ts",
+    "await requireSender(context, payment)(payment);",
+    'await requireSender(context, payment)(payment); return { ...(await readResult(context, payment)), outcome: "unpaid" };',
   ]),
   // A sweep that is retried after a crash includes the deposits that have arrived since its first call.
   mutation(

@@ -1,3 +1,4 @@
+export { requireLock } from "./payments/cancel.ts";
 export {
   type Conditions,
   computeMaxPayment,

@@ -3,7 +3,7 @@
  * the subaddress that received it. See "Release 0.2" in docs/adr/0009.
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
-import { Point } from "@mobilecoin-ts/curve";
+import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { PaymentKeys } from "../payments/lock.ts";
 import type { Leg, PaymentTerms } from "../payments/terms.ts";
@@ -25,9 +25,8 @@ export function legacyLockOf(
   return viewKeyOf(account).subaddressSpendPublicKey(changeSubaddress).multiply(keys.lockKey(0)).encode();
 }
 
-/** Returns a key's legacy lock for each subaddress, which is given by its spend public key. */
-export function listLegacyLocks(keys: PaymentKeys, spendKeys: Iterable<Uint8Array>): readonly Uint8Array[] {
-  const privateKey = keys.lockKey(0);
+/** Returns a key's legacy lock for each subaddress, given the private key of generation 0 and the spend public keys. */
+export function listLegacyLocks(privateKey: Scalar, spendKeys: Iterable<Uint8Array>): readonly Uint8Array[] {
   return Point.encodeBatch([...spendKeys].map((spendKey) => Point.decode(spendKey).multiply(privateKey)));
 }
 

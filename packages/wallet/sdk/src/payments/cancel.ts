@@ -91,7 +91,7 @@ async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSi
 }
 
 /** Checks that a payment has a lock for a cancellation to take. @throws SdkError `InvalidPayment`. */
-export function requireLock({ terms, cancels }: PaymentRecord): void {
+export function requireLock({ terms, cancels }: Pick<PaymentRecord, "terms" | "cancels">): void {
   if (dependsOnKey(terms) && cancels === undefined) return;
   throw new SdkError(
     "InvalidPayment",

@@ -163,13 +163,17 @@ export class PaymentKeys {
  * journal, and covers the first eight public keys that this output can have. It does not validate the transaction.
  */
 export function hasIdempotencyKey(tx: Tx, account: AccountKey | ViewAccountKey, key: string): boolean {
-  for (let generation = 0; generation < 8; generation++) {
-    const lock = changeSpendKeyOf(account)
+  for (const lock of listLocks(account, key))
+    if (tx.prefix.outputs.some(({ publicKey }) => equalBytes(publicKey, lock))) return true;
+  return false;
+}
+
+/** Yields the first eight public keys that the lock of an idempotency key can have. */
+export function* listLocks(account: AccountKeys, key: string): Generator<Uint8Array> {
+  for (let generation = 0; generation < 8; generation++)
+    yield changeSpendKeyOf(account)
       .multiply(deriveLockKey(account, key, generation))
       .encode();
-    if (tx.prefix.outputs.some(({ publicKey }) => equalBytes(publicKey, lock))) return true;
-  }
-  return false;
 }
 
 /** Returns the keys of the lock at a position in a series (see `SeriesLocks`). */
@@ -178,7 +182,8 @@ export function deriveSeriesLock(account: AccountKeys, name: string, position: n
   return { privateKey, publicKey: changeSpendKeyOf(account).multiply(privateKey).encode() };
 }
 
-function deriveLockKey(account: AccountKeys, id: string, generation: number): Scalar {
+/** Returns the transaction private key of a lock. See `PaymentKeys.lockKey`. */
+export function deriveLockKey(account: AccountKeys, id: string, generation: number): Scalar {
   return generation === 0
     ? deriveLegacyKey(account, id, utf8("change"))
     : Scalar.fromBytesWide(derive(account, 64, "lock", generation, id));

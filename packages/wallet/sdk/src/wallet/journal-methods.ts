@@ -1,6 +1,8 @@
+import { listLegacyLocks } from "../compat/legacy-lock.ts";
 import type { HistoryOptions, HistoryPage } from "../history/entry.ts";
 import { readHistory } from "../history/history.ts";
 import { findMatch, type PaymentQuery } from "../payments/find-payment.ts";
+import { deriveLockKey, listLocks } from "../payments/lock.ts";
 import type { Payment, PaymentAttempt } from "../payments/payment.ts";
 import type { PreparedPayment } from "../payments/prepared-payment.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
@@ -90,6 +92,18 @@ export abstract class JournalMethods extends AccountMethods {
     return this.#core.toPayment(
       hasFailed ? (await settler.settle(record, { canRebuild: true })).record : record,
     );
+  }
+
+  /**
+   * @internal Returns whether the synced blocks contain a lock of this idempotency key, as they do if any device has paid
+   * or cancelled it. The check needs neither the payment's terms nor the network.
+   */
+  async hasSyncedLock(id: string): Promise<boolean> {
+    const { account, source } = this.#core.context;
+    const legacy = listLegacyLocks(deriveLockKey(account, id, 0), source.outputs.changeSpendKeys());
+    const locks = [...listLocks(account, id), ...legacy];
+    const outputs = await source.outputs.load(locks);
+    return locks.some((lock) => outputs.has(lock));
   }
 
   /**

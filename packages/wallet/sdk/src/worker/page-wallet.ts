@@ -59,7 +59,10 @@ export type FromWorker<T> = T extends Value
 
 /** The page's interface to an `OpenWallet` that runs in a worker. */
 export type PageWallet = FromWorker<
-  Omit<OpenWallet, "applyBlock" | "coverage" | "receivedOutputs" | typeof Symbol.asyncDispose>
+  Omit<
+    OpenWallet,
+    "applyBlock" | "coverage" | "hasSyncedLock" | "receivedOutputs" | typeof Symbol.asyncDispose
+  >
 > &
   AsyncDisposable & {
     /**

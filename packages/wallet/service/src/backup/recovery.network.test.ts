@@ -151,7 +151,7 @@ test("no API builds a payment that had failed in the backup until the doubt ends
     txPrivateKey: new Uint8Array(32).fill(7),
   };
   const payment = { senderMonitorId: monitorId, outlayList: [outlay] };
-  await client.sendPayment({ ...payment, tombstone });
+  const { txProposal } = await client.sendPayment({ ...payment, tombstone });
   await lost.advance(1);
   await eventually(async () =>
     expect(await Array.fromAsync(lost.engine.reads.transactionLogs({ status: "failed" }))).toHaveLength(2),
@@ -172,9 +172,9 @@ test("no API builds a payment that had failed in the backup until the doubt ends
   const unchanged = { id, status: "pending", outcome: "unknown", doubt };
   const { account_id } = request;
   expect(await service.pay(request)).toMatchObject(unchanged);
-  expect(await service.v2.call("build_transaction", request)).toMatchObject({
-    tx_proposal: { tombstone_block_index: `${tombstone}` },
-  });
+  const rejection = { code: "OutcomeUnknown", facts: { outcome: "unknown", transaction_log_id: id } };
+  expect((await service.v2.refusal("build_transaction", request)).data).toMatchObject(rejection);
+  expect((await service.v2.refusal("submit_transaction", { tx_proposal })).data).toMatchObject(rejection);
   expect(await service.v2.call("submit_transaction", { tx_proposal, account_id })).toMatchObject({
     transaction_log: unchanged,
   });
@@ -191,6 +191,9 @@ test("no API builds a payment that had failed in the backup until the doubt ends
   await expect(service.account.cancel("old", { authorize })).rejects.toMatchObject({
     data: { outcome: "unknown" },
   });
+  await expect(daemon.submitTx({ txProposal: txProposal! })).rejects.toThrow(
+    /build the payment again only if/,
+  );
   expect(network.proposed).toEqual([]);
   expect(await service.metrics.text()).toMatch(/^wallet_service_pending_payments\S* 0$/m);
 
@@ -232,6 +235,29 @@ test("only a key that the restored service generated fails at its own tombstone 
     status: "pending",
     doubt: { hadFailedInBackup: true },
   });
+});
+
+test("a key that the lost service paid is never unpaid, even after the doubt", async () => {
+  const lost = await open("lost");
+  await lost.backUp();
+  await lost.pay(lost.order("paid"));
+  await lost.close();
+  const service = await restore("restored", "backup", { transactionLifetime: 0n });
+  const readFacts = async (key: string) =>
+    (await service.v2.refusal("build_and_submit_transaction", { ...service.order(key), amount: "x" })).data
+      .facts;
+  expect(await readFacts("paid")).toMatchObject({ outcome: "unknown" });
+  expect(await readFacts("unused")).toMatchObject({ outcome: "unpaid" });
+});
+
+test("only a stored transaction lengthens the doubt", async () => {
+  const lost = await open("lost");
+  const tombstone_block = `${lost.account.nextBlockIndex + 20_000n}`;
+  await lost.v2.refusal("build_and_submit_transaction", { ...lost.order("large", 9000n), tombstone_block });
+  await lost.lose(lost.order("small"), 70n);
+  await lost.backUp();
+  await lost.close();
+  expect((await restore("restored")).engine.syncStatus.restoreBlocksRemaining).toBe(70n);
 });
 
 test("the doubt lasts as long as the longest lifetime that the store or the operator has stated", async () => {

@@ -319,6 +319,8 @@ export interface ServiceAccount extends AccountLists {
   /**
    * Builds and stores a transaction without submitting it. The status of its log is `signed`, or `built` if the
    * account has neither a spend key nor a hardware wallet.
+   *
+   * @throws SdkError `OutcomeUnknown` if the payment had failed in a restored backup and is in doubt.
    */
   build(order: ServiceOrder): Promise<BuiltTransaction>;
   /** Accepts the signed form of a transaction that this service built. @throws SdkError `ForeignAnswer` */
@@ -338,7 +340,8 @@ export interface ServiceAccount extends AccountLists {
   pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog>;
   /**
    * Cancels a payment, and resolves when a node has accepted the cancellation. The payment's log stays pending until the
-   * ledger contains one of the two. An unsent payment is discarded instead, and a finished one is left unchanged.
+   * ledger contains one of the two. An unsent payment is discarded instead, which also stops its calls in progress.
+   * A finished payment is left unchanged.
    *
    * @throws WalletServiceError `TransactionLogNotFound`, `ViewOnly`; SdkError `FeeTooHigh`, `InvalidPayment` if the
    * transaction has no lock, and any error from `pay`.

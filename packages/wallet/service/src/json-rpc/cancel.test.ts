@@ -8,7 +8,8 @@ import { eventually } from "../testing/eventually.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { formatAddress } from "./values/results.ts";
 
-const recipient_public_address = formatAddress(AccountKey.random().defaultSubaddress);
+const to = AccountKey.random().defaultSubaddress;
+const recipient_public_address = formatAddress(to);
 const amount = { value: "5", token_id: "0" };
 
 let ledger: MemoryLedger;
@@ -85,6 +86,36 @@ test("a payment that lands before its cancellation succeeds", async () => {
     outcome: "paid",
     fee_amount: { value: "0" },
   });
+});
+
+test("cancelling a payment that waits for change is free, and stops a call that has not reached the wallet", async () => {
+  await v2.call("build_and_submit_transaction", { ...order(), idempotency_key: "stuck" });
+  const waiting = v2.refusal("build_and_submit_transaction", order());
+  const dryRun = { ...named(), dry_run: true };
+  await eventually(() => v2.call("cancel_transaction", dryRun));
+  const free = { fee_amount: { value: "0" }, cancellation_log: null };
+  expect(await v2.call("cancel_transaction", dryRun)).toMatchObject(free);
+
+  const cancelling = payer.cancel("order 1");
+  const late = payer.pay({ idempotencyKey: "order 1", payees: [{ to, amount: { value: 5n, tokenId: 0n } }] });
+  await expect(late).rejects.toMatchObject({ data: { outcome: "unpaid" } });
+  expect(await cancelling).toMatchObject({ outcome: "unpaid", cancellation: undefined, fee: { value: 0n } });
+  expect((await waiting).data.facts).toMatchObject({ outcome: "unpaid" });
+  await land(0);
+  ledger.fate = "appended";
+  const { id } = (await v2.call("build_and_submit_transaction", order())).transaction_log;
+  await reaches(id, { status: "succeeded" });
+});
+
+test("a dry run rejects a payment that cannot be cancelled, and an unknown key is never unpaid", async () => {
+  expect((await v2.refusal("cancel_transaction", named())).data).toMatchObject({
+    code: "TransactionLogNotFound",
+    facts: { outcome: "unknown", uncertainty: "unrecorded" },
+  });
+  await v2.call("build_and_submit_transaction", order());
+  const { id } = (await v2.call("cancel_transaction", named())).cancellation_log;
+  const request = { account_id: payer.id, transaction_log_id: id, dry_run: true };
+  expect((await v2.refusal("cancel_transaction", request)).data.code).toBe("InvalidPayment");
 });
 
 const failNodes = () =>

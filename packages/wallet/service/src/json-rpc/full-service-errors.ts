@@ -1,5 +1,5 @@
 import type { CodedError, ErrorData } from "@mobilecoin-ts/runtime";
-import { wouldMislead } from "../engine/payments/unknown-outcome.ts";
+import { wouldMislead } from "../engine/payments/error-outcome.ts";
 
 /** An error in full-service's format. full-service clients match on these strings, so they are part of the API. */
 export interface FullServiceError {

@@ -3,7 +3,7 @@ import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { SendPaymentRequestSchema } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { wouldMislead } from "../engine/payments/unknown-outcome.ts";
+import { wouldMislead } from "../engine/payments/error-outcome.ts";
 
 /** Returns the error for an invalid request. `field` is the field's name in the API definition. */
 export function invalidArgument(field: string, reason?: string): ConnectError {

@@ -131,7 +131,7 @@ export class KeyEvidence {
    */
   #otherLegacyLocks(): readonly Uint8Array[] {
     if (!dependsOnKey(this.#payment.terms)) return [];
-    return listLegacyLocks(this.#keys, this.#ledger.owned.changeSpendKeys());
+    return listLegacyLocks(this.#keys.lockKey(0), this.#ledger.owned.changeSpendKeys());
   }
 
   async #hasLaterLock(generation: number): Promise<boolean> {

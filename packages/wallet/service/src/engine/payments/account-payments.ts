@@ -1,6 +1,5 @@
 import { addressesEqual, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import { CodedError } from "@mobilecoin-ts/runtime";
 import {
   type OpenWallet,
   type Payment,
@@ -20,8 +19,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { txSignRequestFile, txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { AccountListMethods, type ListSource } from "../../compat/sync-lists.ts";
-import type { Read } from "../../database/program.ts";
-import type { AccountContext, AccountWallet } from "../accounts/account-wallet.ts";
+import type { AccountWallet } from "../accounts/account-wallet.ts";
 import { walletOrderOf } from "../accounts/order-options.ts";
 import { txoIdOf } from "../accounts/txo-id.ts";
 import type {
@@ -44,9 +42,10 @@ import type { LogRecord } from "../views/log-record.ts";
 import type { OwnTxo } from "../views/own-txo.ts";
 import type { CallNotes } from "../views/payment-indexer.ts";
 import { builtOutputsOf, loggedInputOf, loggedOutputOf, nameLog, txOutsOf } from "../views/payment-view.ts";
-import { logNotFound, type Queries } from "../views/queries.ts";
-import { readCurrent } from "../views/reads.ts";
+import { logNotFound } from "../views/queries.ts";
 import { receivedTxo } from "../views/txo-views.ts";
+import { cancelPayment } from "./cancellation.ts";
+import { findFailedInBackup, hasPayees, requireNotFailedInBackup } from "./failed-in-backup.ts";
 import { findAttempt } from "./find-payment.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outflow.ts";
@@ -57,20 +56,14 @@ import {
   keyOfClaim,
   keyOfTransaction,
 } from "./payment-ids.ts";
+import { type LogsContext, PaymentLogs } from "./payment-logs.ts";
+import { type Call, SpendingCalls } from "./spending-calls.ts";
 import { requireSweepable, runSweep } from "./sweep.ts";
-import {
-  hasUnknownOutcome,
-  isUnsent,
-  toUnknownOutcome,
-  toUnpaidOutcome,
-  type Uncertainty,
-} from "./unknown-outcome.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
 const FUNDS_ERRORS: ReadonlySet<string> = new Set(["InsufficientFunds", "WouldNeedDefragmentation"]);
 
-export interface PaymentsContext extends AccountContext {
-  readonly queries: Queries;
+export interface PaymentsContext extends LogsContext {
   /** Queries the network's minimum fee. Returns undefined if the token is not accepted. */
   readonly readMinimumFee: (tokenId: bigint) => Promise<bigint | undefined>;
   /** Splits an account's outputs if its pool is short, so that the `next` payment remains possible. It never throws. */
@@ -81,14 +74,6 @@ export interface PaymentsContext extends AccountContext {
 
 /** A payment's idempotency key, the notes for its log, and the call to the wallet. */
 type Step = [idempotencyKey: string, notes: CallNotes, run: (wallet: OpenWallet) => Promise<Payment>];
-
-/** The payment of a spending call. */
-interface Call {
-  readonly idempotencyKey: string;
-  readonly isFirstRequest?: boolean | undefined;
-  /** Whether the call cancels the payment. Its error then describes the cancellation, and not the payment. */
-  readonly isCancellation?: boolean;
-}
 
 /** The base class of an account. It implements the payment methods of `ServiceAccount` with the SDK's wallet. */
 export abstract class AccountPayments extends AccountListMethods implements Spender {
@@ -101,12 +86,14 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   abstract readonly requiresSpendSubaddress: boolean;
   abstract readonly keyImageImports: number;
   readonly #context: PaymentsContext;
-  /** The spending calls in progress. */
-  readonly #calls = new Set<Call>();
+  readonly #logs: PaymentLogs;
+  readonly #calls: SpendingCalls;
 
   constructor(context: PaymentsContext) {
     super();
     this.#context = context;
+    this.#logs = new PaymentLogs(context, this);
+    this.#calls = new SpendingCalls(context, this, this.#logs);
   }
 
   abstract isTracked(index: bigint): boolean;
@@ -120,17 +107,19 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
     const call = identify(order);
     const { idempotencyKey, isFirstRequest } = call;
-    using _hold = this.#hold(idempotencyKey);
-    return await this.#spend(call, async () => {
-      const { payees, options } = await this.#walletOrder({ ...order, idempotencyKey });
-      const failed = await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees));
-      if (failed !== undefined) return this.describe(failed.id);
+    return this.#calls.run(call, async (stopped) => {
+      using _hold = this.#hold(idempotencyKey);
+      const isUnsigned = !canSign(this) || order.isUnsigned === true;
+      const { payees, options } = await this.#walletOrder({ ...order, idempotencyKey, isUnsigned });
+      requireNotFailedInBackup(
+        await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees)),
+      );
+      stopped.throwIfAborted();
       const notes = { comment: order.comment, isFirstRequest };
-      const building =
-        canSign(this) && !order.isUnsigned
-          ? this.#signed(idempotencyKey, notes, (wallet) => wallet.prepare(payees, options))
-          : this.#logged(idempotencyKey, notes, (wallet) => wallet.prepareUnsigned(payees, options));
-      const { id, status, tombstoneBlockIndex } = await building.catch((error: unknown) => {
+      const building = isUnsigned
+        ? this.#logged(idempotencyKey, notes, (wallet) => wallet.prepareUnsigned(payees, options))
+        : this.#signed(idempotencyKey, notes, (wallet) => wallet.prepare(payees, options));
+      const { id } = await building.catch((error: unknown) => {
         // A build takes no signal, so it aborts only if the account's wallet closes.
         if (!(error instanceof Error && error.name === "AbortError")) throw error;
         throw new WalletServiceError(
@@ -139,8 +128,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
           { cause: error },
         );
       });
-      if (status === "built") await this.#recordLifetime(tombstoneBlockIndex);
-      return this.describe(id);
+      return await this.describe(id);
     });
   }
 
@@ -150,16 +138,17 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   ): Promise<TransactionLog> {
     const call = identify(order);
     const { idempotencyKey, isFirstRequest } = call;
-    using _hold = this.#hold(idempotencyKey);
-    return await this.#spend(call, async () => {
+    return this.#calls.run(call, async (stopped) => {
+      using _hold = this.#hold(idempotencyKey);
       if (!canSign(this)) throw viewOnly();
       const { payees, options } = await this.#walletOrder({ ...order, idempotencyKey });
       const failed = await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees));
       if (failed !== undefined) return failed;
       const amounts = order.payees.map(({ amount }) => amount);
       if (order.inputs === undefined) await this.#context.refillPool(this.id, amounts);
-      return this.#signed(idempotencyKey, { comment, isFirstRequest }, (wallet) =>
-        wallet.pay(payees, { ...options, ...(signal && { signal }) }),
+      stopped.throwIfAborted();
+      return await this.#signed(idempotencyKey, { comment, isFirstRequest }, (wallet) =>
+        wallet.pay(payees, { ...options, signal: combineSignals(stopped, signal) }),
       );
     });
   }
@@ -167,8 +156,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   async sweep(order: SweepOrder, { signal }: Pick<SubmitOptions, "signal"> = {}): Promise<TransactionLog> {
     const call = identify(order);
     const { idempotencyKey, isFirstRequest } = call;
-    using _hold = this.#hold(idempotencyKey);
-    return await this.#spend(call, async () => {
+    return this.#calls.run(call, async (stopped) => {
+      using _hold = this.#hold(idempotencyKey);
       requireSweepable(this);
       await this.#walletOrder({ ...order, idempotencyKey, payees: [] });
       const failed = await this.#findFailedInBackup(idempotencyKey, ({ outputs }) =>
@@ -177,58 +166,20 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       if (failed !== undefined) return failed;
       using _pause = await this.#context.pausePool(this.id);
       return await this.#logged(idempotencyKey, { comment: order.comment, isFirstRequest }, (wallet) =>
-        runSweep(wallet, order, idempotencyKey, signal),
+        runSweep(wallet, order, idempotencyKey, combineSignals(stopped, signal)),
       );
     });
   }
 
-  /**
-   * Returns the log of a payment that had failed in a restored backup, while that failure is in doubt. Its request must
-   * not build anything, because the payee may have been paid in another way since.
-   *
-   * @throws SdkError `IdempotencyKeyReused` if `isRepeated` finds that the request has other terms.
-   */
-  async #findFailedInBackup(
-    idempotencyKey: string,
-    isRepeated: (log: TransactionLog) => boolean,
-  ): Promise<TransactionLog | undefined> {
-    const log = this.#context.horizon.restoreCount > 0n ? await this.#findLog(idempotencyKey) : undefined;
-    if (!log?.doubt?.hadFailedInBackup) return undefined;
-    if (isRepeated(log)) return log;
-    throw new SdkError(
-      "IdempotencyKeyReused",
-      "the idempotency key belongs to a payment with different payees or amounts; use a new key for each payment",
-      { data: { outcome: "unpaid" } },
-    );
+  #findFailedInBackup(idempotencyKey: string, isRepeated: (log: TransactionLog) => boolean) {
+    return findFailedInBackup(this.#context, this.#logs, idempotencyKey, isRepeated);
   }
 
   cancel(idempotencyKey: string, options: CancelOptions = {}): Promise<CancelResult> {
-    const call = { idempotencyKey, isCancellation: true };
-    return this.#spend(call, async () => {
-      const { wallet, payments } = this.opened;
-      const payment = (await wallet.payment(idempotencyKey)) ?? logNotFound(idempotencyKey);
-      const { tokenId, purpose, status } = payment;
-      const isOpen = payment.outcome === "unpaid" ? status.state !== "void" : status.state === "waiting";
-      // Discarding costs nothing, and is final unless a copy of the transaction may exist.
-      if (isOpen && purpose !== "adopted" && !options.isDryRun) await wallet.discard(idempotencyKey);
-      const hasFailed = async () =>
-        (await wallet.payment(idempotencyKey))?.status.state === "void" &&
-        !(await this.#findUncertainty(call));
-      const isNeeded = payment.outcome !== "paid" && !(await hasFailed());
-      if (isNeeded && !canSign(this))
-        throw new WalletServiceError(
-          "ViewOnly",
-          "a cancellation needs the spend key; wait until the payment is confirmed or expires",
-        );
-      if (isNeeded && !options.isDryRun) await this.#sendCancellation(payment, options);
-      const cancellationId = cancellationIdOf(idempotencyKey);
-      for (const key of [idempotencyKey, cancellationId]) await payments.reindex(key);
-      const [log, cancellation] = [await this.#findLog(idempotencyKey), await this.#findLog(cancellationId)];
-      const outcome = log?.outcome ?? ((await hasFailed()) ? "unpaid" : "unknown");
-      const charged = cancellation?.outcome === "unpaid" ? undefined : cancellation?.fee.value;
-      const minimum = isNeeded && options.isDryRun ? await this.#context.readMinimumFee(tokenId) : undefined;
-      return { log, outcome, cancellation, fee: { value: minimum ?? charged ?? 0n, tokenId } };
-    });
+    const { finality, readMinimumFee } = this.#context;
+    const send = canSign(this) ? (payment: Payment) => this.#sendCancellation(payment, options) : undefined;
+    const context = { account: this, calls: this.#calls, logs: this.#logs, finality, readMinimumFee, send };
+    return cancelPayment(context, idempotencyKey, options);
   }
 
   async #sendCancellation(
@@ -245,7 +196,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   async mayLand(idempotencyKey: string): Promise<boolean> {
-    return (await this.#findUncertainty({ idempotencyKey })) !== undefined;
+    return (await this.#calls.findUncertainty({ idempotencyKey })) !== undefined;
   }
 
   async syncFunds(order: ServiceOrder): Promise<void> {
@@ -259,10 +210,10 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   async submit(logId: string, options: SubmitOptions = {}): Promise<TransactionLog> {
     const { wallet } = this.opened;
-    const named = await this.#log(logId);
+    const named = await this.#logs.readById(logId);
     const found = options.tx && (await findAttempt(wallet, options.tx));
     // A registered transaction can have the same log id as a payment that was built later.
-    const log = (await this.#findLog(found?.payment.id ?? named.idempotencyKey)) ?? logNotFound(logId);
+    const log = (await this.#logs.find(found?.payment.id ?? named.idempotencyKey)) ?? logNotFound(logId);
     const { idempotencyKey } = log;
     const payment = found?.payment ?? (await wallet.payment(idempotencyKey));
     const isRelated = log.id === logId || idempotencyKey === named.idempotencyKey;
@@ -273,8 +224,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       );
     }
     // Another transaction may have created the same payee outputs, or may still create them.
-    const show = ({ id }: TransactionLog) => this.#read((queries) => queries.transactionLog(id));
-    return this.#spend({ idempotencyKey }, async () => {
+    const show = ({ id }: TransactionLog) => this.#logs.read((queries) => queries.transactionLog(id));
+    return this.#calls.run({ idempotencyKey }, async (stopped) => {
       let shown = await show(log);
       if (shown.doubt?.hadFailedInBackup) return shown;
       if (shown.status === "failed") {
@@ -293,7 +244,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
             "this log has no signed transaction; submit the signed transaction itself",
           );
         }
-        shown = await show(await this.#send(log, payment, attempt, options));
+        const signal = combineSignals(stopped, options.signal);
+        shown = await show(await this.#send(log, payment, attempt, { ...options, signal }));
       }
       if (shown.status === "succeeded" && options.tx && !(await this.#hasLanded(options.tx, shown)))
         throw superseded(shown);
@@ -322,7 +274,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   ): Promise<TransactionLog> {
     if (authorize !== undefined && status.state !== "underWay" && status.state !== "paid") {
       // All attempts of a payment pay the same amounts to the same payees.
-      const { payees } = await this.#read((queries) => queries.outflow(this.id, log.id));
+      const { payees } = await this.#logs.read((queries) => queries.outflow(this.id, log.id));
       await authorize({ payees, fee: attempt.fee });
     }
     let attemptId = attempt.id;
@@ -336,72 +288,18 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     );
   }
 
-  /** Runs a spending call, and adds its payment's outcome and idempotency key to any error. */
-  async #spend<T>(call: Call, task: () => Promise<T>): Promise<T> {
-    this.#calls.add(call);
-    try {
-      return await task();
-    } catch (error) {
-      // The error is still complete without the log's id.
-      const log = await this.#findLog(call.idempotencyKey).catch(() => undefined);
-      const failed = { ...call, ...(log && { id: log.id }) };
-      // These errors reject the request permanently, regardless of the outcome of the payment that has its key.
-      const isOtherRequest =
-        error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
-      if (isOtherRequest && !call.isCancellation && !hasUnknownOutcome(error))
-        throw toUnpaidOutcome(error, call);
-      // An unreadable journal does not show that nothing was sent.
-      const found = await this.#findUncertainty(call).catch(() => "unreadable" as const);
-      const uncertainty = found ?? (hasUnknownOutcome(error) ? "elsewhere" : undefined);
-      // The APIs report an unexpected error as such, with an unknown outcome.
-      if (isUnsent(uncertainty) && !(error instanceof CodedError)) throw error;
-      throw uncertainty ? toUnknownOutcome(error, failed, uncertainty) : toUnpaidOutcome(error, failed);
-    } finally {
-      this.#calls.delete(call);
-    }
-  }
-
-  /** Returns the reason why a call's payment may be in the ledger, now or later, or undefined if it is unpaid. */
-  async #findUncertainty(call: Call): Promise<Uncertainty | undefined> {
-    const { idempotencyKey, isFirstRequest } = call;
-    const { finality, horizon, queries } = this.#context;
-    // A concurrent call may send the payment after the journal has been read.
-    const isBusy = [...this.#calls].some(
-      (other) => other !== call && other.idempotencyKey === idempotencyKey,
-    );
-    const payment = await this.opened.wallet.payment(idempotencyKey);
-    if (payment?.isCancelled) return undefined;
-    const stored = payment && (await this.#read(({ logs }) => logs.findPayment(this.id, idempotencyKey)));
-    const log = stored?.entry?.value.log;
-    const payments = payment ? [payment] : [];
-    // Transactions that create the same payee outputs make the same payment.
-    for (const other of log ? await this.#findLogsOf(log.outputs) : []) {
-      if (other.status === "succeeded") return "sent";
-      const twin = await queries.account(other.accountId).opened.wallet.payment(other.idempotencyKey);
-      if (twin !== undefined) payments.push(twin);
-    }
-    const states = payments.filter(({ outcome }) => outcome !== "unpaid").map(({ status }) => status.state);
-    if (states.some((state) => !["prepared", "unsigned", "waiting"].includes(state))) return "sent";
-    if (states.length > 0) return states.includes("waiting") ? "elsewhere" : "exported";
-    const known = log ?? {
-      idempotencyKey,
-      restoresWhenGenerated: isFirstRequest ? horizon.restoreCount : undefined,
-    };
-    return isBusy || finality.mayHaveLostTransaction(this.opened, known) ? "elsewhere" : undefined;
-  }
-
   async claimGift(code: string, { subaddress = 0n }: ClaimOptions = {}): Promise<TransactionLog> {
     if (this.kind !== "full") throw viewOnly();
     const idempotencyKey = keyOfClaim(code);
     using _hold = this.#hold(idempotencyKey);
     await this.#track(subaddress);
-    return await this.#spend({ idempotencyKey }, () =>
+    return await this.#calls.run({ idempotencyKey }, () =>
       this.#logged(idempotencyKey, {}, (wallet) => wallet.gifts.claim(code, { subaddress })),
     );
   }
 
   async acceptSigned(logId: string, tx: Tx): Promise<TransactionLog> {
-    const { idempotencyKey } = await this.#log(logId);
+    const { idempotencyKey } = await this.#logs.readById(logId);
     const { wallet } = this.opened;
     const payment = await wallet.payment(idempotencyKey);
     // The signature may be for any of the payment's signing requests.
@@ -430,18 +328,20 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const { id: accountId, opened } = this;
     const idempotencyKey = keyOfTransaction(tx);
     const inputs = await this.#findInputs({ tx });
-    const { outflow, own } = await this.#read(() =>
+    const { outflow, own } = await this.#logs.read(() =>
       this.#readMovement(tx.prefix, inputs, payees, changeSubaddress),
     );
     await this.#requireNoConflict(tx, payees);
-    if (finished.origin === "service") await this.#requireNotFailedInBackup(payees);
+    // A new transaction can repeat the `tx_private_key` of an earlier payment.
+    for (const earlier of finished.origin === "service" ? await this.#logs.findByOutputs(payees) : [])
+      requireNotFailedInBackup(this.#context.queries.describeLog(earlier));
     await authorize?.(outflow);
     await this.#recordLifetime(tx.prefix.tombstoneBlock);
     // Transactions built with the same caller-supplied `tx_private_key` share an output key, but each transaction needs
     // its own log.
     const usualId = nameLog(payees.map(({ txOut }) => txOut));
     const isTaken =
-      usualId === undefined || (await this.#read(({ logs }) => logs.findById(usualId))) !== undefined;
+      usualId === undefined || (await this.#logs.read(({ logs }) => logs.findById(usualId))) !== undefined;
     const hash = bytesToHex(txHash(tx));
     const isOwn = (payee: Movement["payees"][number]) =>
       own.some(({ txOut }) => isSameOutput(txOut, payee.txOut));
@@ -468,14 +368,6 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     );
   }
 
-  /** Rejects a new transaction that repeats the `tx_private_key` of a payment for which `#findFailedInBackup` would match. */
-  async #requireNotFailedInBackup(payees: Movement["payees"]): Promise<void> {
-    for (const stored of await this.#findLogsOf(payees)) {
-      const log = this.#context.queries.describeLog(stored);
-      if (log.doubt?.hadFailedInBackup) throw failedInBackup(log);
-    }
-  }
-
   /**
    * Rejects a transaction that the journal lacks, although it shares an output with a payment that the wallet built. It
    * is a lost build of that payment, so a separate log could fail while the payment succeeds. If the two have the same
@@ -497,11 +389,11 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   async describe(logId: string): Promise<BuiltTransaction> {
-    const { idempotencyKey } = await this.#log(logId);
+    const { idempotencyKey } = await this.#logs.readById(logId);
     const { wallet, txos, owner, payments } = this.opened;
     const built = await payments.exportTransaction(idempotencyKey);
     const payment = await wallet.payment(idempotencyKey);
-    const log = (await this.#findLog(idempotencyKey)) ?? logNotFound(logId);
+    const log = (await this.#logs.find(idempotencyKey)) ?? logNotFound(logId);
     if (payment === undefined || built === undefined) {
       return { log, tx: undefined, unsigned: undefined, inputs: [], outputs: [], change: [] };
     }
@@ -539,7 +431,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       );
     }
     const inputs = new Map<string, Txo>();
-    for (const id of order.inputs ?? []) inputs.set(id, await this.#read((queries) => queries.txo({ id })));
+    for (const id of order.inputs ?? [])
+      inputs.set(id, await this.#logs.read((queries) => queries.txo({ id })));
     const { payees, options } = walletOrderOf(order, idempotencyKey, (id) => inputs.get(id)!.txOut.publicKey);
     const isOtherSubaddress = (txoId: string) => inputs.get(txoId)?.subaddressIndex !== spendSubaddress;
     const stray = spendSubaddress === undefined ? undefined : order.inputs?.find(isOtherSubaddress);
@@ -547,14 +440,19 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       throw new WalletServiceError("InvalidArgument", `input ${stray} does not belong to spend_subaddress`);
     }
     for (const index of [spendSubaddress, changeSubaddress]) await this.#track(index);
-    await this.#recordLifetime(order.tombstoneBlock);
-    return { payees, options: { ...options, ...this.#checkBuilds(authorize, changeSubaddress) } };
+    const hasOwnLifetime = order.tombstoneBlock !== undefined || order.isUnsigned === true;
+    const checks = this.#checkBuilds(authorize, changeSubaddress);
+    if (!hasOwnLifetime) return { payees, options: { ...options, ...checks } };
+    // The wallet calls this last before it signs and stores a transaction, so a rejected request records nothing.
+    const record = async (built: UnsignedPayment, outputs: readonly PaymentOutput[]): Promise<void> => {
+      await checks.authorize?.(built, outputs);
+      await this.#recordLifetime(built.unsigned.txPrefix.tombstoneBlock);
+    };
+    return { payees, options: { ...options, authorize: record } };
   }
 
-  /** Records the lifetime of a transaction that does not have the service's default lifetime. */
-  async #recordLifetime(tombstoneBlock: bigint | undefined): Promise<void> {
-    if (tombstoneBlock !== undefined)
-      await this.#context.horizon.recordLifetime(tombstoneBlock, this.opened.settledCount);
+  #recordLifetime(tombstoneBlock: bigint): Promise<void> {
+    return this.#context.horizon.recordLifetime(tombstoneBlock, this.opened.settledCount);
   }
 
   /** Returns the option with which the wallet has each transaction authorized before it is signed. */
@@ -568,7 +466,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       });
       const spent = await this.#findInputs(built);
       await authorize(
-        (await this.#read(() => this.#readMovement(txPrefix, spent, paid, changeSubaddress))).outflow,
+        (await this.#logs.read(() => this.#readMovement(txPrefix, spent, paid, changeSubaddress))).outflow,
       );
     };
     return { authorize: check };
@@ -595,7 +493,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   async #findInputs(built: { readonly tx: Tx } | UnsignedPayment): Promise<readonly OwnTxo[]> {
     // A failed write must fail the call, because an input that the tables lack would not count against limits.
     await this.#context.writer.flush();
-    return this.#read(() => this.opened.index.findInputs(built));
+    return this.#logs.read(() => this.opened.index.findInputs(built));
   }
 
   /** Starts tracking a subaddress if it is not tracked yet, so that a rescan also finds its outputs. */
@@ -606,23 +504,6 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   /** Hides a payment's failure during a call that may retry it. */
   #hold(idempotencyKey: string): Disposable {
     return this.#context.finality.hold({ accountId: this.id, idempotencyKey });
-  }
-
-  #read<T>(start: (queries: Queries) => Read<T>): Promise<T> {
-    return readCurrent(this.#context, () => start(this.#context.queries));
-  }
-
-  #log(logId: string): Promise<LogRecord> {
-    return this.#read((queries) => queries.ownLog(this.id, logId));
-  }
-
-  #findLog(idempotencyKey: string): Promise<TransactionLog | undefined> {
-    return this.#read((queries) => queries.findPaymentLog(this.id, idempotencyKey));
-  }
-
-  /** Returns the logs of all payments that create any of these outputs. */
-  #findLogsOf(outputs: readonly { readonly txOut: TxOut }[]): Promise<readonly LogRecord[]> {
-    return this.#read(({ logs }) => logs.findAll(outputs.map(({ txOut }) => bytesToHex(txOut.publicKey))));
   }
 
   /**
@@ -642,11 +523,11 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
         "an earlier request with this idempotency key is waiting for change and may still be sent; repeat that request to get its result",
       );
     }
-    const log = await this.#findLog(id);
+    const log = await this.#logs.find(id);
     if (log !== undefined) return log;
     // The journal outlives the logs of an account that was removed and imported again.
     await opened.payments.reindex(id);
-    return (await this.#findLog(id)) ?? logNotFound(id);
+    return (await this.#logs.find(id)) ?? logNotFound(id);
   }
 
   /** Works like `#logged`, for a step that signs. */
@@ -661,8 +542,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   async #withSigner<T>(idempotencyKey: string, task: () => Promise<T>): Promise<T> {
     if (!this.isManagedByHardwareWallet) return task();
     // Repeating a payment that was already built must work without the device.
-    const known = (await this.#read(({ logs }) => logs.findPayment(this.id, idempotencyKey)))?.entry?.value
-      .log;
+    const known = await this.#logs.findStored(idempotencyKey);
     if (known === undefined || known.status === "failed") await this.syncWithHardwareWallet();
     for (;;) {
       const imports = this.keyImageImports;
@@ -685,12 +565,6 @@ export function canSign(account: Pick<ServiceAccount, "kind" | "isManagedByHardw
   return account.kind === "full" || account.isManagedByHardwareWallet;
 }
 
-/** Returns the error for a request that cannot return the unchanged payment that had failed in a restored backup. */
-export function failedInBackup({ id, idempotencyKey, doubt }: TransactionLog): SdkError | WalletServiceError {
-  const message = `nothing was built, because this payment had failed in the restored backup and is in doubt until block ${doubt?.endBlockIndex}`;
-  return toUnknownOutcome(new SdkError("OutcomeUnknown", message), { id, idempotencyKey }, "elsewhere");
-}
-
 /** Returns the payment of an order. An order without an idempotency key starts a new one. */
 function identify({ idempotencyKey, isFirstRequest }: Partial<ServiceOrder>): Call {
   return idempotencyKey === undefined
@@ -698,20 +572,8 @@ function identify({ idempotencyKey, isFirstRequest }: Partial<ServiceOrder>): Ca
     : { idempotencyKey, isFirstRequest };
 }
 
-/** Returns whether a log pays exactly these payees, in any order. */
-function hasPayees({ outputs }: TransactionLog, payees: ServiceOrder["payees"]): boolean {
-  const unmatched = [...outputs];
-  for (const { to, amount } of payees) {
-    const index = unmatched.findIndex(
-      (output) =>
-        addressesEqual(output.recipient, to) &&
-        output.amount.value === amount.value &&
-        output.amount.tokenId === amount.tokenId,
-    );
-    if (index < 0) return false;
-    unmatched.splice(index, 1);
-  }
-  return unmatched.length === 0;
+function combineSignals(stopped: AbortSignal, signal: AbortSignal | undefined): AbortSignal {
+  return signal === undefined ? stopped : AbortSignal.any([stopped, signal]);
 }
 
 function superseded({ id, status }: TransactionLog): WalletServiceError {

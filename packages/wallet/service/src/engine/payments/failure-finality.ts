@@ -59,7 +59,7 @@ export class FailureFinality {
       status: "pending",
       outcome: "unknown",
       isFailureHidden: true,
-      ...(end !== undefined && { doubt: { hadFailedInBackup, endBlockIndex: end + 0n } }),
+      ...(end !== undefined && { doubt: { hadFailedInBackup, endBlockIndex: end } }),
     };
   }
 
@@ -117,7 +117,8 @@ export class FailureFinality {
     return ![...this.#holds].some((hold) => covers(hold, log));
   }
 
-  #findDoubtEnd({ settledCount, blockCount }: Account, payment: KnownPayment): BlockCount | undefined {
+  /** Returns the horizon, which is both a block count and the index of the first block after the doubt. */
+  #findDoubtEnd({ settledCount, blockCount }: Account, payment: KnownPayment): bigint | undefined {
     return this.#horizon.findEnd(settledCount ?? blockCount, payment);
   }
 }

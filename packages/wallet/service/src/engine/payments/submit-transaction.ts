@@ -4,7 +4,8 @@ import { SdkError } from "@mobilecoin-ts/sdk";
 import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
 import type { FinishedTransaction, TransactionLog, WalletEngine } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { toUnknownOutcome } from "./unknown-outcome.ts";
+import { toUnknownOutcome } from "./error-outcome.ts";
+import { requireNotFailedInBackup } from "./failed-in-backup.ts";
 
 export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
   /**
@@ -14,6 +15,8 @@ export interface Submission extends Pick<FinishedTransaction, "tx" | "payees"> {
   /** The expected idempotency key. If set, the transaction must have been built with this key. */
   readonly idempotencyKey?: string | undefined;
   readonly comment?: string | undefined;
+  /** Whether the client receives the log. If it does not, a payment that had failed in a restored backup is an error. */
+  readonly isLogShown?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -31,7 +34,7 @@ const ALREADY_LANDED: ReadonlySet<string> = new Set([
  * another transaction instead. If the transaction does not belong to any of the accounts, it is relayed to a node without
  * being tracked, and the result is undefined.
  *
- * @throws WalletServiceError `InvalidArgument`, and any error from `ServiceAccount.submit`.
+ * @throws WalletServiceError `InvalidArgument`, SdkError `OutcomeUnknown`, and any error from `ServiceAccount.submit`.
  */
 export async function submitTransaction(
   engine: WalletEngine,
@@ -64,7 +67,10 @@ export async function submitTransaction(
   const log = known ?? (await account.register({ tx, payees, origin: "caller" }));
   // The transaction has a log now, and `submit` must see whether that log has failed.
   hold[Symbol.dispose]();
-  return account.submit(log.id, { tx, ...(comment !== undefined && { comment }), ...(signal && { signal }) });
+  const options = { ...(comment !== undefined && { comment }), ...(signal && { signal }) };
+  const submitted = await account.submit(log.id, { tx, ...options });
+  if (!submission.isLogShown) requireNotFailedInBackup(submitted);
+  return submitted;
 }
 
 function createsOutputs({ prefix }: Tx, { outputs }: TransactionLog): boolean {

@@ -1,6 +1,5 @@
 import { accountIdOf } from "../../engine/accounts/txo-id.ts";
 import { WalletServiceError } from "../../engine/error.ts";
-import { failedInBackup } from "../../engine/payments/account-payments.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { unsignedTxProposalModel } from "../models/tx-proposal.ts";
@@ -22,7 +21,6 @@ async function buildUnsigned({ account, order }: AccountOrder) {
   const built = await account.build({ ...order, isUnsigned: true });
   const { unsigned } = built;
   if (unsigned === undefined) {
-    if (built.log.doubt?.hadFailedInBackup) throw failedInBackup(built.log);
     throw new RpcError(
       "InvalidParams",
       "this payment is already signed: call get_transaction_log to see its status",

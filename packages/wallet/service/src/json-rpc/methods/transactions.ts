@@ -1,6 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { TransactionLog, WalletEngine } from "../../engine/engine.ts";
-import { canSign, failedInBackup } from "../../engine/payments/account-payments.ts";
+import { canSign } from "../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
 import { RpcError } from "../error.ts";
 import { VIEW_ONLY } from "../full-service-errors.ts";
@@ -53,7 +53,6 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
   if (!canSign(account)) throw viewOnly();
   const built = await account.build(order);
   if (built.tx !== undefined) return { ...built, tx: built.tx };
-  if (built.log.doubt?.hadFailedInBackup) throw failedInBackup(built.log);
   throw new RpcError(
     "InvalidParams",
     `this idempotency_key has already been paid, and its transaction is not stored here; see transaction log ${built.log.id}`,
@@ -155,6 +154,7 @@ async function submit(
       return txOut && recipient && amount ? [{ txOut, recipient, amount, confirmationNumber }] : [];
     },
   );
-  const log = await submitTransaction(engine, { ...options, tx, payees });
-  return options.accountId === undefined ? undefined : log;
+  const isLogShown = options.accountId !== undefined;
+  const log = await submitTransaction(engine, { ...options, tx, payees, isLogShown });
+  return isLogShown ? log : undefined;
 }

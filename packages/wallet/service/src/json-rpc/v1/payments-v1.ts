@@ -143,9 +143,10 @@ export const paymentMethodsV1 = [
     },
     result: { transactionLog: nullable(transactionLogV1Model) },
     async run({ engine }, { txProposal, ...options }) {
-      const log = await submitTransaction(engine, { ...txProposal, ...options });
+      const isLogShown = options.accountId !== undefined;
+      const log = await submitTransaction(engine, { ...txProposal, ...options, isLogShown });
       return {
-        transactionLog: log && options.accountId !== undefined ? await submittedLog(engine, log) : undefined,
+        transactionLog: log && isLogShown ? await submittedLog(engine, log) : undefined,
       };
     },
   }),

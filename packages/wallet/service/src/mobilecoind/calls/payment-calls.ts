@@ -11,8 +11,8 @@ import type {
   WalletEngine,
 } from "../../engine/engine.ts";
 import { WalletServiceError } from "../../engine/error.ts";
+import { toUnknownOutcome } from "../../engine/payments/error-outcome.ts";
 import { submitTransaction } from "../../engine/payments/submit-transaction.ts";
-import { toUnknownOutcome } from "../../engine/payments/unknown-outcome.ts";
 import { buildFromSome } from "../building/build-proposal.ts";
 import { networkTerms } from "../building/network-terms.ts";
 import type { Daemon, OpenDaemon } from "../daemon.ts";

@@ -16,6 +16,8 @@ const WARNINGS = {
   sent: "A transaction was already sent and may be in the ledger, now or later",
   exported: "A client or a signer has a transaction of this payment and can still submit it",
   elsewhere: "Another request, which is in progress or was lost in a restore, may make this payment",
+  unrecorded:
+    "This service has no transaction of the payment, but another service may have paid or cancelled it",
   unreadable: "The service cannot read whether this payment was sent",
 };
 
@@ -36,11 +38,14 @@ const FINAL_CODES: ReadonlySet<string> = new Set([
  * Returns the error to report for a call whose payment may be made nevertheless. The error keeps its code, if it has
  * one. Its message warns of that, and `data.outcome` is `unknown`. That is also so if the payment is known to be paid,
  * because clients treat every other error as a payment that was not made.
+ *
+ * @param advice What the caller should do instead of paying again. The default is to check the log or retry.
  */
 export function toUnknownOutcome(
   cause: unknown,
   call: FailedCall = {},
   uncertainty: Uncertainty = "sent",
+  advice?: string,
 ): SdkError | WalletServiceError {
   const { id, idempotencyKey = "" } = call;
   const retryKey = findRetryKey(call);
@@ -53,7 +58,7 @@ export function toUnknownOutcome(
   ];
   const known: CodedError<string> | undefined = cause instanceof CodedError ? cause : undefined;
   const problem = known?.message ?? "the call was interrupted";
-  const message = `${problem}. ${WARNINGS[uncertainty]}, so do not send a new payment: ${remedies.join(", or ")}`;
+  const message = `${problem}. ${WARNINGS[uncertainty]}, so do not send a new payment: ${advice ?? remedies.join(", or ")}`;
   const data: ErrorData = {
     ...listFacts(known?.data ?? {}, id, retryKey),
     ...(uncertainty === "sent" && known?.data.taken !== undefined && { taken: "unknown" }),
@@ -96,7 +101,7 @@ export function wouldMislead({ code, data }: CodedError<string>): boolean {
 
 /** Returns whether an outcome is unknown although this service has sent nothing. */
 export function isUnsent(uncertainty: unknown): boolean {
-  return uncertainty === "exported" || uncertainty === "elsewhere";
+  return uncertainty === "exported" || uncertainty === "elsewhere" || uncertainty === "unrecorded";
 }
 
 /** Returns a payment's key if a request may specify it. */

@@ -1,0 +1,61 @@
+/**
+ * A payment that had failed in a restored backup may have been refunded or paid in another way since. While its failure
+ * is in doubt, no request builds or sends it. A call returns the unchanged log if it can show the log's `doubt`, and
+ * otherwise throws.
+ */
+import { addressesEqual } from "@mobilecoin-ts/account";
+import { SdkError } from "@mobilecoin-ts/sdk";
+import type { ServiceOrder, TransactionLog } from "../engine.ts";
+import { toUnknownOutcome } from "./error-outcome.ts";
+import type { LogsContext, PaymentLogs } from "./payment-logs.ts";
+
+/**
+ * Returns the log of a key's payment if it had failed in the backup and is in doubt.
+ *
+ * @throws SdkError `IdempotencyKeyReused` if `isRepeated` finds that the request has other terms.
+ */
+export async function findFailedInBackup(
+  { horizon }: LogsContext,
+  logs: PaymentLogs,
+  idempotencyKey: string,
+  isRepeated: (log: TransactionLog) => boolean,
+): Promise<TransactionLog | undefined> {
+  const log = horizon.restoreCount > 0n ? await logs.find(idempotencyKey) : undefined;
+  if (!log?.doubt?.hadFailedInBackup) return undefined;
+  if (isRepeated(log)) return log;
+  throw new SdkError(
+    "IdempotencyKeyReused",
+    "the idempotency key belongs to a payment with different payees or amounts; use a new key for each payment",
+    { data: { outcome: "unpaid" } },
+  );
+}
+
+/** Checks a log for a call whose result cannot show `doubt`. @throws SdkError `OutcomeUnknown` */
+export function requireNotFailedInBackup(log: TransactionLog | undefined): void {
+  if (!log?.doubt?.hadFailedInBackup) return;
+  const { id, idempotencyKey, doubt } = log;
+  const problem = `nothing was built or sent, because this payment had failed in the restored backup and is in doubt until block ${doubt.endBlockIndex}`;
+  const advice = `wait until transaction log ${id} is final, and build the payment again only if it has failed and you still owe it`;
+  throw toUnknownOutcome(
+    new SdkError("OutcomeUnknown", problem),
+    { id, idempotencyKey },
+    "elsewhere",
+    advice,
+  );
+}
+
+/** Returns whether a log pays exactly these payees, in any order. */
+export function hasPayees({ outputs }: TransactionLog, payees: ServiceOrder["payees"]): boolean {
+  const unmatched = [...outputs];
+  for (const { to, amount } of payees) {
+    const index = unmatched.findIndex(
+      (output) =>
+        addressesEqual(output.recipient, to) &&
+        output.amount.value === amount.value &&
+        output.amount.tokenId === amount.tokenId,
+    );
+    if (index < 0) return false;
+    unmatched.splice(index, 1);
+  }
+  return unmatched.length === 0;
+}

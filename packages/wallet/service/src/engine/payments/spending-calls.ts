@@ -1,0 +1,157 @@
+/**
+ * Tracks an account's spending calls, and decides the outcome that their errors report. An error says `unpaid` only if
+ * the journal, the calls in progress and a restore all leave no way for the payment to be in the ledger.
+ */
+import { CodedError } from "@mobilecoin-ts/runtime";
+import { SdkError } from "@mobilecoin-ts/sdk";
+import {
+  hasUnknownOutcome,
+  isUnsent,
+  toUnknownOutcome,
+  toUnpaidOutcome,
+  type Uncertainty,
+} from "./error-outcome.ts";
+import type { LogsContext, PayingAccount, PaymentLogs } from "./payment-logs.ts";
+
+/** The payment of a spending call. */
+export interface Call {
+  readonly idempotencyKey: string;
+  readonly isFirstRequest?: boolean | undefined;
+  /** Whether the call cancels the payment. Its error then describes the cancellation, and not the payment. */
+  readonly isCancellation?: boolean;
+}
+
+/** A call that may still send its payment. */
+interface RunningCall {
+  readonly idempotencyKey: string;
+  readonly controller: AbortController;
+  readonly ended: Promise<void>;
+}
+
+/** An order that no call may send a payment until `lifted` resolves. */
+interface Stop {
+  readonly idempotencyKey: string;
+  readonly lifted: Promise<void>;
+}
+
+export class SpendingCalls {
+  readonly #context: LogsContext;
+  readonly #account: PayingAccount;
+  readonly #logs: PaymentLogs;
+  readonly #running = new Set<RunningCall>();
+  readonly #stops = new Set<Stop>();
+
+  constructor(context: LogsContext, account: PayingAccount, logs: PaymentLogs) {
+    this.#context = context;
+    this.#account = account;
+    this.#logs = logs;
+  }
+
+  /**
+   * Runs a spending call, and adds its payment's outcome and idempotency key to any error.
+   *
+   * @param task Receives a signal that aborts if `stop` is called for the payment.
+   */
+  async run<T>(call: Call, task: (stopped: AbortSignal) => Promise<T>): Promise<T> {
+    try {
+      return await this.#track(call, task);
+    } catch (error) {
+      // The cancellation that stopped this call is still deciding the outcome.
+      for (const { lifted } of filterByKey(this.#stops, call.idempotencyKey)) await lifted;
+      throw await this.#addOutcome(error, call);
+    }
+  }
+
+  /** Stops a payment's calls, and resolves when they have ended. New calls are rejected until the result is disposed. */
+  async stop(idempotencyKey: string): Promise<Disposable> {
+    const { promise: lifted, resolve: lift } = Promise.withResolvers<void>();
+    const stop = { idempotencyKey, lifted };
+    this.#stops.add(stop);
+    const calls = filterByKey(this.#running, idempotencyKey);
+    for (const { controller } of calls) controller.abort(stoppedByCancellation());
+    for (const { ended } of calls) await ended;
+    return {
+      [Symbol.dispose]: () => {
+        this.#stops.delete(stop);
+        lift();
+      },
+    };
+  }
+
+  /** Returns the reason why a call's payment may be in the ledger, now or later, or undefined if it is unpaid. */
+  async findUncertainty(call: Call): Promise<Uncertainty | undefined> {
+    const { idempotencyKey, isFirstRequest } = call;
+    const { finality, horizon, queries } = this.#context;
+    const { opened } = this.#account;
+    // A concurrent call may send the payment after the journal has been read.
+    const isBusy = filterByKey(this.#running, idempotencyKey).length > 0;
+    const payment = await opened.wallet.payment(idempotencyKey);
+    if (payment === undefined && call.isCancellation) return "unrecorded";
+    if (payment?.isCancelled) return undefined;
+    const log = payment && (await this.#logs.findStored(idempotencyKey));
+    const payments = payment ? [payment] : [];
+    // Transactions that create the same payee outputs make the same payment.
+    for (const other of log ? await this.#logs.findByOutputs(log.outputs) : []) {
+      if (other.status === "succeeded") return "sent";
+      const twin = await queries.account(other.accountId).opened.wallet.payment(other.idempotencyKey);
+      if (twin !== undefined) payments.push(twin);
+    }
+    const states = payments.filter(({ outcome }) => outcome !== "unpaid").map(({ status }) => status.state);
+    if (states.some((state) => !["prepared", "unsigned", "waiting"].includes(state))) return "sent";
+    if (states.length > 0) return states.includes("waiting") ? "elsewhere" : "exported";
+    const known = log ?? {
+      idempotencyKey,
+      restoresWhenGenerated: isFirstRequest ? horizon.restoreCount : undefined,
+    };
+    if (isBusy || finality.mayHaveLostTransaction(opened, known)) return "elsewhere";
+    // The horizon shows only that nothing more can land, and a sync checks only the payments that have a log.
+    const mayHaveLanded = log === undefined && !isFirstRequest && horizon.restoreCount > 0n;
+    return mayHaveLanded && (await opened.wallet.hasSyncedLock(idempotencyKey)) ? "unrecorded" : undefined;
+  }
+
+  async #track<T>(
+    { idempotencyKey, isCancellation }: Call,
+    task: (stopped: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    const controller = new AbortController();
+    // A cancellation never sends the payment.
+    if (isCancellation) return task(controller.signal);
+    if (filterByKey(this.#stops, idempotencyKey).length > 0) throw stoppedByCancellation();
+    const { promise: ended, resolve: end } = Promise.withResolvers<void>();
+    const running = { idempotencyKey, controller, ended };
+    this.#running.add(running);
+    try {
+      return await task(controller.signal);
+    } finally {
+      this.#running.delete(running);
+      end();
+    }
+  }
+
+  async #addOutcome(error: unknown, call: Call): Promise<unknown> {
+    // Such an error has its outcome and its advice already.
+    if (error instanceof CodedError && error.data.uncertainty !== undefined) return error;
+    // The error is still complete without the log's id.
+    const log = await this.#logs.find(call.idempotencyKey).catch(() => undefined);
+    const failed = { ...call, ...(log && { id: log.id }) };
+    // These errors reject the request permanently, regardless of the outcome of the payment that has its key.
+    const isOtherRequest =
+      error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
+    if (isOtherRequest && !call.isCancellation && !hasUnknownOutcome(error))
+      return toUnpaidOutcome(error, call);
+    // An unreadable journal does not show that nothing was sent.
+    const found = await this.findUncertainty(call).catch(() => "unreadable" as const);
+    const uncertainty = found ?? (hasUnknownOutcome(error) ? "elsewhere" : undefined);
+    // The APIs report an unexpected error as such, with an unknown outcome.
+    if (isUnsent(uncertainty) && !(error instanceof CodedError)) return error;
+    return uncertainty ? toUnknownOutcome(error, failed, uncertainty) : toUnpaidOutcome(error, failed);
+  }
+}
+
+function filterByKey<T extends Call>(entries: Iterable<T>, key: string): readonly T[] {
+  return [...entries].filter(({ idempotencyKey }) => idempotencyKey === key);
+}
+
+function stoppedByCancellation(): SdkError {
+  return new SdkError("UnknownPayment", "the call was stopped by a request to cancel its payment");
+}
