@@ -67,8 +67,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   mutation(
     "sweep-recomputes-amount",
     "wrongSweep",
-    [SWEEP, "if (bytes === undefined) {", "if (true) {"],
-    [SWEEP, "(current) => current ?? own", "() => own"],
+    [SWEEP, "if (stored === undefined) {", "if (true) {"],
+    ["../../sdk/src/payments/sweep-records.ts", "(current) => current ?? own", "() => own"],
   ),
 
   // An API key is checked when a call arrives, but not when its withdrawal has finished waiting for change.
