@@ -1,8 +1,10 @@
+import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { readLedger } from "../../../testkit/bookkeeper/read-ledger.ts";
 import { ApiError, attempt } from "../world/api-client.ts";
 import { COLD, SHOP, UNIT } from "../world/parties.ts";
 import type { Sweep } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
-import { deposit } from "./depositors.ts";
+import { deposit, outputTo } from "./depositors.ts";
 
 /** The number of deposits before a sweep. With the reserve, they need two merges. */
 const SALES = 32;
@@ -21,32 +23,37 @@ export class Sweeper {
   /**
    * Makes one sweep, unless the previous one is still running.
    *
-   * @param onMerging Called when the merges have started and another deposit has arrived, or if there is no sweep.
+   * @param onMerging Called when the first merge has landed and another deposit is on its way, or if there is no merge.
    */
   async sweep(onMerging: () => void): Promise<void> {
     if (this.#isBusy) return onMerging();
     this.#isBusy = true;
     const world = this.#world;
-    const { clock, records, service } = world;
-    for (let i = 0; i < SALES; i++) deposit(world, TILL, { value: 30n * UNIT + BigInt(i), tokenId: 0n });
+    const { clock, network, records, service } = world;
+    const keyImages = this.#depositSales();
     await clock.sleep(2_500);
     const sweep: Sweep = {
       key: `sweep ${records.sweeps.length + 1}`,
       reserve: RESERVE,
-      firstBlock: Number(world.network.ledger.blockCount),
+      firstBlock: Number(network.ledger.blockCount),
       approved: [],
     };
     records.sweeps.push(sweep);
     const { restores, crashedAt } = service;
     const depositLate = async () => {
-      await clock.sleep(500);
+      while (
+        sweep.result === undefined &&
+        keyImages.every((one) => network.ledger.blockOfKeyImage(one) === undefined)
+      )
+        await clock.sleep(100);
       deposit(world, TILL, { value: 700n * UNIT, tokenId: 0n });
       onMerging();
     };
-    const amount = await this.#repeatUntilPaid(sweep, (quoted) => {
-      if (sweep.approved.push(quoted) === 1) void depositLate();
-    });
-    sweep.result = { amount, isAmountFixed: service.restores === restores };
+    const pay = async () => {
+      const amount = await this.#repeatUntilPaid(sweep, (quoted) => sweep.approved.push(quoted));
+      sweep.result = { amount, isAmountFixed: service.restores === restores };
+    };
+    await Promise.all([pay(), depositLate()]);
     world.count("sweeps");
     if (service.crashedAt !== crashedAt) world.count("interruptedSweeps");
     this.#isBusy = false;
@@ -56,6 +63,19 @@ export class Sweeper {
   async replay(): Promise<void> {
     const sweep = this.#world.records.sweeps.at(-1);
     if (sweep !== undefined) await this.#repeatUntilPaid(sweep, () => {});
+  }
+
+  /** Deposits the outputs that a sweep will merge, and returns their key images. */
+  #depositSales(): Uint8Array[] {
+    const { network } = this.#world;
+    const address = this.#world.address(SHOP, TILL.subaddress);
+    const outputs = Array.from({ length: SALES }, (_, i) =>
+      outputTo(address, { value: 30n * UNIT + BigInt(i), tokenId: 0n }, "sender", network.hintFor(address)),
+    );
+    network.receive(outputs);
+    return readLedger([[{ outputs, keyImages: [] }]], [{ key: SHOP.key, subaddresses: 1 }]).flatMap((entry) =>
+      entry.outputs.map(({ keyImage }) => hexToBytes(keyImage)),
+    );
   }
 
   /** Returns the amount that the key has paid, or undefined if only a lost store knew it. */
