@@ -1,6 +1,5 @@
 /** The scenarios. Each one combines a few faults, because the number of states is the product of all possibilities. */
 import type { Request } from "./requests.ts";
-import type { RESPONSES } from "./submission.ts";
 import type { Command } from "./world.ts";
 
 /** Something that can happen at any point of a scenario. */
@@ -37,6 +36,14 @@ export type Feature =
   /** A holder of the view key copies a transaction's lock. */
   | "viewKeyHolder";
 
+export type NodeResponse =
+  | "accepted"
+  | "unreached"
+  | "lost"
+  | "rejected"
+  | "rejected for now"
+  | "output exists";
+
 export interface Scenario {
   readonly name: string;
   /** The script of each process, grouped by device. The processes of a device share its store. */
@@ -45,7 +52,7 @@ export interface Scenario {
   readonly transactions: number;
   /** The number of blocks that `spentInputs`, `observer` and `viewKeyHolder` can add together. Defaults to 1. */
   readonly conflicts?: number;
-  readonly responses: readonly (keyof typeof RESPONSES)[];
+  readonly responses: readonly NodeResponse[];
   readonly features: readonly Feature[];
   /** Text that some step must log. It shows that the scenario reaches the states that it was written for. */
   readonly reaches: readonly string[];

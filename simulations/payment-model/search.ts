@@ -3,7 +3,7 @@
 /** Selects one of several possibilities. The search repeats the transition with each of the others. */
 export type Choose = <Option>(options: readonly Option[]) => Option;
 
-export interface Transition<State> {
+interface Transition<State> {
   readonly state: State;
   /** What happened, as readable lines. */
   readonly log: readonly string[];

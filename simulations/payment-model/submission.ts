@@ -16,6 +16,7 @@ import {
   type SubmissionTask,
 } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
 import { distrustIfInherited, planDraft, storeDraft } from "./drafter.ts";
+import type { NodeResponse } from "./scenarios.ts";
 import { expectSdkError, type Step, UNAVAILABLE } from "./step.ts";
 import type { Submission, World } from "./world.ts";
 
@@ -23,14 +24,14 @@ import type { Submission, World } from "./world.ts";
 type Progress = SubmissionEvent | Pick<Submission, "write">;
 
 /** The responses of a node. Unless the node was not reached, the transaction may land or not, whatever the node says. */
-export const RESPONSES = {
+const RESPONSES = {
   accepted: { kind: "accepted" },
   unreached: { kind: "unreached", error: UNAVAILABLE },
   lost: { kind: "lost", error: UNAVAILABLE },
   rejected: { kind: "rejected", result: "TxFeeError", message: "TxFeeError" },
   "rejected for now": { kind: "rejected", result: "FeeMapDigestMismatch", message: "FeeMapDigestMismatch" },
   "output exists": { kind: "outputExists" },
-} satisfies Record<string, Response>;
+} satisfies Record<NodeResponse, Response>;
 
 /** Creates a payment's submission unless one is running, like `Tracker.submission`. */
 export function openSubmission(step: Step, id: string, task: SubmissionTask): void {
