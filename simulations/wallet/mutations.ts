@@ -298,6 +298,11 @@ export const MUTATIONS: readonly WalletMutation[] = [
         find: 'return state.kind === "waiting" && state.ticket === ticket;',
         replace: 'return state.kind === "void" || (state.kind === "waiting" && state.ticket === ticket);',
       },
+      {
+        file: `${SDK}/payments/journal/state.ts`,
+        find: "return discards > (call.discardsAtStart ?? discards);",
+        replace: "return false;",
+      },
     ],
   },
   {
