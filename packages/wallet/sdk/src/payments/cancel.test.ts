@@ -92,7 +92,9 @@ test("a cancellation over Fog has the usual two outputs, and keeps funds on the 
   network.fates.push("rejected");
   await using wallet = await openWallet({ account, network: network.fog });
   const idempotencyKey = createIdempotencyKey();
-  await expect(wallet.pay(invoice, { idempotencyKey, from: 5n })).rejects.toMatchObject({ code: "Rejected" });
+  await expect(wallet.pay(invoice, { idempotencyKey, from: 5n, changeTo: 0n })).rejects.toMatchObject({
+    code: "Rejected",
+  });
   expect(await wallet.cancel(idempotencyKey, polling)).toMatchObject(cancelled);
   expect(network.proposed.at(-1)?.prefix.outputs).toHaveLength(2);
   const bySubaddress = (await wallet.sync()).balancesBySubaddress();

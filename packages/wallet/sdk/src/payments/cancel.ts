@@ -110,25 +110,36 @@ export function requireSent(record: PaymentRecord): void {
     );
 }
 
-/**
- * Returns the intent that cancels a payment. If the payment named a subaddress for its change, the cancellation's change
- * goes there too, and it spends only from there or from where the payment spent. No other subaddress loses funds.
- */
-async function createCancellation(
-  { account, source }: PaymentContext,
-  record: PaymentRecord,
-): Promise<Intent> {
-  const { id, terms, allAttempts } = record;
-  const { changeSubaddress } = terms;
-  const { keyImages = [], inputs = [] } = allAttempts.at(-1) ?? {};
-  const outputs = await source.outputs.load([...keyImages, ...inputs]);
-  const spent = [...keyImages.map((key) => outputs.find(key)), ...inputs.map((key) => outputs.received(key))];
-  const sources = new Set([changeSubaddress, ...spent.map((output) => output?.subaddressIndex)]);
+/** Returns the intent that cancels a payment. */
+async function createCancellation(core: PaymentContext, record: PaymentRecord): Promise<Intent> {
+  const { account } = core;
+  const { id, terms } = record;
+  const from = await choosePayingSubaddress(core, record);
   return {
     id: cancellationIdOf(id),
     cancels: id,
-    terms: { ...cancellationTermsOf(account, terms.tokenId), changeSubaddress },
-    isSelectable: ({ subaddressIndex }) => changeSubaddress === undefined || sources.has(subaddressIndex),
-    memoBuilder: () => withChangeIndex(historyMemos(account), changeSubaddress),
+    terms: { ...cancellationTermsOf(account, terms.tokenId), changeSubaddress: from },
+    isSelectable: ({ subaddressIndex }) => from === undefined || subaddressIndex === from,
+    memoBuilder: () => withChangeIndex(historyMemos(account), from),
   };
+}
+
+/**
+ * Returns the subaddress that pays a cancellation's fee and receives its change, so that no funds move between
+ * subaddresses. It is one that the payment spent from or sent its change to, or undefined if the payment named none.
+ */
+async function choosePayingSubaddress(
+  { source }: PaymentContext,
+  { terms: { changeSubaddress, tokenId }, allAttempts }: PaymentRecord,
+): Promise<bigint | undefined> {
+  if (changeSubaddress === undefined) return undefined;
+  const { keyImages = [], inputs = [] } = allAttempts.at(-1) ?? {};
+  const outputs = await source.outputs.load([...keyImages, ...inputs]);
+  const spent = [...keyImages.map((key) => outputs.find(key)), ...inputs.map((key) => outputs.received(key))];
+  const used = new Set(spent.map((output) => output?.subaddressIndex));
+  const [largest] = outputs
+    .spendable(tokenId)
+    .filter(({ subaddressIndex }) => used.has(subaddressIndex))
+    .sort((a, b) => Number(b.amount.value - a.amount.value));
+  return largest?.subaddressIndex ?? changeSubaddress;
 }

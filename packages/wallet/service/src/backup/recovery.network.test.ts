@@ -278,3 +278,21 @@ test("the doubt lasts as long as the longest lifetime that the store or the oper
   expect(await readWait("c", "b.backup", { transactionLifetime: 70n })).toBe(70n);
   expect(await readWait("d", "c.backup")).toBe(70n);
 });
+
+test("a failed payment that the lost service retried with another payment's input has succeeded", async () => {
+  const lost = await open("lost");
+  // Both payments select the oldest output.
+  await lost.lose(lost.order("retried"));
+  await lost.advance(1);
+  await lost.reaches("retried", { status: "failed" });
+  await lost.lose(lost.order("pending", 2n));
+  await lost.backUp();
+  await lost.advance(1);
+  await lost.reaches("pending", { status: "failed" });
+  network.fate = "appended";
+  await lost.pay(lost.order("retried"));
+  await lost.close();
+
+  const service = await restore("restored");
+  await service.reaches("retried", { status: "succeeded", outcome: "paid" });
+});

@@ -83,6 +83,12 @@ export class AccountTxos {
     );
   }
 
+  /** Returns whether an input that a payment holds is spent, apart from the inputs with these key images. */
+  hasLostInput(payment: string, spentByPayment: readonly Uint8Array[]): boolean {
+    const own = spentByPayment.map((keyImage) => bytesToHex(keyImage));
+    return (this.#reservations.get(payment) ?? []).some((key) => !this.#find(key) && !own.includes(key));
+  }
+
   /**
    * Replaces the inputs that a pending payment reserves. Pass an empty list when the payment has finished.
    *

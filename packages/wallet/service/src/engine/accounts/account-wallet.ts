@@ -160,6 +160,10 @@ export class AccountWallet {
       },
       payment: (payment, built) => {
         const isPending = payment.status.state === "underWay" && built !== undefined;
+        // The spend of a held input looks like the payment's own, until the payment fails or is rebuilt.
+        const landed = payment.attempts.find(({ state }) => state === "paid");
+        if (this.txos.hasLostInput(payment.id, landed?.keyImages ?? []))
+          this.#add({ totals: { hasExternalSpend: true } });
         this.txos.hold(payment.id, isPending ? inputKeysOf(built) : []);
         this.payments.index(payment, built).catch(context.onFailure);
         context.onActivity(owner.id);

@@ -65,7 +65,8 @@ async function readResult(context: CancelContext, { id, tokenId }: Payment): Pro
   for (const key of [id, cancellationId]) await account.opened.payments.reindex(key);
   const [log, cancellation] = [await logs.find(id), await logs.find(cancellationId)];
   const outcome = log?.outcome ?? ((await hasFailed(context, id)) ? "unpaid" : "unknown");
-  const charged = cancellation?.outcome === "unpaid" ? undefined : cancellation?.fee.value;
+  const charged =
+    outcome === "paid" || cancellation?.outcome === "unpaid" ? undefined : cancellation?.fee.value;
   return { log, outcome, cancellation, fee: { value: charged ?? 0n, tokenId } };
 }
 
