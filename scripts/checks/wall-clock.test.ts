@@ -39,7 +39,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
   "packages/wallet/service/src/engine/payments/account-payments.ts": 1,
-  "packages/wallet/service/src/engine/payments/failure-finality.ts": 1,
+  "packages/wallet/service/src/engine/payments/restore-horizon.ts": 1,
   "packages/wallet/service/src/feed/webhooks/delivery.ts": 3,
   "packages/wallet/service/src/feed/webhooks/webhooks.ts": 2,
   "packages/wallet/service/src/guard/api-keys.ts": 2,
