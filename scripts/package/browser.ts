@@ -8,9 +8,9 @@ import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
 import { minifySync } from "rolldown/utils";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
+import { packScript } from "./script-packing.ts";
 import { shrinkLibraries } from "./smaller-libraries.ts";
 import { dropUnusedConstants } from "./unused-constants.ts";
-import { packWords } from "./word-packing.ts";
 
 /** The module that starts the worker, relative to the root. */
 export const WORKER_STARTER = "packages/wallet/sdk/src/worker/start-worker.ts";
@@ -46,9 +46,9 @@ export async function withWorkerInside(path: string, target: string | string[]):
   const [address, program] = ADDRESS.exec(source) ?? [];
   if (address === undefined || program === undefined) throw new Error(`${path} does not start a worker`);
   const script = await bundleScript(join(dirname(path), program), target);
-  const { parts, unpack } = packWords(script.match(PARTS) ?? []);
-  const texts = parts.map((part) => `() => ${JSON.stringify(part)}`);
-  return `const PROGRAM = [${texts}];\nconst unpack = ${unpack};\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
+  const { code, prose, unpack } = packScript(script.match(PARTS) ?? []);
+  const list = (parts: readonly string[]) => parts.map((part) => `() => ${JSON.stringify(part)}`);
+  return `const PROGRAM = [${list(code)}];\nconst PROSE = [${list(prose)}];\nconst unpack = ${unpack};\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }
 
 /**
@@ -62,7 +62,7 @@ const PROGRAM_URL = `let url;
 async function programUrl() {
   const parts = [];
   for (const part of url ? [] : PROGRAM) {
-    parts.push(new Blob([unpack(part())]));
+    parts.push(new Blob([unpack(part(), PROSE[parts.length]())]));
     await new Promise((resolve) => setTimeout(resolve));
   }
   return (url ??= URL.createObjectURL(new Blob(parts, { type: "text/javascript" })));

@@ -8,7 +8,7 @@ const LEADS =
   "\x01\x02\x03\x04\x05\x06\x0e\x0f\x10\x11\x12\x13\x14\x15\x16\x17\x18\x19\x1a\x1c\x1d\x1e\x1f\x7f";
 
 /** The first leads are complete codes. Each of the others is followed by a digit. */
-const SHORT_LEADS = LEADS.slice(0, 12);
+const SHORT_LEADS = LEADS.slice(0, 9);
 const LONG_LEADS = LEADS.slice(SHORT_LEADS.length);
 
 /** The characters that are most frequent in minified code come first, because gzip stores them in the fewest bits. */
@@ -21,23 +21,29 @@ const CODES = [
 
 const IDIOMS =
   /(?:\}?function|return|for\(let|let|throw new|new|await|async) |(?:[!=]==)?void 0|this\.#?|Uint8Array|\.length|if\(|=>|\.{3}|[!=]==|&&|\|\||\$\{/;
-const WORD = new RegExp(`[${LEADS}]|${IDIOMS.source}|[A-Z]?[a-z]{3,}`, "g");
 
 const GZIP_WINDOW = 32_768;
 
-export interface PackedScript {
+interface PackedWords {
   readonly parts: readonly string[];
   /** The source of a function that takes a packed part and returns the original part. */
   readonly unpack: string;
 }
 
-/** Packs the consecutive parts of a script with one dictionary. Each part can be unpacked separately. */
-export function packWords(parts: readonly string[]): PackedScript {
-  const words = chooseWords(parts.join(""));
+/**
+ * Packs the consecutive parts of a script with one dictionary. Each part can be unpacked separately.
+ *
+ * @param markers Characters that always get a code.
+ */
+export function packWords(parts: readonly string[], markers = ""): PackedWords {
+  // A literal lead must always get a code, because it would otherwise be read as one.
+  const required = LEADS + markers;
+  const pattern = new RegExp(`[${required}]|${IDIOMS.source}|[A-Z]?[a-z]{3,}`, "g");
+  const words = chooseWords(parts.join("\n"), pattern, required);
   const codes = new Map(words.map((word, rank) => [word, CODES[rank]]));
   const literal = JSON.stringify;
   return {
-    parts: parts.map((part) => part.replace(WORD, (word) => codes.get(word) ?? word)),
+    parts: parts.map((part) => part.replace(pattern, (word) => codes.get(word) ?? word)),
     unpack: `(part) => {
   const words = ${literal(words.join())}.split(",");
   return part.replace(new RegExp(${literal(`[${SHORT_LEADS}]|[${LONG_LEADS}].`)}, "g"), (code) =>
@@ -47,17 +53,16 @@ export function packWords(parts: readonly string[]): PackedScript {
 }
 
 /** Returns the words that benefit most from a code, the most frequent first. */
-function chooseWords(script: string): string[] {
+function chooseWords(script: string, pattern: RegExp, required: string): string[] {
   const uses = new Map<string, { count: number; saving: number; lastIndex: number }>();
-  for (const { 0: word, index } of script.matchAll(WORD)) {
-    // A literal lead must always get a code, because it would otherwise be read as one.
+  for (const { 0: word, index } of script.matchAll(pattern)) {
     const use = uses.get(word) ?? {
       count: 0,
-      saving: LEADS.includes(word) ? script.length : 0,
+      saving: required.includes(word) ? script.length : 0,
       lastIndex: index,
     };
     // A repetition within gzip's window is already cheap, so its code saves only a fraction of a byte.
-    const saving = index - use.lastIndex > GZIP_WINDOW ? word.length - 2 : 0.2;
+    const saving = index - use.lastIndex > GZIP_WINDOW ? word.length - 2 : 0.5;
     uses.set(word, { count: use.count + 1, saving: use.saving + saving, lastIndex: index });
   }
   return [...uses]
