@@ -29,13 +29,15 @@ type Deposit = z.output<typeof page>["deposits"][number];
 
 /**
  * Credits customers with the deposits from `GET /deposits`. As the documentation recommends, the reader stores the
- * cursor and does not deduplicate deposits.
+ * cursor, and skips deposits only as part of a redelivery.
  */
 export class FeedReader {
   readonly #world: World;
   readonly #random: FuzzRandom;
   #cursor = "";
   #rejectedSince: number | undefined;
+  /** The credited deposits that the last redelivery lacked. The feed lists each one again once the service has found it. */
+  #awaited = new Set<string>();
 
   constructor(world: World) {
     this.#world = world;
@@ -97,6 +99,9 @@ export class FeedReader {
       if (isComplete && gaps <= MAX_RESUMABLE_GAPS)
         world.report("wrongFeed", `cursor ${cursor} with ${gaps} gaps was not resumed`);
     }
+    this.#awaited = new Set(world.records.deposits.keys());
+    for (const { public_key } of credited) this.#awaited.delete(public_key);
+    if (credited.length === 0) this.#awaited.clear();
     for (const deposit of fresh) this.#credit(deposit);
     this.#cursor = feed.at(-1)?.cursor ?? cursor;
     this.#rejectedSince = undefined;
@@ -117,6 +122,7 @@ export class FeedReader {
     const { records, accountIds } = this.#world;
     const { public_key: publicKey, account_id: accountId } = deposit;
     this.#cursor = deposit.cursor;
+    if (this.#awaited.delete(publicKey)) return this.#world.count("lateRedeliveries");
     if (records.deposits.has(publicKey))
       this.#world.report("wrongFeed", `deposit ${publicKey} was delivered twice`);
     const [party] = [...accountIds].find(([, id]) => id === accountId) ?? [];
