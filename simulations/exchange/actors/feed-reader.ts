@@ -122,7 +122,10 @@ export class FeedReader {
     const { records, accountIds } = this.#world;
     const { public_key: publicKey, account_id: accountId } = deposit;
     this.#cursor = deposit.cursor;
-    if (this.#awaited.delete(publicKey)) return this.#world.count("lateRedeliveries");
+    if (this.#awaited.delete(publicKey)) {
+      this.#world.count("lateRedeliveries");
+      return;
+    }
     if (records.deposits.has(publicKey))
       this.#world.report("wrongFeed", `deposit ${publicKey} was delivered twice`);
     const [party] = [...accountIds].find(([, id]) => id === accountId) ?? [];
