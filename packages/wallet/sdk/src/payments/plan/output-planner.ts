@@ -137,7 +137,7 @@ export interface Pool<Output extends PoolOutput> extends PoolSize {
   readonly payable: readonly bigint[];
 }
 
-/** A self-payment that divides an output into `payees` outputs of `amount` and the change, which is no smaller. */
+/** A self-payment that divides an output into `payees` outputs of `amount` and change of at least `amount`. */
 export interface Split<Output> {
   readonly input: Output;
   readonly payees: number;

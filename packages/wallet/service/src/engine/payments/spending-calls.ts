@@ -28,7 +28,7 @@ interface RunningCall {
   readonly ended: Promise<void>;
 }
 
-/** An order that no call may send a payment until `lifted` resolves. */
+/** Prevents calls from sending a payment until `lifted` resolves. */
 interface Stop {
   readonly idempotencyKey: string;
   readonly lifted: Promise<void>;
