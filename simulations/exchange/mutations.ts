@@ -4,6 +4,7 @@ import type { Property } from "./world/world.ts";
 const SERVICE = "packages/wallet/service/src";
 const PAYMENTS = "engine/payments/account-payments.ts";
 const SWEEP = "../../sdk/src/payments/sweep.ts";
+const RESERVATIONS = "../../sdk/src/payments/plan/reservations.ts";
 const CLASSIFIER = "engine/deposits/block-classifier.ts";
 const DEPOSIT_FEED = "engine/deposits/deposit-feed.ts";
 const FEED_ORDER = "engine/deposits/feed-order.ts";
@@ -149,11 +150,13 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
     ["../../sdk/src/payments/plan/planner.ts", "reservations.softHolderOf(output)", "undefined"],
   ),
-  mutation("unsigned-locks-funds", "unavailable", [
-    "../../sdk/src/payments/plan/reservations.ts",
-    '(kind === "prepared" || kind === "unsigned")',
-    'kind === "prepared"',
-  ]),
+  // An unsigned transaction reserves its inputs exclusively, although it may never be signed.
+  mutation(
+    "unsigned-locks-funds",
+    "unavailable",
+    [RESERVATIONS, '(kind === "prepared" || kind === "unsigned")', 'kind === "prepared"'],
+    [RESERVATIONS, 'if (this.#isSoft || kind === "abandoned")', 'if (kind !== "unsigned")'],
+  ),
   mutation("v1-ignores-key", "wrongPayout", [
     "json-rpc/v1/payments-v1.ts",
     "const idempotencyKey = take.optional(take.code);",

@@ -44,7 +44,10 @@ export function Home({ wallet }: { wallet: NativeWallet }) {
     });
   const { total, spendable } = snapshot.amounts();
   const isSynced = snapshot.blockCount > 0n;
-  const unfinished = [...payments.values()].filter(({ outcome }) => outcome !== "paid");
+  // A cancellation is not a payment of its own. It changes the status of the payment that it cancels.
+  const unfinished = [...payments.values()].filter(
+    ({ outcome, cancels }) => outcome !== "paid" && cancels === undefined,
+  );
 
   return (
     <Screen

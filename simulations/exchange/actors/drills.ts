@@ -74,6 +74,7 @@ export class Drills {
     await this.#submitOutdatedProposal();
     const expired = await this.#outage();
     await this.#cancelTooLate();
+    await this.#redirectApproval();
     // A failure takes long to become final after a restore, so these drills take their backups before the first one.
     const recover = await new RecoveryDrill(world, this.#teller, this.#operator).prepare();
     const restore = await this.#prepareRestore(expired);
@@ -297,6 +298,31 @@ export class Drills {
     return this.#teller.resume(order, this.#awaitOutcome(payment.key, logId));
   }
 
+  /** Gets a payment approved, and then requests the same amount for another allowed payee. */
+  async #redirectApproval(): Promise<void> {
+    const world = this.#world;
+    const api = await this.#createSupervisedKey("redirected payment");
+    const amount = { value: 105n * UNIT, token_id: 0n };
+    const request = (payee: number) => {
+      const params = {
+        account_id: world.accountIds.get(SUPERVISED_KEY.account),
+        recipient_public_address: b58(addressOf(OUTSIDE, payee)),
+        amount,
+      };
+      return attempt(api.rpc("v2", "build_and_submit_transaction", params, anything));
+    };
+    await request(0);
+    for (const pending of await this.#operator.listApprovalRequests()) {
+      if (pending.payout.payees[0]?.amount.value === amount.value) await this.#operator.decide(pending, true);
+    }
+    await request(1);
+  }
+
+  async #createSupervisedKey(name: string): Promise<ApiClient> {
+    const settings = { scopes: ["submit"], approval_above: { ...SUPERVISED_KEY.approvalAbove } };
+    return (await createApiKey(this.#world, name, settings)).api;
+  }
+
   /**
    * Returns a function that restores a backup which lacks two things: the retry that paid an expired payment, and
    * approval requests that the operator has reviewed but not yet approved.
@@ -304,10 +330,7 @@ export class Drills {
   async #prepareRestore(expired: Expired): Promise<() => Promise<void>> {
     const world = this.#world;
     const { service } = world;
-    const { api } = await createApiKey(world, "large payments", {
-      scopes: ["submit"],
-      approval_above: { ...SUPERVISED_KEY.approvalAbove },
-    });
+    const api = await this.#createSupervisedKey("large payments");
     const backup = await service.backUp();
     await this.#requestLargePayments(api, 110n * UNIT);
     const reviewed = await this.#operator.listApprovalRequests();

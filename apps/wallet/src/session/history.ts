@@ -1,5 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
+import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
 import type { AccountRecord } from "./account-record.ts";
 import { listPositions } from "./entry-positions.ts";
 import { joinSwaps, joinTakenOffers } from "./known-swaps.ts";
@@ -96,10 +97,10 @@ export function measureEffect(entry: LedgerEntry): { readonly change: bigint; re
   return { change: net + fee + (gifts[kind] ?? 0n), fee };
 }
 
-function categorize({ kind, isIncomplete, payeeCount, amount }: LedgerEntry): EntryCategory {
+function categorize(entry: LedgerEntry): EntryCategory {
+  const { kind, isIncomplete, payeeCount } = entry;
   if (isIncomplete) return "incomplete";
-  // Only a cancellation pays 0 to the account itself.
-  if (kind === "selfTransfer" && payeeCount === 1 && amount.value === 0n) return "paymentCanceled";
+  if (isCancellationEntry(entry)) return "paymentCanceled";
   return kind === "selfTransfer" && payeeCount === 0 ? "fee" : CATEGORIES[kind];
 }
 

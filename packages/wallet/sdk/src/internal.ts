@@ -1,3 +1,4 @@
+export { isCancellationEntry } from "./history/entry.ts";
 export { requireLock } from "./payments/cancel.ts";
 export {
   type Conditions,
@@ -6,4 +7,4 @@ export {
   type PoolSize,
   planSplits,
 } from "./payments/plan/output-planner.ts";
-export { cancellationIdOf } from "./payments/terms.ts";
+export { cancellationIdOf, canonicalLeg } from "./payments/terms.ts";

@@ -1,6 +1,7 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { formatAmount, type HistoryEntry } from "@mobilecoin-ts/sdk";
+import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
 import type { StoredSubaddress } from "../../wallet/subaddress-store.ts";
 
 type Cells = readonly [event: string, amount: string, party: string, detail: string];
@@ -26,8 +27,7 @@ function describe(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]
       return ["paid", amount, `to ${nameParty(entry, "recipient")}${others}`, fee || "fee included"];
     }
     case "selfTransfer": {
-      // Only a cancellation pays 0 to the account itself.
-      if (entry.payeeCount === 1 && entry.amount.value === 0n) return ["payment cancelled", amount, "", fee];
+      if (isCancellationEntry(entry)) return ["payment cancelled", amount, "", fee];
       const names = entry.counterparties.flatMap(({ subaddressIndex: index }) =>
         index === undefined || index === CHANGE_SUBADDRESS ? [] : nameSubaddress(index, subaddresses),
       );

@@ -93,6 +93,11 @@ export interface HistoryEntry {
   readonly outputKeys: readonly Uint8Array[];
 }
 
+/** Returns whether an entry is the cancellation of a payment. Nothing else pays 0 to the account itself. */
+export function isCancellationEntry({ kind, payeeCount, amount }: HistoryEntry): boolean {
+  return kind === "selfTransfer" && payeeCount === 1 && amount.value === 0n;
+}
+
 export interface HistoryOptions {
   /** Returns the entries that immediately precede the entry with this id. By default, the newest entries are returned. */
   readonly before?: string | undefined;

@@ -3,8 +3,8 @@
  * is in doubt, no request builds or sends it. A call returns the unchanged log if it can show the log's `doubt`, and
  * otherwise throws.
  */
-import { addressesEqual } from "@mobilecoin-ts/account";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { canonicalLeg } from "@mobilecoin-ts/sdk/internal";
 import type { ServiceOrder, TransactionLog } from "../engine.ts";
 import { toUnknownOutcome } from "./error-outcome.ts";
 import type { LogsContext, PaymentLogs } from "./payment-logs.ts";
@@ -46,16 +46,6 @@ export function requireNotFailedInBackup(log: TransactionLog | undefined): void 
 
 /** Returns whether a log pays exactly these payees, in any order. */
 export function hasPayees({ outputs }: TransactionLog, payees: ServiceOrder["payees"]): boolean {
-  const unmatched = [...outputs];
-  for (const { to, amount } of payees) {
-    const index = unmatched.findIndex(
-      (output) =>
-        addressesEqual(output.recipient, to) &&
-        output.amount.value === amount.value &&
-        output.amount.tokenId === amount.tokenId,
-    );
-    if (index < 0) return false;
-    unmatched.splice(index, 1);
-  }
-  return unmatched.length === 0;
+  const requested = payees.map(({ to, amount }) => canonicalLeg({ recipient: to, amount }));
+  return outputs.map(canonicalLeg).sort().join() === requested.sort().join();
 }
