@@ -2,6 +2,7 @@
 import { availableParallelism } from "node:os";
 import { Command } from "commander";
 import { SeededRandom } from "../packages/protocol/scp/src/simulator/random.ts";
+import { sum } from "../testkit/runs/process-tree.ts";
 import { calibrate, countCalibrationPayments } from "./cores/measured-costs.ts";
 import { findLimits } from "./cores/node-limits.ts";
 import { type ConsensusModel, type Mesh, modelConsensus } from "./cores/scp-network.ts";
@@ -10,7 +11,6 @@ import { exitOnSignals } from "./network/cleanup.ts";
 import { DEFAULT_LEDGER_OUTPUTS, loadFixture } from "./network/fixture.ts";
 import { CONNECTIONS } from "./network/load-generator.ts";
 import { parseInteger, parsePaymentCount } from "./network/options.ts";
-import { sum } from "./network/process-tree.ts";
 
 const VALIDATORS = 10;
 const RTT_MS = { min: 50, max: 150 };

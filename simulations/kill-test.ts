@@ -36,7 +36,7 @@ try {
   });
   process.stdout.write(
     `${result.kills} kills survived; all ${result.blockCount} blocks were verified; ` +
-      `in ${result.blocksAhead} cases the last block was stored but not yet reported\n`,
+      `in ${result.blocksAhead} cases the last range was stored but not yet reported\n`,
   );
 } catch (error) {
   process.stderr.write(`kill test failed: ${error instanceof Error ? error.message : String(error)}\n`);

@@ -114,7 +114,7 @@ if (options.mixed && baseline === undefined)
   command.error("error: --mixed needs --node-program or --against");
 
 exitOnSignals();
-const fixture = await loadFixture(options.outputs, count, log);
+const fixture = await loadFixture(options.outputs, count, log, options.payments);
 const shared = {
   ledger: fixture.ledger,
   workload: planWorkload(fixture, options.payments),

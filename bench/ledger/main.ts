@@ -8,6 +8,7 @@ import { measureUse, measureVerifying, type UseFigures } from "./measure-ledger.
 import type { VerifyCost } from "./verify-process.ts";
 
 const USAGE = `usage: npm run -s bench -- ledger [--outputs LIST] [--steps LIST] [--folder FOLDER | --ledger FOLDER] [--json]
+       npm run -s bench -- ledger --first-sync BLOCKS [OPTION...]     (see --first-sync 0 --help)
 
 Generates a ledger and runs the steps in --steps (default: use,verify) at each size in --outputs
 (default: 10000,100000,1000000,10000000):
@@ -18,6 +19,8 @@ Generates a ledger and runs the steps in --steps (default: use,verify) at each s
 Ten million outputs take several minutes and 10 GB in --folder (default: the temporary directory), which is freed on exit. With
 --ledger, the ledger is kept in that directory and the next run extends it.
 `;
+
+if (process.argv.includes("--first-sync")) await import("./first-sync/main.ts");
 
 const { values: options } = parseArgs({
   options: {

@@ -14,12 +14,13 @@ import { fogEnclaves } from "../../packages/devnet/src/fog/devnet-fog.ts";
 import { settleNetworkPlan } from "../../packages/devnet/src/network-plan.ts";
 import { readTrustedEnclave, writeTrustedFog } from "../../packages/devnet/src/trusted-enclave.ts";
 import { selfSigned } from "../../packages/node/service/src/testing/self-signed.ts";
+import type { RelayOptions } from "../../testkit/network/relay.ts";
 import { describeDevnet } from "../failures/wallet-service-process.ts";
 import { serveLedgerArchive } from "./archive.ts";
 import { generateChain, TREASURY } from "./chain.ts";
 import { startFogOperator } from "./fog-operator.ts";
 import { type Backend, type Haproxy, type Host, startHaproxy } from "./haproxy.ts";
-import { startSlowLink } from "./slow-link.ts";
+import { startSlowLink, TOR, TRICKLE } from "./slow-link.ts";
 
 const ARCHIVE_COUNT = 10;
 
@@ -33,6 +34,8 @@ export interface Rehearsal extends AsyncDisposable {
   /** The counterpart of the main network's preset. Every URL in it is a slow link on loopback. */
   readonly network: Network;
   readonly networkFile: string;
+  /** The archives as a user of Tor reaches them. */
+  readonly torArchives: readonly string[];
   /** The network as the second Fog operator's users see it. */
   readonly signalNetwork: Network;
   /** The environment for commands, which makes them trust HAProxy's certificate. */
@@ -48,15 +51,16 @@ export async function startRehearsal(blockCount: number): Promise<Rehearsal> {
   const { dataDir } = devnet;
   writeTrustedFog(dataDir, await fogEnclaves());
 
-  const openLink = async (name: string) => parts.use(await startSlowLink(join(directory, `${name}.sock`)));
+  const openLink = async (name: string, link?: RelayOptions) =>
+    parts.use(await startSlowLink(join(directory, `${name}.sock`), link));
   const ownFog = parts.use(await startFogOperator(devnet, await openLink("fog"), { view: 2, ledger: 2 }));
   // Fog ledger is the same for all operators, and loading the chain into it dominates the startup time.
   const signalFog = parts.use(
     await startFogOperator(devnet, await openLink("signal"), { view: 1, ledger: 0 }),
   );
   const hosts: Host[] = [ownFog, signalFog];
-  const expose = async (kind: Backend["kind"], server: string): Promise<string> => {
-    const { socketPath, address } = await openLink(`${kind}${hosts.length}`);
+  const expose = async (kind: Backend["kind"], server: string, link?: RelayOptions): Promise<string> => {
+    const { socketPath, address } = await openLink(`${kind}${hosts.length}`, link);
     hosts.push({ socketPath, backends: [{ kind, replicas: [server] }] });
     return address;
   };
@@ -65,10 +69,13 @@ export async function startRehearsal(blockCount: number): Promise<Rehearsal> {
     return `mc://${address}/?responder-id=${clientResponderId(node)}`;
   });
   const archive = parts.use(await serveLedgerArchive(() => devnet.store));
-  const archives = await Array.fromAsync(
-    { length: ARCHIVE_COUNT },
-    async () => `https://${await expose("archive", archive.address)}/`,
-  );
+  const exposeArchives = (linkOf: (i: number) => RelayOptions | undefined) =>
+    Array.fromAsync(
+      { length: ARCHIVE_COUNT },
+      async (_, i) => `https://${await expose("archive", archive.address, linkOf(i))}/`,
+    );
+  const archives = await exposeArchives((i) => (i === 0 ? TRICKLE : undefined));
+  const torArchives = await exposeArchives(() => TOR);
 
   const { cert, key } = selfSigned("localhost");
   const certificateFile = join(directory, "certificate.pem");
@@ -106,6 +113,7 @@ export async function startRehearsal(blockCount: number): Promise<Rehearsal> {
     haproxy,
     network,
     networkFile,
+    torArchives,
     signalNetwork: { ...network, ...signalFog.services, fogLedger: network.fogLedger },
     env: { ...process.env, NODE_EXTRA_CA_CERTS: certificateFile, MC_PASSWORD: "plum rocket window tango" },
     async fund(to, amount) {

@@ -175,7 +175,16 @@ describe(`a rehearsal with ${BLOCKS} blocks`, { timeout }, () => {
     });
   });
 
-  test("the wallet service syncs from ten archives and pays", async () => {
+  test("a ledger syncs from ten archives at the speed of Tor", async () => {
+    const { directory, networkFile, torArchives, env } = rehearsal;
+    const ledger = mkdtempSync(join(directory, "tor-"));
+    const words = ["ledger-sync", "--ledger-db", ledger, "--network", networkFile, "--log", "debug"];
+    await using sync = startMobilecoin([...words, "--tx-source-url", ...torArchives], env);
+    const [line] = await sync.says(/"block":"1999"|ledger sync failed/);
+    expect(line).toContain("1999");
+  });
+
+  test("the wallet service syncs from ten archives, one of them slow, and pays", async () => {
     const { directory, network, env } = rehearsal;
     await rehearsal.fund(AccountKey.fromMnemonic(phrase).defaultSubaddress, FUNDS);
     await expectPayment(LEDGER_SYNC, async () => {

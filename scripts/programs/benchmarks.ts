@@ -28,8 +28,8 @@ export const BENCHMARKS: Catalog = {
     },
     ledger: {
       entry: "bench/ledger/main.ts",
-      summary: "appends, proofs, scans and verification with up to ten million outputs",
-      runs: [""],
+      summary: "a first sync, and appends, proofs, scans and verification with up to ten million outputs",
+      runs: ["", "--first-sync 100000"],
     },
     browser: {
       entry: "bench/browser/main.ts",

@@ -1,6 +1,6 @@
+import { readThreadTimes, sum, type ThreadTime } from "../../testkit/runs/process-tree.ts";
 import type { Fixture } from "../network/fixture.ts";
 import { LoadGenerator, type LoadResult } from "../network/load-generator.ts";
-import { readThreadTimes, sum, type ThreadTime } from "../network/process-tree.ts";
 import { NodeProfiler, type Parts, type ThreadKind } from "../network/profiled-nodes.ts";
 import { type RunningNode, startNetwork } from "../network/start-network.ts";
 import type { NodeCosts, ThreadCosts } from "./simulated-node.ts";

@@ -4,7 +4,7 @@
  */
 import { Gathering } from "../../packages/node/consensus/src/node/worker/gathering.ts";
 import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
-import { sum } from "../network/process-tree.ts";
+import { sum } from "../../testkit/runs/process-tree.ts";
 import { Batches } from "./batches.ts";
 import { Machine, type SimulatedThread } from "./machine.ts";
 import type { NodeLimits } from "./node-limits.ts";

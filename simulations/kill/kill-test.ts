@@ -11,6 +11,9 @@ const MAX_RUN_MILLISECONDS = 60;
 /** The number of recent blocks to verify after each kill. The whole chain is verified at the end. */
 const RECENT_BLOCKS = 32n;
 
+/** In every third round, another thread writes the ranges, as in a long catch-up. */
+const THREADED_EVERY = 3;
+
 export interface KillTestOptions {
   readonly folder: string;
   readonly kills: number;
@@ -23,17 +26,17 @@ export interface KillTestResult {
   readonly kills: number;
   readonly blockCount: bigint;
   /**
-   * The number of times that the process was killed after it had stored a block but before it had reported that block.
+   * The number of times that the process was killed after it had stored a range but before it had reported all of it.
    */
   readonly blocksAhead: number;
 }
 
 /**
  * Starts the process that appends blocks, and kills it `delay` milliseconds after it prints `word`. Returns the index
- * of the last block that the process reported.
+ * of the last block that the process reported, and of the last block of the newest range that it started to write.
  */
-async function runAndKill(directory: string, word: string, delay: number): Promise<bigint> {
-  const child = spawn(process.execPath, [appender, directory], { stdio: ["ignore", "pipe", "inherit"] });
+async function runAndKill(words: readonly string[], word: string, delay: number) {
+  const child = spawn(process.execPath, [appender, ...words], { stdio: ["ignore", "pipe", "inherit"] });
   let reported = "";
   const exited = new Promise<void>((resolve) => child.once("close", () => resolve()));
   child.stdout.setEncoding("utf8");
@@ -48,14 +51,18 @@ async function runAndKill(directory: string, word: string, delay: number): Promi
   if (child.signalCode !== "SIGKILL")
     throw new Error(`the appender exited unexpectedly (exit code ${child.exitCode})`);
   const lines = reported.split("\n").slice(0, -1);
-  const last = lines.findLast((line) => line.startsWith("appended "));
-  if (last !== undefined) return BigInt(last.slice("appended ".length));
-  return BigInt(lines[0]!.slice("ready ".length)) - 1n;
+  const findLast = (prefix: string) =>
+    lines.findLast((line) => line.startsWith(prefix))?.slice(prefix.length);
+  const initial = BigInt(findLast("ready ")!) - 1n;
+  return {
+    lastReported: BigInt(findLast("appended ") ?? initial),
+    rangeEnd: BigInt(findLast("writing ") ?? initial),
+  };
 }
 
 /**
- * Repeatedly kills a process that appends blocks. After each kill, the ledger must open, be valid, and contain every
- * reported block and at most one more.
+ * Repeatedly kills a process that appends ranges of blocks. After each kill, the ledger must open, be valid, and contain
+ * every reported block, and either all or none of the newest range.
  *
  * @throws Error if a check fails. The message identifies the kill and the problem.
  */
@@ -66,16 +73,16 @@ export async function killTest({ folder, kills, random, onKill }: KillTestOption
     // In every other round, kill the process without waiting for its first block. In the remaining rounds, wait until
     // it has appended a block, so that the ledger grows even on a slow machine.
     const word = kill % 2 === 0 ? "ready" : "appended";
-    const lastReported = await runAndKill(folder, word, random() * MAX_RUN_MILLISECONDS);
+    const words = kill % THREADED_EVERY === 0 ? [folder, "threads"] : [folder];
+    const { lastReported, rangeEnd } = await runAndKill(words, word, random() * MAX_RUN_MILLISECONDS);
     await using store = LedgerStore.open(folder, { create: lastReported < 0n });
     blockCount = store.blockCount();
-    const ahead = blockCount - 1n - lastReported;
-    if (ahead < 0n || ahead > 1n) {
+    if (![lastReported, rangeEnd].includes(blockCount - 1n)) {
       throw new Error(
-        `after kill ${kill}: the ledger has ${blockCount} blocks, but the last reported block index was ${lastReported}`,
+        `after kill ${kill}: the ledger has ${blockCount} blocks, but the last reported block index was ${lastReported}, and the last range ends at ${rangeEnd}`,
       );
     }
-    if (ahead === 1n) blocksAhead += 1;
+    if (blockCount - 1n > lastReported) blocksAhead += 1;
     if (store.txOutCount() !== blockCount)
       throw new Error(`after kill ${kill}: the output count does not match the block count`);
     const from = blockCount > RECENT_BLOCKS ? blockCount - RECENT_BLOCKS : 0n;

@@ -35,6 +35,11 @@ export const DEFAULT_LEDGER_OUTPUTS = 10_000_000;
 
 const RING_SIZE = 11;
 const COIN = 10n ** 12n;
+/** The lifetime that the reference's wallets give a payment, in blocks. */
+const LIFETIME = 10;
+/** The smallest average block under load with which expiring payments still land in time. */
+const MIN_BLOCK_PAYMENTS = 25;
+const FAR_TOMBSTONE = 10_000;
 const CACHE = fileURLToPath(new URL("../../.state/network-fixtures", import.meta.url));
 
 /** A one-block ledger and payments that spend its outputs. Any node program can start from a copy of the ledger. */
@@ -59,19 +64,23 @@ export function countCoins(payments: number): number {
 /**
  * Returns `count` payments and a ledger whose Merkle tree has `outputs` leaves. The result is cached in .state, because
  * each payment takes 50 ms to build.
+ *
+ * @param expiring The number of leading payments that expire soon after they can be in the ledger, as real ones do. A
+ * node may keep a payment in memory until it expires.
  */
 export async function loadFixture(
   outputs: number,
   count: number,
   log: (line: string) => void,
+  expiring = 0,
 ): Promise<Fixture> {
-  const cache = join(CACHE, `${outputs}`);
+  const cache = join(CACHE, `${outputs}-${expiring}`);
   mkdirSync(cache, { recursive: true });
   const findCached = () => readdirSync(cache).find((name) => Number(name) >= count);
   if (findCached() === undefined) {
     log(`building ${count} payments; later runs will reuse them`);
     using building = temporaryDirectory(join(cache, "new-"));
-    await build(building.path, outputs, count, log);
+    await build(building.path, outputs, count, expiring, log);
     // A concurrent run may have finished first.
     if (findCached() === undefined) renameSync(building.path, join(cache, `${count}`));
   }
@@ -84,6 +93,7 @@ async function build(
   directory: string,
   outputs: number,
   count: number,
+  expiring: number,
   log: (line: string) => void,
 ): Promise<void> {
   const [payer, payee] = [AccountKey.random(), AccountKey.random()];
@@ -106,9 +116,10 @@ async function build(
   const store = LedgerStore.open(path, { readOnly: true });
   try {
     for (let n = 0; n < count; n++) {
+      const tombstone = n < expiring ? LIFETIME + Math.ceil(expiring / MIN_BLOCK_PAYMENTS) : FAR_TOMBSTONE;
       writeFileSync(
         join(directory, "payments", `${n}`),
-        buildPayment(store, chooseRings(coins, n), payer, payee),
+        buildPayment(store, chooseRings(coins, n), payer, payee, BigInt(tombstone)),
       );
       if ((n + 1) % 250 === 0) log(`built ${n + 1} of ${count} payments`);
       // Let the process handle Ctrl-C.
@@ -156,6 +167,7 @@ function buildPayment(
   rings: readonly Coin[][],
   payer: AccountKey,
   payee: AccountKey,
+  tombstone: bigint,
 ): Uint8Array {
   const builder = new TransactionBuilder({
     blockVersion: BLOCK_VERSION,
@@ -175,6 +187,6 @@ function buildPayment(
   }
   builder.addOutput({ value: COIN, tokenId: 0n }, payee.defaultSubaddress);
   builder.addChangeOutput({ value: COIN - DEFAULT_MINIMUM_FEE, tokenId: 0n }, reservedSubaddresses(payer));
-  builder.setTombstoneBlock(10_000n);
+  builder.setTombstoneBlock(tombstone);
   return txCodec.encode(builder.build(new LocalRingSigner(payer)));
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { readCpuMs, sum } from "../../testkit/runs/process-tree.ts";
 import { LedgerWatcher } from "./ledger-watcher.ts";
 import { NodeClient } from "./node-client.ts";
-import { readCpuMs, sum } from "./process-tree.ts";
 import type { RunningNode } from "./start-network.ts";
 
 /** The number of client connections, which are spread evenly over the nodes. Each submits payments sequentially. */

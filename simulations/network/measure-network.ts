@@ -1,7 +1,7 @@
 import { median } from "../../testkit/runs/median.ts";
+import { listProcessTree, readPrivateMemory } from "../../testkit/runs/process-tree.ts";
 import type { Fixture } from "./fixture.ts";
 import { LoadGenerator, type LoadResult } from "./load-generator.ts";
-import { listProcessTree, readPrivateMemory } from "./process-tree.ts";
 import type { NodeProfiler } from "./profiled-nodes.ts";
 import { type NetworkOptions, type RunningNode, startNetwork } from "./start-network.ts";
 

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { listProcessTree, sum } from "../../testkit/runs/process-tree.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 import { temporaryDirectory } from "./cleanup.ts";
 import { type NodeProgram, OUR_PROGRAM } from "./node-programs.ts";
-import { listProcessTree, sum } from "./process-tree.ts";
 import type { RunningNode } from "./start-network.ts";
 
 /** A thread's V8 CPU profile, as returned by the inspector. */

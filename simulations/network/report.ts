@@ -1,6 +1,6 @@
 import { median } from "../../testkit/runs/median.ts";
+import { sum } from "../../testkit/runs/process-tree.ts";
 import type { RunResult } from "./measure-network.ts";
-import { sum } from "./process-tree.ts";
 
 /** The medians of one program's runs. See `RunResult`. */
 export interface Summary {

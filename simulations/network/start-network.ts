@@ -8,12 +8,12 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { startRelay } from "../../testkit/network/relay.ts";
+import { killProcessTree } from "../../testkit/runs/process-tree.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 import { cleanUpOnExit, temporaryDirectory } from "./cleanup.ts";
 import { BLOCK_VERSION } from "./fixture.ts";
 import { CHAIN_ID, ENCLAVE_CSS } from "./node-client.ts";
 import type { NodeProgram } from "./node-programs.ts";
-import { killProcessTree } from "./process-tree.ts";
 
 const HOST = "127.0.0.1";
 const START_LIMIT_MS = 180_000;

@@ -154,8 +154,8 @@ export interface ServerRun extends HealthOptions {
   /** The name of the equivalent reference program, as used in metrics, such as `report_server`. */
   readonly program?: string;
   readonly options: Pick<ServerOptions, "adminListenUri" | "log">;
-  /** The configuration that the admin API reports. It must not contain secrets. */
-  readonly config: object;
+  /** The configuration that the admin API reports, or a function that returns it. It must not contain secrets. */
+  readonly config: object | (() => object);
   /** A signal that stops the server when its work is finished. By default, the server runs until Ctrl-C. */
   readonly ended?: AbortSignal;
   /** Starts the server's components, and resolves with any extra admin routes. */
@@ -197,7 +197,7 @@ export async function runServer(run: ServerRun): Promise<void> {
       const admin = {
         name,
         id,
-        config: () => config,
+        config: () => (typeof config === "function" ? config() : config),
         metrics,
         logger,
         ...(run.status && { status: run.status }),

@@ -1,3 +1,6 @@
+import { systemClock } from "@mobilecoin-ts/runtime";
+import { describeProgress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
+
 /**
  * Shows the progress of a slow operation. On a terminal, a single line is redrawn in place. Otherwise, a new line is
  * printed every few seconds.
@@ -11,16 +14,27 @@ export class Progress {
    */
   #shownAt = performance.now();
   #open = false;
+  readonly #meter = new ProgressMeter(systemClock);
 
   constructor(stream: NodeJS.WriteStream = process.stderr) {
     this.#stream = stream;
     this.#interval = stream.isTTY ? 100 : 5000;
   }
 
+  /** Shows how many blocks a task has processed, with its rate and remaining time. */
+  showBlocks(task: string, blockCount: bigint, targetBlockCount: bigint): void {
+    this.#meter.update(blockCount, targetBlockCount);
+    const progress = this.#isDue ? this.#meter.progress : undefined;
+    if (progress !== undefined) this.show(`${task}: ${describeProgress(progress)}`);
+  }
+
+  get #isDue(): boolean {
+    return performance.now() - this.#shownAt >= this.#interval;
+  }
+
   show(line: string): void {
-    const now = performance.now();
-    if (now - this.#shownAt < this.#interval) return;
-    this.#shownAt = now;
+    if (!this.#isDue) return;
+    this.#shownAt = performance.now();
     if (this.#stream.isTTY) {
       this.#stream.write(`\r\x1b[K${line}`);
       this.#open = true;

@@ -241,7 +241,7 @@ async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal)
     await syncWallet(wallet, {
       onProgress({ blocks, of }) {
         lag = of - blocks;
-        progress.show(`scanning block ${blocks} of ${of}`);
+        progress.showBlocks("scanning", blocks, of);
       },
       signal,
     });

@@ -1,4 +1,6 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
+import { systemClock } from "@mobilecoin-ts/runtime";
+import { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@mobilecoin-ts/service";
 import { ExplorerError } from "./error.ts";
 import { type EvidenceSource, ledgerEvidence } from "./evidence/evidence-source.ts";
@@ -80,7 +82,9 @@ export class Explorer implements AsyncDisposable {
       ),
     );
     const sources = options.sources ?? [ledgerEvidence("ledger", ledger)];
+    const indexing = new ProgressMeter(systemClock, { log: logger, task: "building the index" });
     const context: ExplorerContext = {
+      indexing,
       chainId,
       ledger,
       index,
@@ -100,7 +104,7 @@ export class Explorer implements AsyncDisposable {
     parts.use(
       new PeriodicTask(
         async (signal) => {
-          await extendIndex(index, ledger, feeViewKey, signal);
+          await extendIndex(index, ledger, feeViewKey, signal, indexing);
           live.announce();
           await extendSigners(index, sources, signal);
           initialSync.resolve();

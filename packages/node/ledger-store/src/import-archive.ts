@@ -8,6 +8,9 @@ import {
   openOverHttp,
 } from "@mobilecoin-ts/ledger";
 import { type BlockCount, type BlockIndex, nextBlockIndex } from "@mobilecoin-ts/transaction";
+import { appendDownloads } from "./append/append-downloads.ts";
+import type { BlockSupply } from "./append/download-queue.ts";
+import { prepareBlock } from "./append/prepared-block.ts";
 import { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 import type { LedgerStore } from "./ledger-store.ts";
 
@@ -33,8 +36,7 @@ export function openArchives(
   return new ArchiveFetcher({ ...options, urls, openFile, nextBlock: nextBlockOnDisk });
 }
 
-/** The number of blocks to append before yielding to the event loop. */
-const BLOCKS_PER_YIELD = 16n;
+const NO_END = 1n << 64n;
 
 export interface ImportArchiveOptions {
   /** The block count at which to stop importing. */
@@ -57,23 +59,28 @@ export async function importArchive(
   options: ImportArchiveOptions = {},
 ): Promise<number> {
   const { blockCount, onProgress } = options;
+  const before = store.blockCount();
   const ended = new AbortController();
   const signal = AbortSignal.any([ended.signal, ...(options.signal === undefined ? [] : [options.signal])]);
+  const supply: BlockSupply = {
+    findEnd: async () => blockCount ?? NO_END,
+    takeMerged: (index, limit, stopped) => archives.takeMerged(index, limit, stopped),
+    accepts: () => true,
+    async fetchBlock(index, stopped) {
+      const data = await archives.block(index, { signal: stopped });
+      return data && prepareBlock(data, true);
+    },
+  };
   try {
-    for (let appended = 0; ; appended++) {
-      signal.throwIfAborted();
-      const index = nextBlockIndex(store.blockCount());
-      if (blockCount !== undefined && index >= blockCount) return appended;
-      const data = await archives.block(index, { signal });
-      if (data === undefined) {
-        await archives.requireEnd(index, { signal });
-        return appended;
-      }
-      store.appendBlock(data);
-      onProgress?.({ blockIndex: index });
-      // Blocks from a merged file arrive without any I/O, so yield to let signal handlers and timers run.
-      if (index % BLOCKS_PER_YIELD === 0n) await new Promise(setImmediate);
-    }
+    signal.throwIfAborted();
+    await appendDownloads(store, supply, {
+      from: before,
+      signal,
+      onBlock: ({ index }) => onProgress?.({ blockIndex: index }),
+    });
+    const index = nextBlockIndex(store.blockCount());
+    if (index < (blockCount ?? NO_END)) await archives.requireEnd(index, { signal });
+    return Number(index - before);
   } finally {
     // Cancel any merged file that is still downloading.
     ended.abort();

@@ -19,6 +19,7 @@ import {
   txOutMerkleLeaf,
 } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { prepareBlock } from "./append/prepared-block.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { activeMintConfigsCodec, metadataVersionCodec } from "./stored-records.ts";
 import { integerKey, LedgerTables } from "./tables.ts";
@@ -281,6 +282,18 @@ describe("minting in the ledger store", () => {
       ),
     ).toBe(bytesToHex(ed25519PublicKey(seedOf(1))));
     expect([...store.allActiveMintConfigs().keys()]).toEqual([1n]);
+  });
+
+  test("applies a configuration and enforces its limit within one range", async () => {
+    const blocks = [next(configure([mintConfig(1, 10n)], 70n, 1), 20)];
+    for (const nonce of [1, 2]) {
+      const { index, id } = blocks.at(-1)!.block;
+      const data = next({ mintTxs: [signedMint(8n, nonce, 1)] }, 20 + nonce);
+      blocks.push(rebuilt(data, { index: index + 1n, parentId: id }));
+    }
+    const range = blocks.map((data) => prepareBlock(data));
+    await expect(store.appendPrepared(range, () => {})).rejects.toMatchObject({ code: "MintLimitExceeded" });
+    expect([store.blockCount(), minted()]).toEqual([3n, [8n]]);
   });
 
   test("resets the minted totals when configurations are replaced", () => {

@@ -1,36 +1,33 @@
 import { statSync } from "node:fs";
-import { resolve } from "node:path";
-import { bytesToHex, compareBytes, readU64le, u64le, utf8 } from "@mobilecoin-ts/crypto";
-import type { BlockData } from "@mobilecoin-ts/ledger";
+import { join, resolve } from "node:path";
+import { readU64le, utf8 } from "@mobilecoin-ts/crypto";
 import {
   type Block,
   type BlockContents,
+  type BlockData,
   type BlockMetadata,
   type BlockSignature,
   blockCodec,
-  blockContentsHash,
   blockMetadataCodec,
   blockSignatureCodec,
   blockSignatureTimeCodec,
-  isBlockIdValid,
   LedgerError,
-  type LedgerErrorCodes,
-  NO_PARENT_ID,
 } from "@mobilecoin-ts/ledger";
-import {
-  type BlockCount,
-  type BlockIndex,
-  MAX_BLOCK_VERSION,
-  type MintTx,
-  nextBlockIndex,
-  type TxOut,
-  type TxOutMembershipElement,
-  type TxOutMembershipProof,
+import type {
+  BlockCount,
+  BlockIndex,
+  MintTx,
+  TxOut,
+  TxOutMembershipElement,
+  TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
-import { BLOCK_COUNT_KEY } from "./count-keys.ts";
+import { type PreparedBlock, prepareBlock } from "./append/prepared-block.ts";
+import { type RangeResult, RangeWriter } from "./append/range-writer.ts";
+import { readBlockCount } from "./count-keys.ts";
 import { DATA_FILE } from "./data-file.ts";
 import { hasEnvironment } from "./environment.ts";
 import { MintStore } from "./mint-store.ts";
+import { storeError } from "./store-error.ts";
 import {
   type ActiveMintConfig,
   type ActiveMintConfigs,
@@ -44,9 +41,6 @@ import { TxOutStore } from "./tx-out-store.ts";
 
 /** The version of the table formats (03 section 2.9.4). */
 export const LEDGER_FORMAT_VERSION = 20_220_921n;
-
-/** The first block version that requires metadata. */
-const METADATA_SINCE_VERSION = 3;
 
 const VERSION_KEY = utf8("version");
 
@@ -68,52 +62,72 @@ export interface OpenLedgerOptions {
 /** The tables that map key images to the block that spent them, and output hashes and public keys to output indices. */
 export type IndexName = "keyImages" | "txOutIndexByHash" | "txOutIndexByPublicKey";
 
-/** A callback that receives each appended block and the time the append took, in seconds. */
+/** A callback that receives each appended block and its share of the time the append took, in seconds. */
 export type AppendListener = (data: BlockData, seconds: number) => void;
 
 function u16be(value: number): Uint8Array {
   return Uint8Array.of(value >> 8, value);
 }
 
-function storeError(
-  code: LedgerErrorCodes["store"],
-  text: string,
-  data: Readonly<Record<string, number | bigint | string>> = {},
-): LedgerError<"store"> {
-  return new LedgerError("store", code, text, { data });
+/** Adds the block's index to an error of the append rules. */
+function explainRejection({ index: blockIndex }: Block, cause: unknown): unknown {
+  if (!(cause instanceof LedgerError)) return cause;
+  return new LedgerError(cause.area, cause.code, `block ${blockIndex} was rejected: ${cause.message}`, {
+    cause,
+    data: { ...cause.data, blockIndex },
+  });
+}
+
+/** Returns a stored block whose parts are decoded only if they are used. */
+function readLazily(store: LedgerStore, block: Block): BlockData {
+  return {
+    block,
+    get contents() {
+      return store.blockContents(block.index);
+    },
+    get signature() {
+      return store.blockSignature(block.index);
+    },
+    get metadata() {
+      return store.blockMetadata(block.index);
+    },
+  };
 }
 
 /**
- * A ledger stored in an LMDB directory (03 section 2.9). Each block is appended in one atomic transaction, so if the
- * process is killed, the ledger ends either at the block being appended or at the previous one. Consecutive reads with
- * no `await` between them see the same snapshot.
+ * A ledger stored in an LMDB directory (03 section 2.9). Blocks are appended in atomic transactions, so after a kill or
+ * a power failure, the ledger ends with a whole block. Consecutive reads with no `await` between them see the same
+ * snapshot.
  */
 export class LedgerStore {
   /** The directory, exactly as passed to `open`. */
   readonly folder: string;
-  /** The data file's absolute path, which stays valid if the working directory changes. */
+  /** @internal The directory's absolute path, which stays valid if the working directory changes. */
+  readonly absoluteFolder: string;
   readonly #dataFile: string;
   readonly #inode: bigint | undefined;
   readonly #tables: LedgerTables;
   readonly #txOuts: TxOutStore;
   readonly #mints: MintStore;
+  readonly #writer: RangeWriter;
 
   readonly #listeners = new Set<AppendListener>();
-  readonly #readOnly: boolean;
-  /**
-   * The cached block count, which nodes query constantly. Only the writer caches it, and each append invalidates it.
-   */
+  /** Whether another process or thread may append now. If so, the block count is not cached. */
+  #hasOtherWriter: boolean;
+  /** The cached block count, which nodes query constantly. Each append invalidates it. */
   #blockCount: BlockCount | undefined;
 
   private constructor(directory: string, readOnly: boolean, options: OpenLedgerOptions) {
     this.folder = directory;
-    this.#readOnly = readOnly;
+    this.#hasOtherWriter = readOnly;
     const tables = new LedgerTables(directory, readOnly, options);
     this.#tables = tables;
-    this.#dataFile = resolve(directory, DATA_FILE);
+    this.absoluteFolder = resolve(directory);
+    this.#dataFile = join(this.absoluteFolder, DATA_FILE);
     this.#inode = this.#readInode();
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
+    this.#writer = new RangeWriter(tables);
   }
 
   /**
@@ -170,14 +184,9 @@ export class LedgerStore {
 
   /** Returns the number of blocks, which is also the index of the next block. */
   blockCount(): BlockCount {
-    if (this.#readOnly) return this.#storedBlockCount();
-    this.#blockCount ??= this.#storedBlockCount();
+    if (this.#hasOtherWriter) return readBlockCount(this.#tables);
+    this.#blockCount ??= readBlockCount(this.#tables);
     return this.#blockCount;
-  }
-
-  #storedBlockCount(): BlockCount {
-    const value = this.#tables.get("counts", BLOCK_COUNT_KEY);
-    return value === undefined ? 0n : readIntegerKey(value);
   }
 
   /** Returns the total number of TxOuts in all blocks. */
@@ -381,21 +390,53 @@ export class LedgerStore {
    */
   appendBlock(data: BlockData): void {
     const started = performance.now();
-    try {
-      this.#requireAppendable(data);
-      this.#tables.write(() => this.#write(data));
-    } catch (cause) {
-      if (!(cause instanceof LedgerError)) throw cause;
-      const blockIndex = data.block.index;
-      throw new LedgerError(cause.area, cause.code, `block ${blockIndex} was rejected: ${cause.message}`, {
-        cause,
-        data: { ...cause.data, blockIndex },
-      });
-    } finally {
-      this.#blockCount = undefined;
-    }
+    const { count, error } = this.#append([prepareBlock(data)]);
+    if (count === 0) throw explainRejection(data.block, error);
     const seconds = (performance.now() - started) / 1000;
     for (const listener of this.#listeners) listener(data, seconds);
+  }
+
+  /**
+   * @internal Appends a range of blocks in one transaction, and then reports each stored block to the listeners and to
+   * `onBlock`.
+   *
+   * @param threads The threads that write the range. By default, the calling thread writes it.
+   * @throws the same errors as `appendBlock`. The blocks before a rejected one are stored.
+   */
+  async appendPrepared(
+    range: readonly PreparedBlock[],
+    onBlock: (block: Block) => void,
+    threads?: { write(range: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> },
+  ): Promise<void> {
+    if (range.length === 0) return;
+    const started = performance.now();
+    // An error loses its data between threads, so this thread repeats what the writing thread has not stored.
+    const rest = threads === undefined ? range : await this.#awaitOtherThread(threads.write(range));
+    const { count, error } = this.#append(rest);
+    const stored = range.slice(0, range.length - rest.length + count);
+    const seconds = (performance.now() - started) / 1000 / stored.length;
+    for (const { block } of stored) {
+      for (const listener of this.#listeners) listener(readLazily(this, block), seconds);
+      onBlock(block);
+    }
+    const rejected = rest[count];
+    if (rejected !== undefined) throw explainRejection(rejected.block, error);
+  }
+
+  #append(range: readonly PreparedBlock[]): RangeResult {
+    this.#blockCount = undefined;
+    return this.#writer.append(range);
+  }
+
+  async #awaitOtherThread<T>(write: Promise<T>): Promise<T> {
+    this.#hasOtherWriter = true;
+    try {
+      return await write;
+    } finally {
+      this.#tables.renewSnapshot();
+      this.#blockCount = undefined;
+      this.#hasOtherWriter = false;
+    }
   }
 
   /** Calls `listener` after each block appended through this instance. Appends by other processes are not reported. */
@@ -417,110 +458,7 @@ export class LedgerStore {
     return statSync(this.#dataFile, { bigint: true, throwIfNoEntry: false })?.ino;
   }
 
-  #requireAppendable({ block, contents, metadata }: BlockData): void {
-    this.#requireNext(block);
-    const { outputs, keyImages, mintTxs, validatedMintConfigTxs } = contents;
-    if (outputs.length === 0 && validatedMintConfigTxs.length === 0) {
-      throw storeError("NoOutputs", "the block has neither outputs nor mint configurations");
-    }
-    if (outputs.length < mintTxs.length)
-      throw storeError("TooFewOutputs", "the block has fewer outputs than mint transactions");
-    if (
-      block.index !== 0n &&
-      keyImages.length === 0 &&
-      mintTxs.length === 0 &&
-      validatedMintConfigTxs.length === 0
-    ) {
-      throw storeError(
-        "NoKeyImages",
-        "the block has no key images, mint transactions or mint configurations",
-      );
-    }
-    if (compareBytes(block.contentsHash, blockContentsHash(contents)) !== 0) {
-      throw storeError(
-        "InvalidBlockContents",
-        "the block contents do not match the contents hash in the header",
-      );
-    }
-    if (outputs.some(({ maskedAmount }) => maskedAmount === undefined)) {
-      throw storeError("MissingMaskedAmount", "an output has no masked amount in a supported format");
-    }
-    if (keyImages.some((keyImage) => this.keyImageBlockIndex(keyImage) !== undefined)) {
-      throw storeError("KeyImageAlreadySpent", "the block contains a key image that is already spent");
-    }
-    if (outputs.some(({ publicKey }) => this.containsTxOutPublicKey(publicKey))) {
-      throw storeError(
-        "DuplicateOutputPublicKey",
-        "the block contains an output whose public key is already in the ledger",
-      );
-    }
-    if (!isBlockIdValid(block)) {
-      throw storeError("InvalidBlockID", "the block id does not match the header", {
-        id: bytesToHex(block.id),
-      });
-    }
-    this.#mints.requireFreshNonces(contents);
-    if (block.version >= METADATA_SINCE_VERSION && metadata === undefined) {
-      throw storeError("BlockMetadataRequired", `version ${block.version} blocks must have metadata`);
-    }
-  }
-
-  #requireNext({ version, index, parentId, id }: Block): void {
-    const count = this.#storedBlockCount();
-    if (count === 0n) {
-      if (version !== 0)
-        throw storeError("InvalidBlockVersion", "the first block must have version 0", { version });
-      if (index !== 0n) throw storeError("InvalidBlockIndex", "the first block must have index 0", { index });
-      if (compareBytes(parentId, NO_PARENT_ID) !== 0) {
-        throw storeError("InvalidParentBlockID", "the first block must not have a parent", {
-          id: bytesToHex(id),
-        });
-      }
-      return;
-    }
-    const latest = this.block(count - 1n);
-    if (version < latest.version || version > MAX_BLOCK_VERSION) {
-      throw storeError(
-        "InvalidBlockVersion",
-        `a version ${version} block cannot follow a version ${latest.version} block`,
-        {
-          version,
-        },
-      );
-    }
-    if (index !== nextBlockIndex(count))
-      throw storeError("InvalidBlockIndex", `expected block index ${count}, got ${index}`, { index });
-    if (compareBytes(parentId, latest.id) !== 0) {
-      throw storeError("InvalidParentBlockID", "the parent id does not match the latest block", {
-        parentId: bytesToHex(parentId),
-      });
-    }
-  }
-
-  #write({ block, contents, signature, metadata }: BlockData): void {
-    const key = integerKey(block.index);
-    const firstTxOutIndex = this.txOutCount();
-    // No duplicate check here: as in the reference, a key image repeated within one block overwrites its own entry.
-    for (const keyImage of contents.keyImages) this.#tables.put("keyImages", keyImage, u64le(block.index));
-    this.#tables.put("keyImagesByBlock", key, keyImageListCodec.encode({ keyImages: contents.keyImages }));
-    this.#txOuts.push(contents.outputs);
-    for (const i of contents.outputs.keys()) {
-      this.#tables.put("blockNumberByTxOutIndex", integerKey(firstTxOutIndex + BigInt(i)), key);
-    }
-    const txOuts = { firstTxOutIndex, txOutCount: BigInt(contents.outputs.length) };
-    this.#tables.put("txOutsByBlock", key, txOutsByBlockCodec.encode(txOuts));
-    this.#mints.writeBlock(block.index, contents);
-    this.#tables.put("blocks", key, blockCodec.encode(block));
-    if (signature !== undefined)
-      this.#tables.put("blockSignatures", key, blockSignatureCodec.encode(signature));
-    if (metadata !== undefined) this.#tables.put("blockMetadata", key, blockMetadataCodec.encode(metadata));
-    this.#tables.put("counts", BLOCK_COUNT_KEY, integerKey(block.index + 1n));
-  }
-
-  /**
-   * Resolves once all appended blocks are on disk and will survive a power failure. Killing the process never loses a
-   * block once `appendBlock` has returned.
-   */
+  /** Resolves once all appended blocks are on disk. Each append already waits for that before it returns. */
   async flush(): Promise<void> {
     await this.#tables.flush();
   }

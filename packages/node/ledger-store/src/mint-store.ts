@@ -18,6 +18,8 @@ import {
 } from "./stored-records.ts";
 import { integerKey, type LedgerTables, readIntegerKey, type TableName } from "./tables.ts";
 
+type Minting = Pick<BlockContents, "mintTxs" | "validatedMintConfigTxs">;
+
 type NonceTable = Extract<TableName, "mintConfigNonces" | "mintTxNonces">;
 
 function nonceKey({ nonce, tokenId }: { readonly nonce: Uint8Array; readonly tokenId: bigint }): Uint8Array {
@@ -78,7 +80,7 @@ export class MintStore {
   }
 
   /** Throws `DuplicateMintTx` or `DuplicateMintConfigTx` if a nonce was used in an earlier block. */
-  requireFreshNonces({ mintTxs, validatedMintConfigTxs }: BlockContents): void {
+  requireFreshNonces({ mintTxs, validatedMintConfigTxs }: Minting): void {
     for (const { prefix } of mintTxs) {
       if (this.mintNonceBlock(prefix.nonce, prefix.tokenId) !== undefined) {
         throw new LedgerError("store", "DuplicateMintTx", "a mint transaction reuses a nonce");
@@ -95,7 +97,7 @@ export class MintStore {
    * Writes a block's minting records. Must be called inside a transaction. Mints are written first, so a configuration
    * never authorizes a mint in the same block.
    */
-  writeBlock(blockIndex: BlockIndex, { mintTxs, validatedMintConfigTxs }: BlockContents): void {
+  writeBlock(blockIndex: BlockIndex, { mintTxs, validatedMintConfigTxs }: Minting): void {
     const key = integerKey(blockIndex);
     this.#tables.put("mintTxsByBlock", key, mintTxListCodec.encode({ txs: mintTxs }));
     for (const mintTx of mintTxs) this.#writeMintTx(blockIndex, mintTx);

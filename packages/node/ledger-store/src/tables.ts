@@ -38,6 +38,11 @@ const MAX_TABLES = 19;
 
 const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
+interface TablesOptions extends Pick<EnvironmentOptions, "readAhead"> {
+  /** Whether another thread of this process has the tables open for writing, and holds the writer lock for this one. */
+  readonly isWriterThread?: boolean;
+}
+
 /** The named tables of a ledger (03 section 2.9) in one LMDB environment. */
 export class LedgerTables {
   readonly #directory: string;
@@ -53,11 +58,12 @@ export class LedgerTables {
   constructor(
     directory: string,
     readOnly: boolean,
-    { readAhead }: Pick<EnvironmentOptions, "readAhead"> = {},
+    { readAhead, isWriterThread = false }: TablesOptions = {},
   ) {
     this.#directory = directory;
-    if (!readOnly) createDirectory(directory);
-    this.#writerLock = readOnly ? undefined : WriterLock.take(directory);
+    const needsLock = !readOnly && !isWriterThread;
+    if (needsLock) createDirectory(directory);
+    this.#writerLock = needsLock ? WriterLock.take(directory) : undefined;
     let root: Environment | undefined;
     try {
       root = openEnvironment(directory, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata, readAhead });
@@ -79,6 +85,11 @@ export class LedgerTables {
     this.#unlocked?.requireUnchanged();
     // The library returns Node.js Buffers. A plain Uint8Array view keeps them out of decoded records.
     return value === undefined ? undefined : new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
+  }
+
+  /** Returns whether a key is stored. Must be called inside `write`. */
+  has(name: TableName, key: Uint8Array): boolean {
+    return this.#tables.get(name)!.doesExist(key);
   }
 
   /** Stores a value. Must be called inside `write`. */
@@ -117,6 +128,11 @@ export class LedgerTables {
       explainFailedWrite(this.#directory, error);
       throw error;
     }
+  }
+
+  /** Makes the next read see what another thread has committed. */
+  renewSnapshot(): void {
+    this.#root.resetReadTxn();
   }
 
   /** Resolves once all writes are on disk. */

@@ -7,13 +7,12 @@ import {
   rootElementOf,
 } from "@mobilecoin-ts/ledger";
 import {
-  merkleLeafOfHash,
   type TxOut,
   type TxOutMembershipElement,
   type TxOutMembershipProof,
   txOutCodec,
-  txOutHash,
 } from "@mobilecoin-ts/transaction";
+import type { PreparedOutput } from "./append/prepared-block.ts";
 import { TX_OUT_COUNT_KEY } from "./count-keys.ts";
 import { integerKey, type LedgerTables, readIntegerKey } from "./tables.ts";
 
@@ -68,20 +67,19 @@ export class TxOutStore {
   }
 
   /**
-   * Appends outputs. Must be called inside a transaction. Throws `KeyExist` if an output's hash or public key is
-   * already stored.
+   * Stores an output under the key of its index. Must be called inside a transaction, which must end with `extendTree`.
+   * Throws `KeyExist` if the output's hash or public key is already stored.
    */
-  push(txOuts: readonly TxOut[]): void {
-    const first = this.count();
-    const hashes = txOuts.map(txOutHash);
-    for (const [i, txOut] of txOuts.entries()) {
-      const key = integerKey(first + BigInt(i));
-      this.#putNew("txOutIndexByHash", hashes[i]!, key);
-      this.#putNew("txOutIndexByPublicKey", txOut.publicKey, key);
-      this.#tables.put("txOutByIndex", key, txOutCodec.encode(txOut));
-    }
-    this.#tables.put("txOutCounts", TX_OUT_COUNT_KEY, integerKey(first + BigInt(txOuts.length)));
-    pushLeaves(this.#nodes, first, hashes.map(merkleLeafOfHash));
+  put(key: Uint8Array, { hash, publicKey, encoded }: PreparedOutput): void {
+    this.#putNew("txOutIndexByHash", hash, key);
+    this.#putNew("txOutIndexByPublicKey", publicKey, key);
+    this.#tables.put("txOutByIndex", key, encoded);
+  }
+
+  /** Adds the leaves of the outputs from index `first` on to the Merkle tree, and updates the count. */
+  extendTree(first: bigint, leaves: readonly Uint8Array[]): void {
+    this.#tables.put("txOutCounts", TX_OUT_COUNT_KEY, integerKey(first + BigInt(leaves.length)));
+    pushLeaves(this.#nodes, first, leaves);
   }
 
   /** Returns proofs from a single snapshot, in the requested order. Throws `TxOutIndexOutOfBounds`. */
@@ -108,7 +106,7 @@ export class TxOutStore {
   }
 
   #putNew(table: "txOutIndexByHash" | "txOutIndexByPublicKey", key: Uint8Array, value: Uint8Array): void {
-    if (this.#tables.get(table, key) !== undefined) {
+    if (this.#tables.has(table, key)) {
       throw new LedgerError("store", "KeyExist", "an output appears twice in one block");
     }
     this.#tables.put(table, key, value);

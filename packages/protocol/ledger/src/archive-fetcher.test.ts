@@ -89,3 +89,10 @@ describe("archive fetcher", () => {
     );
   });
 });
+
+test.each([1n, 4_097n, 4_321_987n])("estimates that an archive has %i blocks", async (count) => {
+  const fetchBytes = async ({ pathname }: URL) =>
+    BigInt(`0x${pathname.slice(-19, -3)}`) < count ? new Uint8Array(1) : undefined;
+  const fetcher = new ArchiveFetcher({ urls: [base], fetchBytes });
+  expect(await fetcher.estimateBlockCount(1n, new AbortController().signal)).toBe(count);
+});

@@ -4,7 +4,7 @@ import { isTransient, retryAfterMsOf } from "./archive-fault.ts";
 import { inOnePart, type OpenArchiveFile, openOverHttp, readWhole } from "./archive-http.ts";
 import { DEFAULT_MERGE_BUCKETS } from "./archive-path.ts";
 import { ArchiveReader, type ReadBlockOptions } from "./archive-reader.ts";
-import { ArchiveRotation, type MergedFiles } from "./archive-rotation.ts";
+import { ArchiveRotation, type MergedFiles, type MergedRun } from "./archive-rotation.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
 
@@ -51,6 +51,9 @@ const PERMANENT_ERROR_ATTEMPTS = 2;
 const FIRST_PAUSE_MS = 200;
 /** The longest retry delay that the fetcher accepts from a busy archive. */
 const MAX_PAUSE_MS = 20_000;
+const FIRST_ESTIMATE_STEP = 1n << 12n;
+/** The limit for a server that responds to every path. */
+const LAST_ESTIMATE_STEP = 1n << 32n;
 
 /**
  * Reads blocks from archives (03 section 2.8.4). If one archive fails or does not have a block, the others are tried.
@@ -92,8 +95,23 @@ export class ArchiveFetcher {
    * archive fails and no other archive has the block. In that case, an error from opening a file may be thrown instead.
    */
   async block(index: bigint, options: ReadBlockOptions = {}): Promise<BlockData | undefined> {
-    const order = await this.#rotation.orderFor(index, options.signal);
-    return this.#tryArchives(order, (archive) => archive.block(index, options), options);
+    const order = await this.#rotation.orderFor(index, options.signal, options.onProgress);
+    return this.#tryArchives(
+      order,
+      (archive, signal, onData) => {
+        const onProgress = (): void => {
+          onData();
+          options.onProgress?.();
+        };
+        return archive.block(index, { ...options, signal, onProgress });
+      },
+      options,
+    );
+  }
+
+  /** @internal Returns unverified blocks from a merged file. See `ArchiveRotation.takeMerged`. */
+  takeMerged(index: bigint, limit: number, signal: AbortSignal): Promise<MergedRun | undefined> {
+    return this.#rotation.takeMerged(index, limit, signal);
   }
 
   /**
@@ -133,38 +151,61 @@ export class ArchiveFetcher {
       const text = `${missing}: ${archive.name} continues at block ${next}`;
       throw new LedgerError("archive", "BlockMissing", text, { data: { index, next } });
     }
-    const has = (earlier: bigint) =>
-      this.#tryArchives(
-        this.#rotation.next(),
-        async (archive) => (await archive.has(earlier, options.signal)) || undefined,
-        options,
-      );
-    if (index > 0n && ((await has(index - 1n)) ?? (await has(0n)))) return;
+    const has = (earlier: bigint) => this.#has(earlier, options.signal);
+    if (index > 0n && ((await has(index - 1n)) || (await has(0n)))) return;
     const names = this.#archives.map(({ name }) => name).join(", ");
     throw new LedgerError("archive", "NoBlocks", `there are no blocks at ${names}; check the address`);
+  }
+
+  /**
+   * @internal Returns the number of blocks in the archives, for progress reports. It takes about two requests per binary
+   * digit, and a gap can make it too low. Throws the same errors as `block`.
+   *
+   * @param known A number of blocks that the archives are known to have.
+   */
+  async estimateBlockCount(known: bigint, signal: AbortSignal): Promise<bigint> {
+    let count = known;
+    const tryStep = async (step: bigint): Promise<boolean> => {
+      const isFound = await this.#has(count + step - 1n, signal);
+      if (isFound) count += step;
+      return isFound;
+    };
+    let step = FIRST_ESTIMATE_STEP;
+    while (step < LAST_ESTIMATE_STEP && (await tryStep(step))) step *= 2n;
+    for (step /= 2n; step > 0n; step /= 2n) await tryStep(step);
+    return count;
+  }
+
+  async #has(index: bigint, signal: AbortSignal | undefined): Promise<boolean> {
+    const has = async (archive: ArchiveReader, request: AbortSignal) =>
+      (await archive.has(index, request)) || undefined;
+    return (await this.#tryArchives(this.#rotation.next(), has, signal ? { signal } : {})) ?? false;
   }
 
   /** Tries each archive in order and returns the first result. */
   async #tryArchives<T>(
     order: readonly ArchiveReader[],
-    work: (archive: ArchiveReader) => Promise<T | undefined>,
+    work: (archive: ArchiveReader, signal: AbortSignal, onData: () => void) => Promise<T | undefined>,
     { signal }: { readonly signal?: AbortSignal },
   ): Promise<T | undefined> {
     const faults = new Map<ArchiveReader, unknown>();
     let remaining = order;
     for (let attempt = 1; ; attempt++) {
-      for (const archive of remaining) {
+      const result = await this.#rotation.race(remaining, signal, async (archive, request, onData) => {
         faults.delete(archive);
         try {
-          const found = await work(archive);
+          const found = await work(archive, request, onData);
           this.#rotation.succeeded(archive);
-          if (found !== undefined) return found;
+          return found;
         } catch (fault) {
-          signal?.throwIfAborted();
+          if (request.aborted) return undefined;
           this.#rotation.failed(archive);
           faults.set(archive, fault);
+          return undefined;
         }
-      }
+      });
+      if (result !== undefined) return result;
+      signal?.throwIfAborted();
       if (faults.size === 0) return undefined;
       remaining = remaining.filter(
         (archive) => faults.has(archive) && this.#shouldRetry(faults.get(archive), attempt),

@@ -1,5 +1,6 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import { LedgerError } from "./error.ts";
+import { Throughput } from "./throughput.ts";
 
 /** The tag of length-delimited field 1, the only field in a merged file. */
 const BLOCK_TAG = 0x0a;
@@ -7,7 +8,9 @@ const BLOCK_TAG = 0x0a;
 const MAX_HEADER_BYTES = 6;
 export const MAX_BLOCK_FILE_BYTES: number = 32 * 1024 * 1024;
 /** The maximum number of buffered bytes. Beyond this limit, the download pauses or the oldest blocks are dropped. */
-const MAX_WAITING_BYTES = 32 * 1024 * 1024;
+const MAX_WAITING_BYTES = 8 * 1024 * 1024;
+/** The size at which `takeRun` stops adding blocks. */
+const MAX_RUN_BYTES = 1024 * 1024;
 /** The idle timeout in milliseconds. The download stops if no block is requested for this long. */
 const IDLE_TIMEOUT_MS = 5_000;
 
@@ -89,8 +92,10 @@ class ByteQueue {
  * be read quickly even from a large file on a slow link.
  */
 export class MergedFile {
-  readonly #first: bigint;
+  readonly first: bigint;
+  readonly throughput: Throughput = new Throughput();
   readonly #size: bigint;
+  readonly #stop: AbortController;
   /** The buffered blocks in ascending order, keyed by block index. */
   readonly #waiting = new Map<bigint, Uint8Array>();
   #waitingBytes = 0;
@@ -101,14 +106,19 @@ export class MergedFile {
   #lastRequestedAt = performance.now();
   #change = Promise.withResolvers<void>();
 
-  /** @param onEnd Called once when the download ends. `isValid` is true if the file was valid and not truncated. */
+  /**
+   * @param stop The controller that aborts the transfer of `parts`.
+   * @param onEnd Called once when the download ends. `isValid` is true if the file was valid and not truncated.
+   */
   constructor(
     first: bigint,
     size: bigint,
     parts: AsyncIterable<Uint8Array>,
+    stop: AbortController,
     onEnd: (isValid: boolean) => void,
   ) {
-    this.#first = first;
+    this.first = first;
+    this.#stop = stop;
     this.#size = size;
     this.#next = first;
     void this.#receive(parts).then((isValid) => {
@@ -120,8 +130,13 @@ export class MergedFile {
 
   /** Returns whether the block at an index is buffered or may still arrive. */
   covers(index: bigint): boolean {
-    if (index < this.#first || index >= this.#first + this.#size) return false;
+    if (index < this.first || index >= this.first + this.#size) return false;
     return this.#waiting.has(index) || (!this.#ended && index >= this.#next);
+  }
+
+  /** Returns whether the block at an index is buffered. */
+  has(index: bigint): boolean {
+    return this.#waiting.has(index);
   }
 
   get isExhausted(): boolean {
@@ -129,17 +144,15 @@ export class MergedFile {
   }
 
   /**
-   * Removes a block from the buffer and returns its bytes. If the block may still arrive, this method waits for it.
-   * Each block can be taken only once.
+   * Resolves once the block at an index is buffered or can no longer arrive.
    *
    * @param onProgress Called whenever bytes arrive during the wait.
-   * @returns The bytes, or undefined if the file does not provide the block.
    */
-  async take(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<Uint8Array | undefined> {
+  async waitFor(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<void> {
     this.#waiters += 1;
     this.#changed();
     try {
-      while (!this.#waiting.has(index) && this.covers(index)) {
+      while (!this.has(index) && this.covers(index)) {
         await abortable(this.#change.promise, signal);
         onProgress?.();
       }
@@ -147,19 +160,51 @@ export class MergedFile {
       this.#waiters -= 1;
       this.#lastRequestedAt = performance.now();
     }
+  }
+
+  /**
+   * Waits for a block, removes it from the buffer and returns its bytes. Each block can be taken only once.
+   *
+   * @returns The bytes, or undefined if the file does not provide the block.
+   */
+  async take(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<Uint8Array | undefined> {
+    await this.waitFor(index, signal, onProgress);
     return this.#drop(index);
+  }
+
+  /** Removes up to `limit` consecutive blocks from the buffer, starting at `from`, and returns their bytes. */
+  takeRun(from: bigint, limit: number): Uint8Array[] {
+    const run: Uint8Array[] = [];
+    for (let size = 0; run.length < limit && size < MAX_RUN_BYTES; ) {
+      const bytes = this.#drop(from + BigInt(run.length));
+      if (bytes === undefined) break;
+      run.push(bytes);
+      size += bytes.length;
+    }
+    this.#lastRequestedAt = performance.now();
+    this.#changed();
+    return run;
+  }
+
+  /** Stops the download and discards the buffered blocks. */
+  cancel(): void {
+    this.#stop.abort();
+    this.#ended = true;
+    this.#waiting.clear();
+    this.#changed();
   }
 
   async #receive(parts: AsyncIterable<Uint8Array>): Promise<boolean> {
     try {
-      for await (const bytes of splitMergedFile(this.#notifyOnChunks(parts))) {
+      for await (const bytes of splitMergedFile(this.#notifyOnChunks(this.throughput.measure(parts)))) {
+        if (this.#ended) break;
         this.#waiting.set(this.#next, bytes);
         this.#waitingBytes += bytes.length;
         this.#next += 1n;
         this.#changed();
-        if (this.#next === this.#first + this.#size || !(await this.#shouldContinue())) break;
+        if (this.#next === this.first + this.#size || !(await this.#shouldContinue())) break;
       }
-      return this.#next > this.#first;
+      return this.#next > this.first;
     } catch {
       // The remaining blocks will be fetched as single files.
       return false;
@@ -178,11 +223,11 @@ export class MergedFile {
    * requested recently.
    */
   async #shouldContinue(): Promise<boolean> {
-    for (;;) {
+    while (!this.#ended) {
       if (this.#waiters > 0) {
-        // The waiting caller needs a later block, so drop the oldest ones.
+        // The waiting caller needs the newest block or a later one, so drop the oldest ones.
         for (const index of this.#waiting.keys()) {
-          if (this.#waitingBytes <= MAX_WAITING_BYTES) break;
+          if (this.#waitingBytes <= MAX_WAITING_BYTES || this.#waiting.size === 1) break;
           this.#drop(index);
         }
         return true;
@@ -190,8 +235,11 @@ export class MergedFile {
       const leftMs = this.#lastRequestedAt + IDLE_TIMEOUT_MS - performance.now();
       if (leftMs <= 0) return false;
       if (this.#waitingBytes <= MAX_WAITING_BYTES) return true;
-      await Promise.race([this.#change.promise, new Promise((resolve) => setTimeout(resolve, leftMs))]);
+      const timer = setTimeout(() => this.#changed(), leftMs);
+      await this.#change.promise;
+      clearTimeout(timer);
     }
+    return false;
   }
 
   #drop(index: bigint): Uint8Array | undefined {

@@ -50,11 +50,14 @@ export class ArchiveReader {
   readonly #searches = new Set<Search>();
   #mergedFailures = 0;
   #lastSearched = 0n;
+  /** The last block at which the archive had no merged file. */
+  #lastMissed: bigint | undefined;
 
   readonly mergedFiles: MergedFiles = {
     canStartAt: (index) => this.#mergeBuckets.some((size) => index % size === 0n),
     open: (index, signal) => this.#search(index, signal),
-    covers: (index) => this.#merged.some((file) => file.covers(index)),
+    covers: (index) => this.#findMerged(index) !== undefined,
+    fileAt: (index) => this.#findMerged(index),
   };
 
   /** @param mergeBuckets The sizes of merged files to try, largest first. */
@@ -164,8 +167,7 @@ export class ArchiveReader {
       if (from <= index && index < end) await abortable(done, signal);
     }
     await this.#search(index, signal);
-    const file = this.#merged.find((candidate) => candidate.covers(index));
-    const bytes = await file?.take(index, signal, onProgress);
+    const bytes = await this.#findMerged(index)?.take(index, signal, onProgress);
     this.#merged = this.#merged.filter(({ isExhausted }) => !isExhausted);
     if (bytes === undefined) return undefined;
     try {
@@ -179,6 +181,10 @@ export class ArchiveReader {
     }
   }
 
+  #findMerged(index: bigint): MergedFile | undefined {
+    return this.#merged.find((file) => file.covers(index));
+  }
+
   /**
    * Looks for a merged file that starts at a block. Merged files are only an optimization, so the reader can always
    * fall back to single-block files.
@@ -186,7 +192,7 @@ export class ArchiveReader {
   async #search(index: bigint, signal: AbortSignal | undefined): Promise<void> {
     const sizes = this.#mergeBuckets.filter((size) => index % size === 0n);
     const [largest] = sizes;
-    if (largest === undefined || this.mergedFiles.covers(index)) return;
+    if (largest === undefined || index === this.#lastMissed || this.mergedFiles.covers(index)) return;
     if (this.#mergedFailures >= MAX_MERGED_FAILURES && index < this.#lastSearched + MERGED_RETRY_BLOCKS)
       return;
     this.#lastSearched = index;
@@ -197,16 +203,18 @@ export class ArchiveReader {
   }
 
   async #openMerged(index: bigint, sizes: readonly bigint[], signal: AbortSignal | undefined): Promise<void> {
+    const stop = new AbortController();
+    const stopped = signal === undefined ? stop.signal : AbortSignal.any([signal, stop.signal]);
     const recordResult = (isValid: boolean): void => {
       if (isValid) this.#mergedFailures = 0;
-      else if (signal?.aborted !== true) this.#mergedFailures += 1;
+      else if (!stopped.aborted) this.#mergedFailures += 1;
     };
     for (const size of sizes) {
       const url = archiveFileAddress(this.#archive, mergedArchivePath(size, index));
       try {
-        const parts = await this.#open(url, signal);
+        const parts = await this.#open(url, stopped);
         if (parts === undefined) continue;
-        const file = new MergedFile(index, size, parts, recordResult);
+        const file = new MergedFile(index, size, parts, stop, recordResult);
         this.#merged = [...this.#merged, file].slice(-MAX_MERGED_FILES);
         return;
       } catch (error) {
@@ -215,6 +223,7 @@ export class ArchiveReader {
         return recordResult(false);
       }
     }
+    this.#lastMissed = index;
   }
 }
 

@@ -1,4 +1,6 @@
 import { abortable, type Clock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import type { MergedFile } from "./archive-merged-file.ts";
+import { type RaceRequest, raceSources, raceTimer } from "./archive-race.ts";
 
 /** The merged files of one archive. A merged file can be opened only at its first block. */
 export interface MergedFiles {
@@ -8,12 +10,31 @@ export interface MergedFiles {
   open(index: bigint, signal: AbortSignal): Promise<void>;
   /** Returns whether an open merged file can still provide a block. */
   covers(index: bigint): boolean;
+  /** @internal Returns the open merged file that covers a block. */
+  fileAt?(index: bigint): MergedFile | undefined;
 }
 
-/** The time that an archive has to respond to a probe. It is short, because other blocks wait for the result. */
-const PROBE_LIMIT_MS = 3_000;
+/** Consecutive blocks from a merged file. They are not decoded or verified yet. */
+export interface MergedRun {
+  readonly blocks: readonly Uint8Array[];
+  /** Reports that a block is invalid, which stops the file's download and ranks its archive last. */
+  reject(): void;
+}
+
+/** The least time before a slow request or download gets a second one from another archive. */
+const SECOND_REQUEST_MS = 2_000;
+/** The time that an archive has to respond to a probe for a merged file. */
+const PROBE_LIMIT_MS = 30_000;
 /** The maximum number of searches that skip an archive that has repeatedly had no merged file. */
 const MAX_SKIPPED_SEARCHES = 64;
+/** The speed that is expected from an archive that has not been measured. */
+const ASSUMED_BYTES_PER_SECOND = 4_000_000;
+/** The speed that concurrent requests for single files reach even from a distant archive. */
+const SINGLES_BYTES_PER_SECOND = 100_000;
+/** The factor by which speeds must differ to change the order, and to justify downloading the same blocks twice. */
+const SPEEDUP = { order: 2, secondDownload: 4 };
+/** The difference in response time that does not change the order. */
+const RESPONSE_TOLERANCE_MS = 250;
 
 interface Entry<Archive> {
   readonly archive: Archive;
@@ -23,11 +44,16 @@ interface Entry<Archive> {
   misses: number;
   /** The number of the next search that probes this archive. */
   nextSearch: number;
+  /** The duration of its last timed request. */
+  responseMs?: number;
+  /** Its newest merged file, whose throughput is the archive's measured speed. */
+  file?: MergedFile | undefined;
 }
 
 /**
  * Decides which archive to read each block from. All blocks of a merged file come from the archive that opened it, so
- * that they are downloaded once. Other blocks are spread over all archives. Archives that failed recently come last.
+ * that they are downloaded once. Files are spread over all archives, but those that failed recently or were measured to be
+ * slow come last. A slow transfer is not cancelled until a second one, from another archive, has overtaken it.
  */
 export class ArchiveRotation<
   Archive extends { readonly name: string; readonly mergedFiles?: MergedFiles | undefined },
@@ -37,6 +63,12 @@ export class ArchiveRotation<
   #turn = 0;
   #searchCount = 0;
   #search: Promise<void> | undefined;
+  #searchedIndex: bigint | undefined;
+  /** The probes that look for a faster copy of a slow download. */
+  readonly #secondProbes = new Map<Entry<Archive>, Promise<unknown>>();
+  /** The time at which the current download was opened or last compared with the other archives. */
+  #comparedAt = 0;
+  #lastResponseMs = 0;
 
   constructor(archives: readonly Archive[], clock: Clock) {
     this.#entries = archives.map((archive) => ({ archive, failures: 0, misses: 0, nextSearch: 0 }));
@@ -49,26 +81,59 @@ export class ArchiveRotation<
   }
 
   /**
-   * Returns all archives in the order in which to request a block, after opening a merged file that starts there.
-   * Returns early if the signal aborts.
+   * Returns all archives in the order in which to request a block. If a merged file has the block, this method waits for
+   * it to arrive. Returns early if the signal aborts.
+   *
+   * @param onProgress Called whenever an archive responds or sends bytes during the wait.
    */
-  async orderFor(index: bigint, signal?: AbortSignal): Promise<readonly Archive[]> {
-    while (this.#entries.length > 1 && !signal?.aborted && this.#findHolder(index) === undefined) {
-      if (this.#search !== undefined) {
-        // Only an abort rejects, and it ends the loop.
-        await abortable(this.#search, signal).catch(() => {});
-        continue;
-      }
-      if (this.#entries.some(({ archive }) => archive.mergedFiles?.canStartAt(index))) {
-        this.#search = this.#openMergedFile(index, signal);
-        await this.#search;
-        this.#search = undefined;
-      }
-      break;
-    }
-    const holder = this.#findHolder(index);
+  async orderFor(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<readonly Archive[]> {
+    const hasChoice = this.#entries.length > 1;
+    const holder = hasChoice ? (await this.#awaitMerged(index, signal, onProgress))?.archive : undefined;
     const order = this.next();
     return holder === undefined ? order : [holder, ...order.filter((archive) => archive !== holder)];
+  }
+
+  /**
+   * @internal Waits for a block of a merged file, and returns it with the following blocks that have arrived, up to `limit`
+   * in total. Returns undefined if no merged file has the block, or if the signal aborts.
+   */
+  async takeMerged(
+    index: bigint,
+    limit: number,
+    signal: AbortSignal,
+    onProgress?: () => void,
+  ): Promise<MergedRun | undefined> {
+    const archive = (await this.#awaitMerged(index, signal, onProgress))?.archive;
+    const file = archive?.mergedFiles?.fileAt?.(index);
+    const blocks = file?.takeRun(index, limit) ?? [];
+    if (archive === undefined || blocks.length === 0) return undefined;
+    return {
+      blocks,
+      reject: () => {
+        file?.cancel();
+        this.failed(archive);
+      },
+    };
+  }
+
+  /** @internal Returns the first result of a request to the archives. See `raceSources`. */
+  race<T>(
+    order: readonly Archive[],
+    signal: AbortSignal | undefined,
+    request: RaceRequest<Archive, T>,
+    isOptional = false,
+  ): Promise<T | undefined> {
+    return raceSources(order, request, {
+      clock: this.#clock,
+      // On a slow link, a request is late only in comparison with the previous one.
+      delayMs: Math.max(SECOND_REQUEST_MS, 2 * this.#lastResponseMs),
+      isOptional,
+      signal,
+      onTimed: (archive, ms) => {
+        for (const entry of this.#entries) if (entry.archive === archive) entry.responseMs = ms;
+        this.#lastResponseMs = ms;
+      },
+    });
   }
 
   succeeded(archive: Archive): void {
@@ -79,43 +144,169 @@ export class ArchiveRotation<
     for (const entry of this.#entries) if (entry.archive === archive) entry.failures += 1;
   }
 
-  /** Returns a working archive whose open merged file has a block. */
-  #findHolder(index: bigint): Archive | undefined {
-    return this.#entries.find(({ archive, failures }) => failures === 0 && archive.mergedFiles?.covers(index))
-      ?.archive;
+  /** Returns the archive whose merged file has delivered a block, or undefined if none can. */
+  async #awaitMerged(
+    index: bigint,
+    signal: AbortSignal | undefined,
+    onProgress: (() => void) | undefined,
+  ): Promise<Entry<Archive> | undefined> {
+    // Only an abort rejects, and it ends the loop.
+    while (this.#search !== undefined && !signal?.aborted)
+      await abortable(this.#search, signal).catch(() => {});
+    if (this.#needsSearch(index)) {
+      this.#search = this.#openMergedFile(index, signal, onProgress);
+      await this.#search;
+      this.#search = undefined;
+    }
+    while (!signal?.aborted) {
+      const holders = this.#findHolders(index);
+      const first = holders.find(({ file }) => file?.has(index) ?? true);
+      if (first !== undefined) {
+        for (const other of holders) if (isOvertaken(other, first, index)) other.file?.cancel();
+        return first;
+      }
+      if (holders.length === 0) break;
+      await this.#awaitArrival(index, holders, signal, onProgress);
+    }
+    return undefined;
+  }
+
+  #needsSearch(index: bigint): boolean {
+    if (index === this.#searchedIndex || this.#findHolders(index).length > 0) return false;
+    return this.#entries.some(({ archive }) => archive.mergedFiles?.canStartAt(index));
+  }
+
+  /** Returns the working archives whose open merged file covers a block, and records those files. */
+  #findHolders(index: bigint): readonly Entry<Archive>[] {
+    const holders = this.#entries.filter(
+      ({ archive, failures }) => failures === 0 && archive.mergedFiles?.covers(index),
+    );
+    for (const holder of holders) holder.file = holder.archive.mergedFiles?.fileAt?.(index);
+    return holders;
+  }
+
+  /** Waits until a block arrives or a download starts or ends. Periodically starts a second download if that may be faster. */
+  async #awaitArrival(
+    index: bigint,
+    holders: readonly Entry<Archive>[],
+    signal: AbortSignal | undefined,
+    onProgress: (() => void) | undefined,
+  ): Promise<void> {
+    if (this.#clock.now() - this.#comparedAt >= SECOND_REQUEST_MS) {
+      this.#comparedAt = this.#clock.now();
+      this.#startSecondDownload(index, holders, signal);
+    }
+    const finished = new AbortController();
+    const arrivals = holders.flatMap(({ file }) => file?.waitFor(index, finished.signal, onProgress) ?? []);
+    const leftMs = Math.min(this.#comparedAt + SECOND_REQUEST_MS - this.#clock.now(), SECOND_REQUEST_MS);
+    const change = raceTimer([...arrivals, ...this.#secondProbes.values()], this.#clock, leftMs);
+    // Only an abort rejects, and the caller checks the signal.
+    await abortable(change, signal).catch(() => {});
+    finished.abort();
+  }
+
+  /** Requests the file with a block from the most promising archive, if that is expected to be much faster than `holders`. */
+  #startSecondDownload(
+    index: bigint,
+    holders: readonly Entry<Archive>[],
+    signal: AbortSignal | undefined,
+  ): void {
+    const needed = SPEEDUP.secondDownload * Math.max(...holders.map(expectedSpeedOf));
+    const [rival] = this.#entries
+      .filter((entry) => !holders.includes(entry) && !this.#secondProbes.has(entry))
+      .filter(({ failures, nextSearch }) => failures === 0 && nextSearch <= this.#searchCount)
+      .filter((entry) => expectedSpeedOf(entry) > needed)
+      .toSorted((a, b) => expectedSpeedOf(b) - expectedSpeedOf(a));
+    if (rival === undefined) {
+      for (const holder of holders) if (this.#isSlowerThanSingles(holder)) holder.file?.cancel();
+      return;
+    }
+    const lowest = holders[0]?.file?.first ?? index;
+    let start = index;
+    while (start > lowest && !rival.archive.mergedFiles?.canStartAt(start)) start--;
+    const probe = this.#probe(rival, start, signal).finally(() => this.#secondProbes.delete(rival));
+    this.#secondProbes.set(rival, probe);
   }
 
   /** Probes the most promising archive, and then the others that are due, until one has a merged file. */
-  async #openMergedFile(index: bigint, signal: AbortSignal | undefined): Promise<void> {
-    const search = this.#searchCount++;
+  async #openMergedFile(
+    index: bigint,
+    signal: AbortSignal | undefined,
+    onProgress: (() => void) | undefined,
+  ): Promise<void> {
+    this.#searchCount++;
     const candidates = this.#rotate()
+      .filter((entry) => !this.#isSlowerThanSingles(entry))
       .toSorted((a, b) => a.failures - b.failures || a.misses - b.misses)
-      .filter(({ nextSearch }, position) => position === 0 || nextSearch <= search);
-    for (const entry of candidates) {
-      const files = entry.archive.mergedFiles;
-      if (files === undefined) continue;
-      try {
-        await withTimeLimit(this.#clock, PROBE_LIMIT_MS, signal, "the request timed out", (limited) =>
-          abortable(files.open(index, limited), limited),
-        );
-      } catch {
-        // The archive is still tried for the block if all others fail, and that attempt reports its error.
-        if (signal?.aborted) return;
-        entry.failures += 1;
-      }
-      if (files.covers(index)) {
-        entry.failures = 0;
-        entry.misses = 0;
-        entry.nextSearch = 0;
-        return;
-      }
-      entry.nextSearch = search + Math.min(2 ** entry.misses++, MAX_SKIPPED_SEARCHES);
-    }
+      .filter(({ nextSearch }, position) => position === 0 || nextSearch <= this.#searchCount);
+    const entries = new Map(candidates.map((entry) => [entry.archive, entry]));
+    const probe: RaceRequest<Archive, true> = async (archive, request) => {
+      const isOpen = await this.#probe(entries.get(archive)!, index, request);
+      if (!request.aborted) onProgress?.();
+      return isOpen || undefined;
+    };
+    const isOpen = await this.race([...entries.keys()], signal, probe, true);
+    this.#comparedAt = this.#clock.now();
+    if (!isOpen && !signal?.aborted) this.#searchedIndex = index;
   }
 
-  #rotate(): readonly Entry<Archive>[] {
-    const start = this.#turn++ % Math.max(this.#entries.length, 1);
-    const rotated = [...this.#entries.slice(start), ...this.#entries.slice(0, start)];
-    return rotated.toSorted((a, b) => a.failures - b.failures);
+  /** Opens an archive's merged file that starts at a block, and returns whether it has one. */
+  async #probe(entry: Entry<Archive>, index: bigint, signal: AbortSignal | undefined): Promise<boolean> {
+    const files = entry.archive.mergedFiles;
+    try {
+      await withTimeLimit(this.#clock, PROBE_LIMIT_MS, signal, "the request timed out", async (limited) => {
+        if (files !== undefined) await abortable(files.open(index, limited), limited);
+      });
+    } catch {
+      if (signal?.aborted) return false;
+      // The archive is still tried for the block if all others fail, and that attempt reports its error.
+      entry.failures += 1;
+    }
+    if (files?.covers(index)) {
+      Object.assign(entry, { failures: 0, misses: 0, nextSearch: 0, file: files.fileAt?.(index) });
+      return true;
+    }
+    entry.nextSearch = this.#searchCount + Math.min(2 ** entry.misses++, MAX_SKIPPED_SEARCHES);
+    return false;
   }
+
+  /** Returns whether an archive's merged files trickle, while another working archive has only single files. */
+  #isSlowerThanSingles(entry: Entry<Archive>): boolean {
+    if (!isMeasured(entry) || expectedSpeedOf(entry) >= SINGLES_BYTES_PER_SECOND) return false;
+    return this.#entries.some((other) => other !== entry && other.failures === 0 && other.misses > 0);
+  }
+
+  /** Returns the next rotation of the archives, sorted by failures, then by throughput, and then by response time. */
+  #rotate(): readonly Entry<Archive>[] {
+    const entries = this.#entries;
+    const start = this.#turn++ % Math.max(entries.length, 1);
+    const working = entries.filter(({ failures }) => failures === 0);
+    const bestSpeed = Math.max(...working.map(({ file }) => file?.throughput.bytesPerSecond ?? 0));
+    const bestMs = Math.min(...working.map(({ responseMs }) => responseMs ?? Number.POSITIVE_INFINITY));
+    const isSlow = (entry: Entry<Archive>) =>
+      Number(
+        this.#isSlowerThanSingles(entry) ||
+          (entry.file !== undefined && SPEEDUP.order * expectedSpeedOf(entry) < bestSpeed),
+      );
+    const isLate = ({ responseMs = 0 }: Entry<Archive>) =>
+      Number(responseMs > SPEEDUP.order * bestMs + RESPONSE_TOLERANCE_MS);
+    return [...entries.slice(start), ...entries.slice(0, start)].sort(
+      (a, b) => a.failures - b.failures || isSlow(a) - isSlow(b) || isLate(a) - isLate(b),
+    );
+  }
+}
+
+/** Returns whether an archive's newest download has run long enough to be given up for its speed. */
+function isMeasured({ file }: Entry<unknown>): boolean {
+  return (file?.throughput.totalMs ?? 0) >= SECOND_REQUEST_MS;
+}
+
+function expectedSpeedOf({ file }: Entry<unknown>): number {
+  return file?.throughput.bytesPerSecond ?? ASSUMED_BYTES_PER_SECOND;
+}
+
+/** Returns whether a download lacks a block that `leader` has, and is too slow to catch up. */
+function isOvertaken(entry: Entry<unknown>, leader: Entry<unknown>, index: bigint): boolean {
+  if (!isMeasured(entry) || entry.file?.has(index)) return false;
+  return expectedSpeedOf(entry) < SPEEDUP.order * expectedSpeedOf(leader);
 }

@@ -1,7 +1,8 @@
-import { importArchive, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
 import type { Command } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { importWithProgress } from "../../core/import-with-progress.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { collectList, withEnvironment } from "../../options/environment.ts";
@@ -31,10 +32,9 @@ export function addLedgerFromArchiveCommand(program: Command, { terminal }: Comm
         readonly numBlocks?: bigint;
       }) => {
         const fetcher = archiveFetcher(options.txSourceUrl.map(archiveUrl));
-        await using store = LedgerStore.open(options.ledgerDb, { create: true });
-        const blockCount = options.numBlocks === undefined ? {} : { blockCount: options.numBlocks };
+        await using store = LedgerStore.open(options.ledgerDb, { create: true, readAhead: false });
         await interruptible("appended blocks are kept; run the same command again to resume", (signal) =>
-          importArchive(store, fetcher, { signal, ...blockCount }),
+          importWithProgress(store, fetcher, { blockCount: options.numBlocks, signal }, terminal),
         );
         printLine(terminal, `Done fetching transactions for ${store.blockCount()} blocks`);
       },

@@ -8,6 +8,9 @@ import {
   LedgerSyncError,
   observeLedger,
 } from "@mobilecoin-ts/ledger-sync";
+import { SYNC_TASK } from "@mobilecoin-ts/ledger-sync/internal";
+import { systemClock } from "@mobilecoin-ts/runtime";
+import { describeProgress, ProgressMeter, toProgressJson } from "@mobilecoin-ts/runtime/internal";
 import { createLogger, type Logger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
@@ -116,14 +119,24 @@ function logBlock(log: Logger, { index, id }: Block): void {
 
 function follow(task: SyncTask, options: SyncOptions): Promise<void> {
   let isStalled = false;
+  let meter: ProgressMeter | undefined;
+  const config = () => ({ sync_progress: toProgressJson(meter?.progress) });
   return runServer({
-    ...{ logName: LOG_NAME, name: "Ledger Sync", id: options.ledgerDb, options, config: {} },
+    ...{ logName: LOG_NAME, name: "Ledger Sync", id: options.ledgerDb, options, config },
     status: () => (isStalled ? "NOT_SERVING" : "SERVING"),
     async start({ keep, logger: log, metrics, onFatal }) {
       observeLedger(metrics, task.store);
       const stop = new AbortController();
+      meter = new ProgressMeter(systemClock, { log, task: SYNC_TASK });
       const following = followLedger({
-        ...{ ...task, log, metrics, signal: stop.signal, pollIntervalMs: options.pollInterval * 1_000 },
+        ...{
+          ...task,
+          log,
+          metrics,
+          meter,
+          signal: stop.signal,
+          pollIntervalMs: options.pollInterval * 1_000,
+        },
         onBlock: (block) => logBlock(log, block),
         onStall(stall) {
           isStalled = stall !== undefined;
@@ -144,13 +157,16 @@ async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal
   const { store } = task;
   const log = createLogger({ name: LOG_NAME, level: options.log });
   using progress = new Progress();
+  const meter = new ProgressMeter(systemClock);
   const onBlock = (block: Block): void => {
     logBlock(log, block);
-    progress.show(`block ${block.index} appended`);
+    // The blocks of a range are reported together, so the last one is enough.
+    const current = block.index + 1n === store.blockCount() ? meter.progress : undefined;
+    if (current !== undefined) progress.show(`${SYNC_TASK}: ${describeProgress(current)}`);
   };
   await interruptible("appended blocks are kept; run the same command again to resume", async (signal) => {
     try {
-      const appended = await catchUp({ ...task, log, signal, onBlock });
+      const appended = await catchUp({ ...task, log, signal, onBlock, meter });
       progress.done();
       const last = bytesToHex(store.latestBlock().id);
       printLine(

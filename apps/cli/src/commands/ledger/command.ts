@@ -13,7 +13,6 @@ import {
   convertLedgerToReference,
   copyOriginLedger,
   exportArchive,
-  importArchive,
   LedgerStore,
   readArchiveFiles,
   SpilledHistory,
@@ -23,6 +22,7 @@ import { archiveFetcher, LedgerPublisher, openDestination } from "@mobilecoin-ts
 import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import { importWithProgress } from "../../core/import-with-progress.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { runConversion } from "../../core/run-conversion.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
@@ -163,18 +163,13 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     .action(async (directory: string, archives: readonly string[], options: { readonly blocks?: string }) => {
       const blockCount = options.blocks === undefined ? undefined : readIndex(options.blocks);
       const fetcher = archiveFetcher(archives.map(archiveUrl));
-      using progress = new Progress();
       // Check the archives first, so that a typo does not leave an empty ledger behind.
       if (!isLedgerDirectory(directory))
         await interruptible(RESUME_ADVICE, (signal) => requireOrigin(fetcher, signal));
       await using store = LedgerStore.open(directory, { create: true });
       const before = store.blockCount();
       const appended = await interruptible(RESUME_ADVICE, (signal) =>
-        importArchive(store, fetcher, {
-          signal,
-          ...(blockCount === undefined ? {} : { blockCount }),
-          onProgress: ({ blockIndex }) => progress.show(`block ${blockIndex} appended`),
-        }),
+        importWithProgress(store, fetcher, { blockCount, signal }, terminal),
       ).catch((cause) => {
         if (!(cause instanceof LedgerError)) throw cause;
         const count = store.blockCount();
@@ -183,7 +178,6 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
           advice: `the ledger has ${count} blocks, all verified; fix the problem above or add another archive, then run the same command again`,
         });
       });
-      progress.done();
       printLine(terminal, `${appended} blocks appended; the ledger has ${store.blockCount()}.`);
     });
 

@@ -14,6 +14,7 @@ import {
   type WatcherOptions,
 } from "@mobilecoin-ts/ledger-sync";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { describeProgress, toProgressJson } from "@mobilecoin-ts/runtime/internal";
 import {
   buildInfoRoutes,
   createLogger,
@@ -211,7 +212,8 @@ async function sync(options: WatchOptions & { readonly json?: boolean }, termina
     for (;;) {
       const blocks = await watcher.syncOnce(signal);
       total += blocks;
-      progress.show(`${total} blocks read`);
+      const current = watcher.progress;
+      progress.show(current === undefined ? `${total} blocks read` : `reading: ${describeProgress(current)}`);
       if (blocks === 0) return total;
     }
   });
@@ -242,13 +244,18 @@ interface ServeOptions extends WatchOptions {
 
 async function serve(options: ServeOptions, terminal: Terminal): Promise<void> {
   const config = await readConfig(options.sourcesPath, terminal);
+  let watcher: Watcher | undefined;
   await runServer({
     logName: "mc_watcher",
     name: "Watcher",
     id: options.clientListenUri.href,
     program: "mc_watcher",
     options,
-    config: { watcher_db: options.watcherDb, sources: config.sources.map(({ txSourceUrl }) => txSourceUrl) },
+    config: () => ({
+      watcher_db: options.watcherDb,
+      sources: config.sources.map(({ txSourceUrl }) => txSourceUrl),
+      sync_progress: toProgressJson(watcher?.progress),
+    }),
     async start({ keep, stop, logger, metrics }) {
       const db = keep(openDb(options.watcherDb, config));
       keep(
@@ -263,7 +270,7 @@ async function serve(options: ServeOptions, terminal: Terminal): Promise<void> {
         }),
       );
       const nodes = keep(new EvidenceNodes(config));
-      const watcher = watcherOf(options, config, { db, nodes, log: logger, metrics });
+      watcher = watcherOf(options, config, { db, nodes, log: logger, metrics });
       const watching = watcher.run(stop, options.pollInterval * 1_000);
       keep({ close: () => watching });
       printLine(terminal, `Watching ${config.sources.length} archives (Ctrl-C to stop)`);

@@ -47,6 +47,12 @@ export const freshness = named("Freshness", "The progress of the index, the ledg
   ledgerBlockCount: decimal,
   networkBlockCount: nullable(decimal, "The highest block count that a node reported"),
   heardAt: nullable(seconds, "When a node reported that block count"),
+  indexing: z.optional(
+    named("Indexing", "The estimate for reaching the ledger's last block, if that takes more than a moment", {
+      blocksPerSecond: count,
+      remainingSeconds: nullable(count, "null if no block was indexed recently"),
+    }),
+  ),
 });
 
 export const evidenceSource = named("EvidenceSource", "A source of signatures and metadata", {

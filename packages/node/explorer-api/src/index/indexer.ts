@@ -1,9 +1,10 @@
 import { setImmediate } from "node:timers/promises";
 import { blake2b256 } from "@mobilecoin-ts/crypto";
 import type { Scalar } from "@mobilecoin-ts/curve";
+import type { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import type { EvidenceSource } from "../evidence/evidence-source.ts";
 import { lesser } from "../lesser.ts";
-import type { ExplorerIndex } from "./explorer-index.ts";
+import type { ExplorerIndex, IndexedBlock } from "./explorer-index.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 import { readBlocks, type WholeBlock } from "./read-block.ts";
 
@@ -22,6 +23,8 @@ interface SignedStep {
 const OUTPUTS_PER_STEP = 128;
 const BLOCKS_PER_STEP = 256;
 const SIGNATURES_PER_STEP = 512;
+/** The number of batches per transaction. Larger transactions rewrite fewer pages per block, but delay requests longer. */
+const STEPS_PER_RANGE = 32;
 
 /** Returns a 32-byte fingerprint of the chain and the fee view key. It does not reveal the key. */
 export function subjectOf(ledger: LedgerReader, feeViewKey: Scalar | undefined): Uint8Array {
@@ -39,19 +42,28 @@ export function isOfChain(index: ExplorerIndex, ledger: LedgerReader): boolean {
   return locations.some((location) => location.kind === "blockId" && location.index === last);
 }
 
-/** Indexes the ledger's new blocks in small batches. Stops early if the signal aborts. */
+/** Indexes the ledger's new blocks. It scans them in small batches, and commits them in ranges. Stops early if the signal aborts. */
 export async function extendIndex(
   index: ExplorerIndex,
   ledger: () => LedgerReader,
   feeViewKey: Scalar | undefined,
   signal: AbortSignal,
+  meter?: ProgressMeter,
 ): Promise<void> {
   while (!signal.aborted) {
     const from = index.blockCount();
-    const blocks = nextBlocks(ledger(), from);
-    if (blocks.length === 0) return;
+    meter?.update(from, ledger().blockCount());
     const before = from === 0n ? undefined : index.block(from - 1n);
-    index.append(from, readBlocks(blocks, before, feeViewKey));
+    const range: IndexedBlock[] = [];
+    for (let steps = 0; steps < STEPS_PER_RANGE && !signal.aborted; steps++) {
+      const next = from + BigInt(range.length);
+      const blocks = nextBlocks(ledger(), next);
+      range.push(...readBlocks(blocks, range.at(-1)?.row ?? before, feeViewKey));
+      if (next + BigInt(blocks.length) >= ledger().blockCount()) break;
+      await setImmediate();
+    }
+    if (range.length === 0) return;
+    index.append(from, range);
     await setImmediate();
   }
 }

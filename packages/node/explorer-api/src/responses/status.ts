@@ -8,6 +8,7 @@ export async function statusAnswer(context: ExplorerContext): Promise<Api.Status
   const nodes = await context.nodes.all();
   const { ledger, index, sources, chainId } = context;
   const blockCount = context.blockCount();
+  const { progress } = context.indexing;
   const last = blockCount === 0n ? undefined : blockCount - 1n;
   return {
     chainId: chainId ?? null,
@@ -15,7 +16,15 @@ export async function statusAnswer(context: ExplorerContext): Promise<Api.Status
     lastBlock: last === undefined ? null : blockSummary(context, last),
     outputCount: `${last === undefined ? 0n : ledger().block(last).cumulativeTxOutCount}`,
     keyImageCount: `${last === undefined ? 0n : index.block(last).cumulativeKeyImageCount}`,
-    freshness: freshnessOf(ledger().blockCount(), blockCount, nodes),
+    freshness: {
+      ...freshnessOf(ledger().blockCount(), blockCount, nodes),
+      ...(progress && {
+        indexing: {
+          blocksPerSecond: Math.round(progress.blocksPerSecond),
+          remainingSeconds: progress.remainingSeconds ?? null,
+        },
+      }),
+    },
     sources: sources.map((source) => ({
       source: source.name,
       lastBlockIndex: source.lastBlock()?.toString() ?? null,

@@ -5,6 +5,7 @@ import {
   type MergedFiles,
   type OpenArchiveFile,
   openOverHttp,
+  shownAddress,
 } from "@mobilecoin-ts/ledger";
 import { nextBlockOnDisk, openArchiveFileOnDisk } from "@mobilecoin-ts/ledger-store";
 import { s3FileOpener } from "../s3/s3-reader.ts";
@@ -30,6 +31,14 @@ export interface ContentsSource {
   ): Promise<BlockData | undefined>;
   /** Confirms that a missing block is the end of the source. Rejects if it is a gap, or if the source is empty. */
   requireEnd?(index: bigint, signal: AbortSignal): Promise<void>;
+  /** @internal Returns the source's approximate number of blocks, which is at least `known`. */
+  estimateBlockCount?(known: bigint, signal: AbortSignal): Promise<bigint>;
+}
+
+/** Returns a source's name without the credentials that its URL may contain. */
+export function loggedName({ name }: ContentsSource): string {
+  const url = URL.parse(name);
+  return url === null ? name : shownAddress(url);
 }
 
 export interface ArchiveSourceOptions {
@@ -69,5 +78,6 @@ export function archiveSource(url: string, options: ArchiveSourceOptions = {}): 
     fetchBlock: (index, expected, signal, onProgress) =>
       fetcher.block(index, { signal, ...(expected && { expected }), ...(onProgress && { onProgress }) }),
     requireEnd: (index, signal) => fetcher.requireEnd(index, { signal }),
+    estimateBlockCount: (known, signal) => fetcher.estimateBlockCount(known, signal),
   };
 }

@@ -39,6 +39,13 @@ test("fetches headers and the latest block info unchanged over a connection", as
   });
 });
 
+test("decodes a header once if several responses have it, and does not confuse different headers", async () => {
+  const source = grpcBlockSource("node.test:443", transport);
+  const [first] = await source.fetchBlocks(2n, 1, signal);
+  expect((await source.fetchBlocks(2n, 2, signal))[0]).toBe(first);
+  expect(await source.fetchBlocks(3n, 1, signal)).toEqual([chain[3]?.block]);
+});
+
 test("fetches a node's identity", async () => {
   expect(await fetchNodeIdentity(transport)).toEqual(identity);
 });

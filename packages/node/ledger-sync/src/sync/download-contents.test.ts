@@ -1,17 +1,24 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import {
   archiveBlockPath,
+  type Block,
   type BlockData,
   encodeArchiveBlock,
   encodeArchiveBlocks,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
 import { numberedBlock } from "@mobilecoin-ts/ledger/testing";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { abortable, type Clock } from "@mobilecoin-ts/runtime";
-import { silentLogger } from "@mobilecoin-ts/service";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { networkOfPeers } from "../network/quorum-set-json.ts";
 import { type ArchiveSourceOptions, archiveFetcher, archiveSource } from "../sources/contents-source.ts";
 import { FakeClock } from "../testing/fake-clock.ts";
-import { downloadContents, MAX_BLOCKS_AHEAD, SourceRotation } from "./download-contents.ts";
+import { fakePeer } from "../testing/fake-sources.ts";
+import { sampleChain } from "../testing/sample-chain.ts";
+import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
 
 const chain: BlockData[] = [];
 while (chain.length < 30) chain.push(numberedBlock(chain.at(-1)?.block));
@@ -25,13 +32,22 @@ const FILES: Readonly<Record<string, ReadonlyMap<string, Uint8Array>>> = {
   complete: new Map([...singles, ...merged]),
   lagging: new Map([...singles.slice(0, 15), ...merged.slice(0, 1)]),
   unmerged: new Map(singles),
+  corrupt: new Map([
+    [
+      merged[0]![0],
+      encodeArchiveBlocks(chain.slice(0, 10).with(4, { ...chain[4]!, contents: chain[5]!.contents })),
+    ],
+  ]),
 };
 
 const never = new Promise<never>(() => {});
 const stoppedClock: Clock = { now: () => 0, sleep: (_ms, signal) => abortable(never, signal) };
 
 /** Returns in-memory archives of the given kinds, and the requests that they have received. */
-function createArchives(kinds: readonly string[]) {
+function createArchives(
+  kinds: readonly string[],
+  delay?: (signal: AbortSignal | undefined) => Promise<void>,
+) {
   const requests = { all: 0, served: 0 };
   const options: ArchiveSourceOptions = {
     attempts: 1,
@@ -40,6 +56,7 @@ function createArchives(kinds: readonly string[]) {
       const [, , kind = "", ...path] = new URL(String(url)).pathname.split("/");
       requests.all++;
       if (kind === "hung") return abortable(never, init?.signal ?? undefined);
+      await delay?.(init?.signal ?? undefined);
       const bytes = FILES[kind]?.get(path.join("/"));
       if (bytes === undefined) return new Response(null, { status: kind === "down" ? 503 : 404 });
       requests.served++;
@@ -51,24 +68,28 @@ function createArchives(kinds: readonly string[]) {
 
 type Archives = ReturnType<typeof createArchives>;
 
-async function readWithSync({ urls, options }: Archives, probeClock = stoppedClock) {
-  const sources = new SourceRotation(
-    urls.map((url) => archiveSource(url, options)),
-    probeClock,
-  );
-  const blocks: BlockData[] = [];
-  await downloadContents(
-    {
-      headers,
-      sources,
-      rejectionReason: () => undefined,
-      clock: stoppedClock,
-      log: silentLogger,
-      signal: undefined,
-    },
-    (data) => blocks.push(data) > 0,
-  );
-  return blocks.map(({ block }) => block);
+/** Returns a sync of a new ledger with a network that has `blocks`. */
+function createSync(
+  blocks: readonly BlockData[],
+  options: Pick<LedgerSyncOptions, "archives" | "clock" | "metadataFor">,
+) {
+  const directory = mkdtempSync(join(tmpdir(), "download-contents-"));
+  const store = LedgerStore.open(directory, { create: true });
+  onTestFinished(() => store.close().then(() => rmSync(directory, { recursive: true })));
+  const peers = [fakePeer("a:1", blocks)];
+  return {
+    store,
+    sync: new LedgerSync({ store, acceptOrigin: true, network: networkOfPeers(["a:1"]), peers, ...options }),
+  };
+}
+
+async function readWithSync({ urls, options }: Archives, clock = stoppedClock) {
+  const { store, sync } = createSync(chain, {
+    archives: urls.map((url) => archiveSource(url, options)),
+    clock,
+  });
+  await sync.attempt();
+  return Array.from({ length: Number(store.blockCount()) }, (_, i) => store.block(BigInt(i)));
 }
 
 function readWithFetcher({ urls, options }: Archives) {
@@ -99,40 +120,46 @@ describe.each([
 
 test("a hung archive is probed once", async () => {
   const archives = createArchives(["hung", "complete"]);
-  let now = 0;
-  const expiresOnce: Clock = {
-    now: () => now,
-    sleep: async (ms, signal) => {
-      await (now > 0 ? abortable(never, signal) : new Promise(setImmediate));
-      now += ms;
-    },
-  };
-  expect(await readWithSync(archives, expiresOnce)).toEqual(headers);
+  expect(await readWithSync(archives, new FakeClock())).toEqual(headers);
   expect(archives.requests).toEqual({ all: 4, served: 3 });
 });
 
-test("does not time out while it delivers blocks that are already downloaded", async () => {
+test.each(["complete", "unmerged"])(
+  "ten %s archives that take 3.2 s to respond are not cancelled",
+  async (kind) => {
+    const clock = new FakeClock();
+    const archives = createArchives(Array<string>(10).fill(kind), (signal) => clock.sleep(3_200, signal));
+    expect(await readWithSync(archives, clock)).toEqual(headers);
+  },
+);
+
+test("a merged file with an invalid block is replaced by the other archive's blocks", async () => {
+  const archives = createArchives(["corrupt", "complete"]);
+  expect(await readWithSync(archives)).toEqual(headers);
+  // Blocks 4 to 9 come from single files, and the later ones from merged files again.
+  expect(archives.requests.served).toBeLessThanOrEqual(1 + 6 + 2 + 1);
+});
+
+test("consecutive attempts share a merged file", async () => {
+  const { urls, options, requests } = createArchives(["complete"]);
+  const { store, sync } = createSync(chain, {
+    archives: [archiveSource(urls[0]!, options)],
+    clock: stoppedClock,
+  });
+  while (store.blockCount() < chain.length) await sync.attempt(7);
+  expect(requests.all).toBe(3);
+});
+
+test("does not time out while it stores blocks that are already downloaded", async () => {
   const blocks = [...chain];
-  while (blocks.length < MAX_BLOCKS_AHEAD + 10) blocks.push(numberedBlock(blocks.at(-1)?.block));
+  while (blocks.length < 200) blocks.push(numberedBlock(blocks.at(-1)?.block));
   const source = archiveSource("https://archive.invalid/", {
     mergeBuckets: [BigInt(blocks.length)],
     fetch: async () => new Response(new Uint8Array(encodeArchiveBlocks(blocks))),
   });
   const clock = new FakeClock();
-  let taken = 0;
-  await downloadContents(
-    {
-      headers: blocks.map(({ block }) => block),
-      sources: new SourceRotation([source], stoppedClock),
-      rejectionReason: () => undefined,
-      clock,
-      log: silentLogger,
-      signal: undefined,
-    },
-    async () => {
-      if (taken++ < 4) await clock.sleep(10_000);
-      return true;
-    },
-  );
-  expect(taken).toBe(blocks.length);
+  const metadata = sampleChain(2)[1]!.metadata!;
+  const metadataFor = ({ index }: Block) => clock.sleep(index % 50n === 0n ? 20_000 : 0).then(() => metadata);
+  const { sync } = createSync(blocks, { archives: [source], clock, metadataFor });
+  expect((await sync.attempt()).appended).toBe(blocks.length);
 });

@@ -1,37 +1,28 @@
-import { compareBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { ArchiveRotation, type Block } from "@mobilecoin-ts/ledger";
 import {
-  ArchiveRotation,
-  type Block,
-  type BlockData,
-  blockContentsHash,
-  blocksEqual,
-  shownAddress,
-} from "@mobilecoin-ts/ledger";
-import { abortable, type Clock, reasonOf, type TimeLimit, withTimeLimit } from "@mobilecoin-ts/runtime";
+  type BlockSupply,
+  METADATA_SINCE_VERSION,
+  type PreparedBlock,
+  prepareBlock,
+} from "@mobilecoin-ts/ledger-store/internal";
+import { abortable, type Clock, pause, reasonOf, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
-import type { ContentsSource } from "../sources/contents-source.ts";
+import { type ContentsSource, loggedName } from "../sources/contents-source.ts";
+import type { HeaderFeed } from "./header-feed.ts";
 
-/** The maximum number of blocks fetched concurrently (03 section 2.12 step 6). */
-export const MAX_CONTENTS_WORKERS = 50;
-/** The maximum number of blocks held in memory while waiting for an earlier one. */
-export const MAX_BLOCKS_AHEAD = 100;
-/** The idle timeout of an attempt, and its total timeout, which applies even if data keeps trickling in. */
-const CONTENTS_TIME_LIMIT: TimeLimit = { idleMs: 30_000, totalMs: 600_000 };
-/**
- * The idle timeout of a source, and its total timeout per block. The total timeout applies only if there is another
- * source to try.
- */
+/** The longest time without any data, and without a whole block. The latter applies even if data keeps trickling in. */
+const DATA_IDLE_MS = 30_000;
+const BLOCK_IDLE_MS = 600_000;
+/** The idle timeout of a request to one source. */
 const SOURCE_IDLE_MS = 15_000;
-const SOURCE_TIME_LIMIT_MS = 30_000;
-/** The initial concurrency. It is low because, on a slow link, many concurrent downloads would all time out. */
-const FIRST_CONTENTS_WORKERS = 4;
 const MAX_RETRY_DELAY_S = 60;
 
 export interface DownloadOptions {
-  readonly headers: readonly Block[];
+  readonly headers: Pick<HeaderFeed, "at" | "findEnd">;
   readonly sources: SourceRotation;
-  /** Returns the reason why a block with correct contents still cannot be used, or undefined if it can. */
-  readonly rejectionReason: (data: BlockData) => string | undefined;
+  /** Whether the sources must supply the blocks' metadata. */
+  readonly needsMetadata: boolean;
   readonly clock: Clock;
   readonly log: Logger;
   readonly signal: AbortSignal | undefined;
@@ -53,172 +44,120 @@ export class SourceRotation extends ArchiveRotation<ContentsSource> {
 
   /** Returns a one-line summary of the last error of each failing source. */
   reasons(): string {
-    return [...this.#reasons].map(([source, reason]) => `${loggedName(source)}: ${reason}`).join("; ");
+    const reasons = [...this.#reasons].map(([source, reason]) => `${loggedName(source)}: ${reason}`);
+    return reasons.join("; ") || "no archive has responded in time";
   }
 }
 
 /**
- * Fetches the contents of the agreed headers and delivers them in order until the timeout expires (03 section 2.12
- * steps 6 and 7). Unlike in the reference, the timeout is reset whenever data arrives. A block that no source has is
- * retried with backoff.
- *
- * @param take receives each block in order, and returns false to stop the download.
+ * Runs `work` with a supply of the contents of the agreed headers (03 section 2.12 steps 6 and 7). A block that no source
+ * has is retried with backoff. If the sources stay idle for too long, the signal passed to `work` aborts, and this function
+ * returns normally. Unlike in the reference, the timeout is reset whenever data arrives.
  */
-export async function downloadContents(
+export function withContents(
   options: DownloadOptions,
-  take: (data: BlockData) => boolean | Promise<boolean>,
+  work: (supply: BlockSupply, signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  const { headers, clock, signal } = options;
-  await withTimeLimit(
-    clock,
-    CONTENTS_TIME_LIMIT,
-    signal,
-    "timed out waiting for the archives",
-    async (limited, onProgress) => {
-      const ended = new AbortController();
-      const fetching = AbortSignal.any([limited, ended.signal]);
-      const pending = new Map<number, Promise<BlockData | undefined>>();
-      const slots = new Slots(FIRST_CONTENTS_WORKERS, MAX_CONTENTS_WORKERS);
-      let started = 0;
-      try {
-        for (let position = 0; position < headers.length; position++) {
-          while (started < headers.length && started < position + MAX_BLOCKS_AHEAD) {
-            pending.set(
-              started,
-              fetchWhenFree(headers[started]!, slots, { ...options, onProgress }, fetching),
-            );
-            started += 1;
-          }
-          const data = await pending.get(position)!;
-          pending.delete(position);
-          if (data === undefined || !(await take(data))) return;
-          // Blocks from a merged file that is already downloaded cause no traffic, but the attempt is not idle.
-          onProgress();
-        }
-      } finally {
-        ended.abort();
-        await Promise.allSettled(pending.values());
-      }
-    },
+  const { clock } = options;
+  const reason = "timed out waiting for the archives";
+  return withTimeLimit(clock, BLOCK_IDLE_MS, options.signal, reason, (outer, onBlock) =>
+    withTimeLimit(clock, DATA_IDLE_MS, outer, reason, (limited, onData) =>
+      work(new AgreedContents(options, onData, onBlock), limited).catch((error: unknown) => {
+        if (!limited.aborted || error !== limited.reason) throw error;
+      }),
+    ),
   );
-  signal?.throwIfAborted();
 }
 
-/** A semaphore whose capacity grows by one with each success, up to a limit. */
-class Slots {
-  #free: number;
-  #count: number;
-  readonly #limit: number;
-  readonly #waiting: (() => void)[] = [];
+/** Supplies only blocks that match the agreed headers. */
+class AgreedContents implements BlockSupply {
+  readonly #options: DownloadOptions;
+  readonly #onData: () => void;
+  readonly #onBlock: () => void;
 
-  constructor(count: number, limit: number) {
-    this.#free = count;
-    this.#count = count;
-    this.#limit = limit;
+  constructor(options: DownloadOptions, onData: () => void, onBlock: () => void) {
+    this.#options = options;
+    this.#onData = onData;
+    this.#onBlock = onBlock;
   }
 
-  async acquire(): Promise<void> {
-    if (this.#free > 0) {
-      this.#free -= 1;
-      return;
+  findEnd(index: bigint): Promise<bigint> {
+    return this.#options.headers.findEnd(index);
+  }
+
+  takeMerged(index: bigint, limit: number, signal: AbortSignal) {
+    return this.#options.sources.takeMerged(index, limit, signal, this.#onData);
+  }
+
+  accepts(prepared: PreparedBlock): boolean {
+    return this.#check(this.#options.headers.at(prepared.block.index), prepared) === undefined;
+  }
+
+  async fetchBlock(index: bigint, signal: AbortSignal): Promise<PreparedBlock | undefined> {
+    const { headers, sources, clock } = this.#options;
+    const expected = headers.at(index);
+    for (let attempt = 1; !signal.aborted; attempt++) {
+      const order = await sources.orderFor(index, signal, this.#onData);
+      const prepared = await sources.race(order, signal, (source, request, onData) =>
+        this.#fetchFrom(source, expected, request, onData),
+      );
+      if (prepared !== undefined) return prepared;
+      await pause(clock, Math.min(attempt, MAX_RETRY_DELAY_S) * 1_000, signal);
     }
-    await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    return undefined;
   }
 
-  release(): void {
-    const next = this.#waiting.shift();
-    if (next === undefined) this.#free += 1;
-    else next();
-  }
-
-  grow(): void {
-    if (this.#count >= this.#limit) return;
-    this.#count += 1;
-    this.release();
-  }
-}
-
-interface FetchOptions extends DownloadOptions {
-  readonly onProgress: () => void;
-}
-
-async function fetchWhenFree(
-  expected: Block,
-  slots: Slots,
-  options: FetchOptions,
-  signal: AbortSignal,
-): Promise<BlockData | undefined> {
-  for (let attempt = 1; !signal.aborted; attempt++) {
-    await slots.acquire();
-    try {
-      const data = await fetchFromAny(expected, options, signal);
-      if (data !== undefined) {
-        slots.grow();
-        return data;
-      }
-    } finally {
-      slots.release();
-    }
-    await options.clock.sleep(Math.min(attempt, MAX_RETRY_DELAY_S) * 1_000, signal).catch(() => {});
-  }
-  return undefined;
-}
-
-async function fetchFromAny(
-  expected: Block,
-  { sources, rejectionReason, clock, log, onProgress }: FetchOptions,
-  signal: AbortSignal,
-): Promise<BlockData | undefined> {
-  const inOrder = await sources.orderFor(expected.index, signal);
-  for (const [i, source] of inOrder.entries()) {
-    if (signal.aborted) return undefined;
-    const isLast = i === inOrder.length - 1;
-    const limit = { idleMs: SOURCE_IDLE_MS, ...(isLast ? {} : { totalMs: SOURCE_TIME_LIMIT_MS }) };
+  async #fetchFrom(
+    source: ContentsSource,
+    expected: Block,
+    signal: AbortSignal,
+    onData: () => void,
+  ): Promise<PreparedBlock | undefined> {
+    const { sources, clock, log } = this.#options;
+    const describe = (reason: string) => ({ source: loggedName(source), block: `${expected.index}`, reason });
     try {
       const data = await withTimeLimit(
         clock,
-        limit,
+        SOURCE_IDLE_MS,
         signal,
         "the request timed out",
-        (limited, onSourceProgress) => {
-          const noteProgress = (): void => {
-            onSourceProgress();
-            onProgress();
+        (limited, reset) => {
+          const onProgress = (): void => {
+            reset();
+            onData();
+            this.#onData();
           };
-          return abortable(source.fetchBlock(expected.index, expected, limited, noteProgress), limited);
+          return abortable(source.fetchBlock(expected.index, expected, limited, onProgress), limited);
         },
       );
-      const fault = data === undefined ? "block not found" : findBlockError(expected, data);
-      const reason = fault ?? (data && rejectionReason(data));
-      if (data !== undefined && reason === undefined) {
+      const prepared = data && prepareBlock(data);
+      const reason = prepared === undefined ? "block not found" : this.#check(expected, prepared);
+      if (reason === undefined) {
         sources.succeeded(source);
-        return data;
+        return prepared;
       }
       sources.failed(source, reason);
-      log.debug(
-        { source: loggedName(source), block: expected.index.toString(), reason },
-        "trying the next source",
-      );
+      log.debug(describe(reason), "trying the next source");
     } catch (error) {
       if (signal.aborted) return undefined;
       sources.failed(source, reasonOf(error));
-      log.warn(
-        { source: loggedName(source), block: expected.index.toString(), reason: reasonOf(error) },
-        "failed to fetch a valid block from a source",
-      );
+      log.warn(describe(reasonOf(error)), "failed to fetch a valid block from a source");
     }
+    return undefined;
   }
-  return undefined;
-}
 
-/** Returns a source's name without the credentials that its URL may contain. */
-function loggedName({ name }: ContentsSource): string {
-  const url = URL.parse(name);
-  return url === null ? name : shownAddress(url);
-}
-
-function findBlockError(expected: Block, { block, contents }: BlockData): string | undefined {
-  const same =
-    blocksEqual(block, expected) && compareBytes(blockContentsHash(contents), expected.contentsHash) === 0;
-  return same ? undefined : "TransactionsAndBlockMismatch";
+  /** Returns the reason why a block cannot be used. If there is none, the block counts as progress. */
+  #check(expected: Block, prepared: PreparedBlock): string | undefined {
+    const { block, metadata, hasValidId, hasValidContentsHash, hasForeignMetadata } = prepared;
+    // A valid id covers all other fields of the header.
+    if (!hasValidId || !hasValidContentsHash || !equalBytes(block.id, expected.id))
+      return "TransactionsAndBlockMismatch";
+    if (this.#options.needsMetadata) {
+      if (metadata === undefined && block.version >= METADATA_SINCE_VERSION) return "the metadata is missing";
+      if (hasForeignMetadata) return "the metadata belongs to a different block";
+    }
+    this.#onData();
+    this.#onBlock();
+    return undefined;
+  }
 }

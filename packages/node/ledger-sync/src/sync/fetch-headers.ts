@@ -12,6 +12,8 @@ const HEADERS_TIME_LIMIT_MS = 30_000;
  */
 const HEADERS_GRACE_MS = 1_000;
 
+const COMPLETE_GRACE_MS = 100;
+
 const RETRIES = { delays: fibonacciDelays(10), maxAttempts: 6 };
 
 export interface FetchHeadersOptions {
@@ -32,6 +34,7 @@ export interface FetchHeadersOptions {
 export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<string, readonly Block[]>> {
   const { peers, network, latest, limit, clock, random, log, signal } = options;
   const responses = new Map<string, readonly Block[]>();
+  const hashed = new Set<Block>();
   const from = latest === undefined ? 0n : latest.index + 1n;
   await withTimeLimit(
     clock,
@@ -55,7 +58,9 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
           );
           if (headers.length === 0 || requestSignal.aborted) return;
           const fault =
-            headers.length > limit ? `too many blocks: ${headers.length}` : findHeaderError(latest, headers);
+            headers.length > limit
+              ? `too many blocks: ${headers.length}`
+              : findHeaderError(latest, headers, hashed);
           if (fault !== undefined) {
             log.warn(
               { peer: peer.name, code: "InvalidBlockId", fault },
@@ -68,8 +73,10 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
           if (!requestSignal.aborted)
             log.warn({ peer: peer.name, reason: reasonOf(error) }, "failed to fetch headers from a peer");
         }
-        if (agreedHeaders(network, responses) !== undefined) {
-          clock.sleep(HEADERS_GRACE_MS, requestSignal).then(
+        const agreed = agreedHeaders(network, responses);
+        if (agreed !== undefined) {
+          // Slower peers cannot add to a complete range.
+          clock.sleep(agreed.length === limit ? COMPLETE_GRACE_MS : HEADERS_GRACE_MS, requestSignal).then(
             () => enough.abort(new DOMException("enough peers have responded", "AbortError")),
             () => {},
           );

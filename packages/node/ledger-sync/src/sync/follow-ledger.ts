@@ -12,6 +12,7 @@ export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "
   readonly peers: readonly PolledBlockSource[];
   /** The delay between polls while the ledger is synced. */
   readonly pollIntervalMs?: number;
+  /** The maximum number of blocks per attempt. By default, an attempt continues until the ledger has caught up. */
   readonly limit?: number;
   readonly signal: AbortSignal;
   /** The registry in which `followLedger` reports `ledger_sync_stalled` and `ledger_sync_peer_up`. */
@@ -22,6 +23,7 @@ export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "
 
 /** How long a round waits for slow nodes. Their polls continue in the background, so a hung node delays no block. */
 const POLL_WAIT_MS = 1_000;
+const CATCH_UP_POLL_MS = 10_000;
 const MIN_FAILURE_WAIT_MS = 1_000;
 const MAX_FAILURE_WAIT_MS = 15_000;
 
@@ -36,17 +38,23 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
   const poller = new PeerPoller({ ...options, clock, log });
   const detector = new StallDetector({ clock, log, onStall });
   if (metrics !== undefined) observeFollower(metrics, options.peers, poller, detector);
+  let polledAt = clock.now();
   const sync = new LedgerSync({
     ...options,
     onBlock(block) {
       detector.succeeded();
       options.onBlock?.(block);
+      // A first sync is one long attempt, during which the network moves on.
+      if (clock.now() - polledAt < CATCH_UP_POLL_MS) return;
+      polledAt = clock.now();
+      void poller.poll();
     },
   });
   using chain = watchChain(options);
   let failures = 0;
   while (!signal.aborted) {
     const startedAt = clock.now();
+    polledAt = startedAt;
     await waitBriefly(poller.poll(), clock, signal);
     if (signal.aborted) return;
     const noQuorum = poller.missingQuorum();
@@ -104,11 +112,16 @@ export async function catchUp(options: FollowLedgerOptions): Promise<number> {
     if (mismatch !== undefined) throw new LedgerSyncError("sync", "LedgerMismatch", mismatch.reason);
   };
   if (!sync.isBehind()) await requireSameChain();
+  const finished = new AbortController();
   try {
-    while (sync.isBehind()) await appendNext(sync, options);
+    const untilFinished = { ...options, signal: AbortSignal.any([signal, finished.signal]) };
+    while (sync.isBehind()) await appendNext(sync, untilFinished);
   } catch (error) {
     if (!signal.aborted) await requireSameChain();
     throw error;
+  } finally {
+    // Cancel any merged file that is still downloading.
+    finished.abort();
   }
   return Number(store.blockCount() - before);
 }
@@ -132,7 +145,7 @@ function watchChain({ store, peers, clock, signal }: FollowLedgerOptions) {
 
 /** Appends at least one block. Throws the same errors as `catchUp`. */
 async function appendNext(sync: LedgerSync, { store, limit, signal }: FollowLedgerOptions): Promise<void> {
-  const { appended, targetBlockIndex } = await sync.attempt(limit, signal);
+  const { appended, targetBlockIndex } = await sync.attempt(limit ?? Number.POSITIVE_INFINITY, signal);
   if (appended > 0) return;
   const text = `cannot sync to block ${targetBlockIndex}: block ${store.blockCount()} cannot follow the newest local block`;
   throw new LedgerSyncError("sync", "InvalidBlockId", text);

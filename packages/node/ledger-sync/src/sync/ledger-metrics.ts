@@ -31,9 +31,13 @@ export function observeLedger(registry: MetricsRegistry, ledger: LedgerStore): v
   });
   written.inc(labelled("blocks_written_count"), 0);
   written.inc(labelled("txo_written_count"), 0);
-  ledger.onAppend(({ contents }, seconds) => {
+  let txOutCount = ledger.txOutCount();
+  ledger.onAppend((_data, seconds) => {
+    // Reading the count is cheaper than decoding the block.
+    const before = txOutCount;
+    txOutCount = ledger.txOutCount();
     written.inc(labelled("blocks_written_count"));
-    written.inc(labelled("txo_written_count"), contents.outputs.length);
+    written.inc(labelled("txo_written_count"), Number(txOutCount - before));
     durations.observe(labelled("append_block"), seconds);
   });
 }

@@ -8,6 +8,7 @@ import {
   signBlockMetadata,
 } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { MAX_CONCURRENT_FETCHES } from "@mobilecoin-ts/ledger-store/internal";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -19,7 +20,6 @@ import { serveArchive } from "../testing/archive-server.ts";
 import { FakeClock } from "../testing/fake-clock.ts";
 import { fakeArchive, fakePeer, never, nodeNamed, quorumOf } from "../testing/fake-sources.ts";
 import { childOf, sampleChain } from "../testing/sample-chain.ts";
-import { MAX_BLOCKS_AHEAD, MAX_CONTENTS_WORKERS } from "./download-contents.ts";
 import { catchUp, followLedger } from "./follow-ledger.ts";
 import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
 
@@ -316,8 +316,8 @@ describe("archives", () => {
     store.appendBlock(long[0]!);
     const peers = ["a:1", "b:1"].map((name) => fakePeer(name, long));
     expect((await syncWith({ peers, archives: [source] }).attempt(1000)).appended).toBe(259);
-    expect(most).toBeLessThanOrEqual(MAX_CONTENTS_WORKERS);
-    expect(ahead).toBeLessThanOrEqual(BigInt(MAX_BLOCKS_AHEAD));
+    expect(most).toBeLessThanOrEqual(MAX_CONCURRENT_FETCHES);
+    expect(ahead).toBeLessThanOrEqual(2n * BigInt(MAX_CONCURRENT_FETCHES));
   });
 });
 
@@ -330,6 +330,16 @@ describe("unsafe blocks", () => {
     const archives = [fakeArchive("honest", doubled)];
     expect((await syncWith({ peers, archives }).attempt(100)).appended).toBe(3);
     expect((await syncWith({ peers, archives }).attempt(100)).appended).toBe(0);
+  });
+
+  test("that spend a key image twice end the attempt without an error", async () => {
+    const [keyImage] = chain[4]!.contents.keyImages;
+    const bad = childOf(chain[3]!, { ...chain[4]!.contents, keyImages: [keyImage!, keyImage!] });
+    const doubled = [...chain.slice(0, 4), bad, childOf(bad, chain[5]!.contents)];
+    const peers = ["a:1", "b:1"].map((name) => fakePeer(name, doubled));
+    expect(
+      (await syncWith({ peers, archives: [fakeArchive("honest", doubled)] }).attempt(100)).appended,
+    ).toBe(3);
   });
 
   test("that the ledger rejects are reported, and earlier blocks are kept", async () => {

@@ -1,21 +1,26 @@
-import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
-import type { Block, BlockData, BlockMetadata } from "@mobilecoin-ts/ledger";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type Block, type BlockMetadata, blockMetadataCodec, LedgerError } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { appendDownloads, type PreparedBlock } from "@mobilecoin-ts/ledger-store/internal";
 import { type Clock, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
+import { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { NetworkStateTracker } from "../network/network-state.ts";
-import { type BlockSource, MAX_BLOCKS_PER_ANSWER } from "../sources/block-source.ts";
+import type { BlockSource } from "../sources/block-source.ts";
 import { archiveSource, type ContentsSource } from "../sources/contents-source.ts";
-import { downloadContents, SourceRotation } from "./download-contents.ts";
-import { fetchHeaders } from "./fetch-headers.ts";
-import { agreedHeaders, findHeaderError } from "./header-agreement.ts";
+import { SourceRotation, withContents } from "./download-contents.ts";
+import { HeaderFeed } from "./header-feed.ts";
+import { SyncReporter } from "./sync-reporter.ts";
 
-/** The first block version that requires metadata. */
-const METADATA_SINCE_VERSION = 3;
+/** The errors for a block that cannot follow the newest one (03 section 2.12 step 8). */
+const UNSAFE_CODES: readonly string[] = ["InvalidBlockIndex", "InvalidParentBlockID", "KeyImageAlreadySpent"];
 
-/** The default number of blocks per attempt for clients. A node returns at most 2000 per response (03 section 2.11). */
+/** The name of a catch-up in progress messages. */
+export const SYNC_TASK = "syncing the ledger";
+
+/** The default number of blocks for `LedgerSync.attempt`. */
 export const DEFAULT_SYNC_LIMIT = 10_000;
 
 export interface LedgerSyncOptions {
@@ -38,8 +43,10 @@ export interface LedgerSyncOptions {
    * fetched metadata is stored after its signature and block id have been checked.
    */
   readonly metadataFor?: (block: Block) => BlockMetadata | Promise<BlockMetadata>;
-  /** Called after each appended block. */
+  /** Called for each appended block, once it is on disk. */
   readonly onBlock?: (block: Block) => void;
+  /** @internal The meter that receives the progress. The default meter logs it. */
+  readonly meter?: ProgressMeter;
 }
 
 export interface SyncResult {
@@ -54,10 +61,13 @@ export interface SyncResult {
  * but cannot insert a wrong block.
  */
 export class LedgerSync {
+  /** @internal The speed and remaining time of the current catch-up. */
+  readonly meter: ProgressMeter;
   readonly #options: LedgerSyncOptions;
   readonly #sources: SourceRotation;
   readonly #clock: Clock;
   readonly #log: Logger;
+  readonly #reporter: SyncReporter;
 
   /** @throws LedgerError area `archive`: `UrlParse` or `UnknownScheme` if an archive URL is invalid. */
   constructor(options: LedgerSyncOptions) {
@@ -71,6 +81,8 @@ export class LedgerSync {
       this.#clock,
     );
     this.#log = options.log ?? silentLogger;
+    this.meter = options.meter ?? new ProgressMeter(this.#clock, { log: this.#log, task: SYNC_TASK });
+    this.#reporter = new SyncReporter(options.store, options.network, this.meter, this.#log);
   }
 
   /** Returns whether enough peers are ahead of the local ledger. An empty ledger is always behind. */
@@ -80,9 +92,8 @@ export class LedgerSync {
   }
 
   /**
-   * Appends up to `limit` blocks, each in its own database transaction as soon as it and all earlier blocks have
-   * arrived. A block that cannot be appended safely, such as one that reuses a key image, ends the attempt without an
-   * error.
+   * Appends up to `limit` blocks. Blocks are committed in ranges, and `onBlock` is called once a block's range is on
+   * disk. A block that cannot be appended safely, such as one that reuses a key image, ends the attempt without an error.
    *
    * @throws LedgerSyncError area `sync`: `EmptyLedger`, `NoSafeBlocks` if too few peers agree on any new block,
    * `NoTransactionData` if no source has the contents of the first block, or `DBError`. Throws the signal's reason if
@@ -93,108 +104,71 @@ export class LedgerSync {
     if (store.blockCount() === 0n && !acceptOrigin) {
       throw new LedgerSyncError("sync", "EmptyLedger", "the ledger has no origin block; import it first");
     }
-    const responses = await fetchHeaders({
-      peers,
-      network,
-      latest: latestOf(store),
-      limit: Math.min(limit, MAX_BLOCKS_PER_ANSWER),
-      clock: this.#clock,
-      random,
-      log: this.#log,
-      signal,
-    });
-    const headers = agreedHeaders(network, responses);
-    if (headers === undefined) {
-      const text = `too few peers agree on any new block: ${responses.size} of ${peers.length} returned new blocks`;
-      throw new LedgerSyncError("sync", "NoSafeBlocks", text, { data: { answers: responses.size } });
-    }
-    const target = headers.at(-1);
-    if (target === undefined) throw new LedgerSyncError("sync", "EmptyBlockVec", "the agreed chain is empty");
+    const [clock, log, latest] = [this.#clock, this.#log, latestOf(store)];
+    using headers = await HeaderFeed.open({ peers, network, latest, limit, clock, random, log, signal });
+    this.#reporter.start();
     const appended = await this.#append(headers, signal);
-    return { appended, targetBlockIndex: target.index };
+    return { appended, targetBlockIndex: headers.end - 1n };
   }
 
-  async #append(headers: readonly Block[], signal: AbortSignal | undefined): Promise<number> {
+  async #append(headers: HeaderFeed, signal: AbortSignal | undefined): Promise<number> {
+    const { store, metadataFor, onBlock } = this.#options;
+    const options = { headers, sources: this.#sources, needsMetadata: metadataFor === undefined, signal };
     let received = 0;
     let appended = 0;
-    await downloadContents(
-      {
-        headers,
-        sources: this.#sources,
-        rejectionReason: (data) => this.#rejectionReason(data),
-        clock: this.#clock,
-        log: this.#log,
-        signal,
-      },
-      async (data) => {
-        received += 1;
-        const unsafe = this.#unsafe(data);
-        if (unsafe !== undefined) {
-          this.#log.error({ block: data.block.index.toString(), reason: unsafe }, "rejected an unsafe block");
-          return false;
-        }
-        await this.#appendOne(data);
-        appended += 1;
-        // Blocks can arrive fast enough to starve timers and requests, so yield to the event loop.
-        await new Promise(setImmediate);
-        return true;
-      },
-    );
-    if (received === 0) {
-      const index = headers[0]!.index;
-      throw new LedgerSyncError(
-        "sync",
-        "NoTransactionData",
-        `no archive has the contents of block ${index} (${this.#sources.reasons()})`,
-        {
-          data: { blockIndex: index },
-        },
+    try {
+      await withContents({ ...options, clock: this.#clock, log: this.#log }, (supply, limited) =>
+        appendDownloads(store, supply, {
+          from: headers.first,
+          signal: limited,
+          revise: (blocks) => {
+            received += blocks.length;
+            return this.#revise(blocks);
+          },
+          onBlock: (block) => {
+            appended += 1;
+            headers.forget(block.index);
+            this.#reporter.update(block);
+            onBlock?.(block);
+          },
+        }),
       );
+    } catch (cause) {
+      signal?.throwIfAborted();
+      const blockIndex = headers.first + BigInt(appended);
+      if (!(cause instanceof LedgerError && UNSAFE_CODES.includes(cause.code))) {
+        const text = `failed to append a block: ${reasonOf(cause)}`;
+        throw new LedgerSyncError("sync", "DBError", text, { cause, data: { blockIndex } });
+      }
+      this.#logUnsafe(blockIndex, cause.message);
+    }
+    signal?.throwIfAborted();
+    if (received === 0) {
+      const text = `no archive has the contents of block ${headers.first} (${this.#sources.reasons()})`;
+      throw new LedgerSyncError("sync", "NoTransactionData", text, { data: { blockIndex: headers.first } });
     }
     return appended;
   }
 
-  #rejectionReason({ block, metadata }: BlockData): string | undefined {
-    if (this.#options.metadataFor !== undefined) return undefined;
-    if (metadata === undefined) {
-      return block.version >= METADATA_SINCE_VERSION ? "the metadata is missing" : undefined;
+  /** Returns verified blocks as they are stored. The result ends before a block that spends a key image twice. */
+  async #revise(blocks: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> {
+    const { metadataFor } = this.#options;
+    const revised: PreparedBlock[] = [];
+    for (const prepared of blocks) {
+      const { block, keyImages } = prepared;
+      if (new Set(keyImages.map((keyImage) => bytesToHex(keyImage))).size < keyImages.length) {
+        this.#logUnsafe(block.index, "it reuses a key image");
+        break;
+      }
+      const own = await metadataFor?.(block);
+      const metadata = own === undefined ? prepared.metadata : blockMetadataCodec.encode(own);
+      revised.push({ ...prepared, signature: undefined, metadata });
     }
-    return compareBytes(metadata.contents.blockId, block.id) === 0
-      ? undefined
-      : "the metadata belongs to a different block";
+    return revised;
   }
 
-  /**
-   * Returns the reason why a block cannot follow the newest one, or undefined if it can (step 8). Its id and contents
-   * are already checked.
-   */
-  #unsafe({ block, contents }: BlockData): string | undefined {
-    const { store } = this.#options;
-    // The ledger may have grown in the meantime, because the syncing node may have formed the block itself.
-    if (findHeaderError(latestOf(store), [block]) !== undefined) {
-      return "it does not follow the newest block";
-    }
-    const seen = new Set<string>();
-    for (const keyImage of contents.keyImages) {
-      const key = bytesToHex(keyImage);
-      if (seen.has(key) || store.keyImageBlockIndex(keyImage) !== undefined) return "it reuses a key image";
-      seen.add(key);
-    }
-    return undefined;
-  }
-
-  async #appendOne({ block, contents, metadata }: BlockData): Promise<void> {
-    const { store, metadataFor, onBlock } = this.#options;
-    const stored = metadataFor === undefined ? metadata : await metadataFor(block);
-    try {
-      store.appendBlock({ block, contents, signature: undefined, metadata: stored });
-    } catch (cause) {
-      throw new LedgerSyncError("sync", "DBError", `failed to append a block: ${reasonOf(cause)}`, {
-        cause,
-        data: { blockIndex: block.index },
-      });
-    }
-    onBlock?.(block);
+  #logUnsafe(index: bigint, reason: string): void {
+    this.#log.error({ block: index.toString(), reason }, "rejected an unsafe block");
   }
 }
 

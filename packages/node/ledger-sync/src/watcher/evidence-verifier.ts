@@ -7,9 +7,10 @@ import {
   verifyDcapEvidence,
   verifyIasReport,
 } from "@mobilecoin-ts/attestation";
-import { bytesToHex, d, digest32 } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { LedgerSyncError } from "../error.ts";
+import { hashEvidence } from "./evidence-hash.ts";
 
 /**
  * Verifies evidence against the trust configuration and returns the attested block-signing key (32 bytes). Throws if
@@ -65,8 +66,7 @@ export function evidenceJudge(options: EvidenceJudgeOptions): EvidenceJudge {
   const known = new LruMap<() => Uint8Array>(MAX_CACHED_RESULTS);
   return (evidence, signedAt) => {
     const day = signedAt === undefined ? undefined : signedAt / SECONDS_PER_DAY;
-    const digest = digest32("attestation_evidence", d.bytes, encodeEvidence(evidence));
-    const key = `${day}:${bytesToHex(digest)}`;
+    const key = `${day}:${bytesToHex(hashEvidence(encodeEvidence(evidence)))}`;
     const verdict = known.get(key) ?? captureResult(evidence, signedAt, options);
     known.set(key, verdict);
     return verdict();

@@ -1,5 +1,5 @@
 import { type AttestationEvidence, decodeEvidence } from "@mobilecoin-ts/attestation";
-import { bytesToHex, compareBytes, concat, d, digest32, u64be, utf8 } from "@mobilecoin-ts/crypto";
+import { bytesToHex, compareBytes, concat, u64be, utf8 } from "@mobilecoin-ts/crypto";
 import {
   type BlockData,
   type BlockSignature,
@@ -11,6 +11,7 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { LedgerSyncError } from "../error.ts";
 import { BlockDataStore } from "./block-data-store.ts";
+import { hashEvidence } from "./evidence-hash.ts";
 import {
   FORMAT_VERSION,
   openTable,
@@ -105,6 +106,7 @@ export class WatcherDb implements AsyncDisposable {
   readonly #violations: Table;
   readonly #blockIds: Table;
   readonly #blockData: BlockDataStore;
+  #isInTransaction = false;
 
   /**
    * Opens the database in a directory.
@@ -165,6 +167,17 @@ export class WatcherDb implements AsyncDisposable {
     return value === undefined ? undefined : new DataView(plain(value).buffer).getBigUint64(0);
   }
 
+  /** @internal Runs `change` in a transaction. Inside another call, it joins that call's transaction. */
+  inTransaction<T>(change: () => T): T {
+    if (this.#isInTransaction) return change();
+    this.#isInTransaction = true;
+    try {
+      return this.#root.transactionSync(change);
+    } finally {
+      this.#isInTransaction = false;
+    }
+  }
+
   /** Stores all results for one block from one source, in one transaction. */
   record(entry: {
     readonly sourceUrl: string;
@@ -179,7 +192,7 @@ export class WatcherDb implements AsyncDisposable {
     readonly data: BlockData | undefined;
   }): void {
     const { sourceUrl, blockIndex, blockId, signature, evidence, askForEvidence, violations, data } = entry;
-    this.#root.transactionSync(() => {
+    this.inTransaction(() => {
       this.#lastSynced.putSync(utf8(sourceUrl), u64be(blockIndex));
       this.#blockIds.putSync(concat(u64be(blockIndex), utf8(sourceUrl)), blockId);
       if (signature !== undefined)
@@ -195,8 +208,8 @@ export class WatcherDb implements AsyncDisposable {
   }
 
   #putEvidence(signer: Uint8Array, sourceUrl: string, bytes: Uint8Array): void {
-    const hash = digest32("attestation_evidence", d.bytes, bytes);
-    this.#evidenceByHash.putSync(hash, bytes);
+    const hash = hashEvidence(bytes);
+    if (!this.#evidenceByHash.doesExist(hash)) this.#evidenceByHash.putSync(hash, bytes);
     this.#evidenceBySigner.putSync(concat(signer, utf8(sourceUrl)), hash);
   }
 

@@ -1,7 +1,9 @@
+import { setImmediate, setTimeout } from "node:timers/promises";
 import { type AttestationEvidence, encodeEvidence } from "@mobilecoin-ts/attestation";
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import { archiveBlockPath, type BlockData, LedgerError, type MetadataSigners } from "@mobilecoin-ts/ledger";
 import { abortable, type Clock, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import type { Progress } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { ContentsSource } from "../sources/contents-source.ts";
@@ -10,6 +12,7 @@ import type { EvidenceJudge } from "./evidence-verifier.ts";
 import { SourceReader } from "./source-reader.ts";
 import type { Violation, ViolationKind, WatcherDb } from "./watcher-db.ts";
 import { observeWatcher } from "./watcher-metrics.ts";
+import { WatcherProgress } from "./watcher-progress.ts";
 
 export interface WatcherOptions {
   readonly db: WatcherDb;
@@ -37,6 +40,9 @@ export interface WatcherOptions {
 
 /** The maximum number of blocks read from a source in one call, as in the reference. */
 const MAX_ROUNDS = 1_000;
+/** The size of a range that is stored in one transaction, and the longest time that its first block waits for the rest. */
+const RANGE_BLOCKS = 250;
+const RANGE_WAIT_MS = 500;
 const EVIDENCE_TIME_LIMIT_MS = 30_000;
 /** The delay before checking for a gap. At the tip of the chain, the next block is normally missing. */
 const END_CHECKED_AFTER_MS = 60_000;
@@ -57,6 +63,7 @@ export class Watcher {
   readonly #clock: Clock;
   readonly #log: Logger;
   readonly #reader: SourceReader;
+  readonly #progress: WatcherProgress;
   readonly #countViolation: (() => void) | undefined;
 
   constructor(options: WatcherOptions) {
@@ -64,6 +71,7 @@ export class Watcher {
     this.#clock = options.clock ?? systemClock;
     this.#log = options.log ?? silentLogger;
     this.#reader = new SourceReader(this.#clock);
+    this.#progress = new WatcherProgress(this.#clock, this.#log, options.maxBlockHeight);
     const { db, metrics, ledgerBlockCount } = options;
     const { failures } = this.#reader;
     this.#countViolation = metrics && observeWatcher(metrics, { db, failures, ledgerBlockCount });
@@ -72,6 +80,11 @@ export class Watcher {
   /** The last error of each source that could not be read to its end, by name. Healthy sources are omitted. */
   get failures(): ReadonlyMap<string, string> {
     return this.#reader.failures;
+  }
+
+  /** @internal The progress of the source that will take longest to read, or undefined if none is far behind. */
+  get progress(): Progress | undefined {
+    return this.#progress.slowest;
   }
 
   /**
@@ -93,7 +106,7 @@ export class Watcher {
       this.#options.sources.map(async (source) => {
         while (!signal.aborted) {
           try {
-            await this.#syncSource(source, END_CHECKED_AFTER_MS, signal);
+            if ((await this.#syncSource(source, END_CHECKED_AFTER_MS, signal)) === MAX_ROUNDS) continue;
           } catch (error) {
             if (signal.aborted) return;
             this.#log.error({ source: source.name, reason: reasonOf(error) }, "failed to watch a source");
@@ -115,8 +128,25 @@ export class Watcher {
     endCheckedAfterMs: number,
     signal: AbortSignal | undefined,
   ): Promise<number> {
+    // The standalone watcher starts at block 1, because the origin block is not signed.
+    const first = (this.#options.db.lastSynced(source.name) ?? 0n) + 1n;
     let read = 0;
-    while (read < MAX_ROUNDS && (await this.#step(source, endCheckedAfterMs, signal))) read += 1;
+    const readNext = () => this.#read(source, first + BigInt(read), endCheckedAfterMs, signal);
+    for (let next: ReturnType<typeof readNext> | undefined = readNext(); next !== undefined; ) {
+      const range: BlockData[] = [];
+      let deadline: Promise<"late"> | undefined;
+      while (next !== undefined && range.length < RANGE_BLOCKS) {
+        const data: BlockData | "late" | undefined = await (deadline ? Promise.race([next, deadline]) : next);
+        if (data === "late") break;
+        if (data !== undefined) range.push(data);
+        next = data !== undefined && ++read < MAX_ROUNDS ? readNext() : undefined;
+        deadline ??= setTimeout(RANGE_WAIT_MS, "late" as const, { ref: false });
+      }
+      this.#processRange(source.name, range);
+      await setImmediate();
+    }
+    signal?.throwIfAborted();
+    this.#progress.update(source, first + BigInt(read), read === MAX_ROUNDS, signal);
     await this.#requestEvidence(source.name, signal);
     return read;
   }
@@ -184,23 +214,19 @@ export class Watcher {
     }
   }
 
-  /** Reads the next block of a source. Returns whether a block was read. */
-  async #step(
+  /** Reads a block of a source. Returns undefined at its end or after an error. */
+  async #read(
     source: ContentsSource,
+    index: bigint,
     endCheckedAfterMs: number,
     signal: AbortSignal | undefined,
-  ): Promise<boolean> {
-    signal?.throwIfAborted();
-    const { db, maxBlockHeight } = this.#options;
-    // The standalone watcher starts at block 1, because the origin block is not signed.
-    const index = (db.lastSynced(source.name) ?? 0n) + 1n;
-    if (maxBlockHeight !== undefined && index > maxBlockHeight) return false;
+  ): Promise<BlockData | undefined> {
+    const { maxBlockHeight } = this.#options;
+    if (signal?.aborted || (maxBlockHeight !== undefined && index > maxBlockHeight)) return undefined;
     try {
-      const data = await this.#reader.read(source, index, endCheckedAfterMs, signal);
-      if (data !== undefined) this.#processBlock(source.name, data);
-      return data !== undefined;
+      return await this.#reader.read(source, index, endCheckedAfterMs, signal);
     } catch (error) {
-      signal?.throwIfAborted();
+      if (signal?.aborted) return undefined;
       this.#log.warn(
         { source: source.name, block: index.toString(), reason: reasonOf(error) },
         "failed to read a block",
@@ -208,8 +234,16 @@ export class Watcher {
       if (error instanceof LedgerError && error.code === "InvalidBlockReceived") {
         this.#recordInvalidBlock(source.name, index, error);
       }
-      return false;
+      return undefined;
     }
+  }
+
+  /** Audits and stores consecutive blocks in one transaction, and then reports their violations. */
+  #processRange(sourceUrl: string, range: readonly BlockData[]): void {
+    if (range.length === 0) return;
+    this.#report(
+      this.#options.db.inTransaction(() => range.flatMap((data) => this.#processBlock(sourceUrl, data))),
+    );
   }
 
   #recordInvalidBlock(sourceUrl: string, blockIndex: BlockIndex, error: LedgerError): void {
@@ -219,7 +253,7 @@ export class Watcher {
     this.#report([violation]);
   }
 
-  #processBlock(sourceUrl: string, data: BlockData): void {
+  #processBlock(sourceUrl: string, data: BlockData): readonly Violation[] {
     const { db } = this.#options;
     const { block, signature } = data;
     const violations: Violation[] = [];
@@ -237,7 +271,7 @@ export class Watcher {
       violations,
       data: this.#options.storeBlockData === true ? data : undefined,
     });
-    this.#report(violations);
+    return violations;
   }
 
   #canRequestEvidence(sourceUrl: string): boolean {

@@ -1,6 +1,7 @@
+import { Worker } from "node:worker_threads";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -52,6 +53,26 @@ test("scan threads find the same outputs as a single-threaded scan", async () =>
     singleThreaded.outputs.map(({ amount }) => amount),
   );
   expect(progress.at(-1)).toBe(0n);
+});
+
+test("concurrent scans share the threads, and an aborted scan does not disturb the others", async () => {
+  const threads = nodeThreads(2);
+  const posted = vi.spyOn(Worker.prototype, "postMessage");
+  onTestFinished(() => posted.mockRestore());
+  const abort = new AbortController();
+  const interrupted = new LongLedger(threads);
+  interrupted.onRead = ({ index }) => index === 3n && abort.abort(new Error("enough"));
+  const wallets = [account, AccountKey.random()].map(
+    (key) => new Wallet({ account: key, ledger: new LongLedger(threads) }),
+  );
+  await Promise.all([
+    expect(new Wallet({ account, ledger: interrupted }).sync({ signal: abort.signal })).rejects.toThrow(
+      "enough",
+    ),
+    ...wallets.map((wallet) => wallet.sync()),
+  ]);
+  expect(wallets.map(({ outputs }) => outputs.length)).toEqual([3, 0]);
+  expect(new Set(posted.mock.contexts).size).toBe(2);
 });
 
 test("an aborted scan stops immediately, even if the threads or the ledger are busy, and resumes later", async () => {

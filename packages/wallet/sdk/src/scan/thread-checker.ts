@@ -15,7 +15,7 @@ export interface ScanThreadEvents {
 /** A thread that checks outputs. */
 export interface ScanThread {
   ask(request: CheckRequest): void;
-  /** Stops the thread immediately, even if it is busy. */
+  /** Ends this scan's use of the thread immediately, even if it is busy. */
   terminate(): void;
 }
 
@@ -23,6 +23,8 @@ export interface ScanThread {
 export interface ScanThreads {
   /** The number of threads to start. */
   readonly count: number;
+  /** @internal The number of outputs from which a scan uses the threads. */
+  readonly minOutputs?: bigint;
   start(events: ScanThreadEvents): ScanThread;
 }
 

@@ -15,7 +15,7 @@ import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 
 /**
- * The minimum number of outputs for a multithreaded scan. With fewer outputs, starting the threads takes longer than
+ * The default minimum number of outputs for a multithreaded scan. With fewer outputs, starting the threads takes longer than
  * the scan itself.
  */
 const MIN_OUTPUTS_FOR_THREADS = 20_000n;
@@ -109,7 +109,8 @@ export class LedgerSource implements AccountSource {
   #checkerFor({ txOutCount, highestTokenId }: LedgerHeights): OutputChecker {
     const { scanThreads } = this.#ledger;
     const options = { viewPrivateKey: this.#viewPrivateKey, highestTokenId };
-    return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > MIN_OUTPUTS_FOR_THREADS
+    const minOutputs = scanThreads?.minOutputs ?? MIN_OUTPUTS_FOR_THREADS;
+    return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > minOutputs
       ? new ThreadChecker(options, scanThreads)
       : new InlineChecker(options);
   }

@@ -13,6 +13,7 @@ import {
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import type { Conditions } from "@mobilecoin-ts/sdk/internal";
+import type { Logger } from "@mobilecoin-ts/service";
 import { createTurns, read } from "../database/program.ts";
 import type { AccountWallet } from "./accounts/account-wallet.ts";
 import type { ManagedAccount, ManagedAccountContext } from "./accounts/managed-account.ts";
@@ -46,6 +47,7 @@ export interface FollowerOptions {
   /** The guard of a service that has both a local ledger and a network. */
   readonly chainGuard: ChainGuard | undefined;
   readonly clock: Clock;
+  readonly logger: Logger;
   /** The interval between checks for new blocks, in milliseconds. */
   readonly pollInterval: number;
   readonly isStalled: () => boolean;
@@ -76,7 +78,7 @@ export class BlockFollower {
 
   constructor(options: FollowerOptions) {
     this.#options = options;
-    this.#monitor = new SyncMonitor(options.clock);
+    this.#monitor = new SyncMonitor(options.clock, options.logger);
     const limit = CONCURRENT_SYNCS[options.context.ledger.isOverFog ? "fog" : "ledger"];
     this.#syncs = new SyncQueue(limit, (account) => this.#sync(account));
   }

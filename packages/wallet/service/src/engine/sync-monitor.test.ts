@@ -64,3 +64,13 @@ test("is neither synced nor ready while the ledger sync is stalled", () => {
   isStalled = false;
   expect(at(3, [10n, 10n, 10n])).toMatchObject({ state: "synced", isReady: true });
 });
+
+test("reports the speed and the remaining time only while it is far behind", () => {
+  const at = monitored();
+  at(0, [9_000n, 9_000n, 0n]);
+  expect(at(4, [9_000n, 9_000n, 2_000n]).progress).toMatchObject({
+    blocksPerSecond: 500,
+    remainingSeconds: 14,
+  });
+  expect(at(20, [9_001n, 9_001n, 9_000n]).progress).toBeUndefined();
+});

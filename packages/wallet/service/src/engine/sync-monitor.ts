@@ -1,4 +1,6 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
+import { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
+import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import type { EngineHeights, SyncState, SyncStatus } from "./engine.ts";
 
 /** The maximum time that the service may take to catch up with a new block and still count as ready. */
@@ -32,6 +34,7 @@ export interface SyncProgress {
 /** Derives the sync status from the engine's progress, and measures how long the engine has been behind the network. */
 export class SyncMonitor {
   readonly #clock: Clock;
+  readonly #meter: ProgressMeter;
   #respondedAt: number;
   /**
    * The recent reports of the network height. A report is kept only if it is higher than every later report, so the
@@ -44,7 +47,8 @@ export class SyncMonitor {
   /** The time of the latest response whose blocks are all in the deposit feed. */
   #completeAt = Number.NEGATIVE_INFINITY;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, log: Logger = silentLogger) {
+    this.#meter = new ProgressMeter(clock, { log, task: "syncing the accounts" });
     this.#clock = clock;
     this.#respondedAt = clock.now();
   }
@@ -81,6 +85,7 @@ export class SyncMonitor {
     if (blocksBehind > 0n)
       this.#target ??= { blockCount: heights.network, since: now, reportedAt: this.#respondedAt };
     const lagMs = now - (this.#target?.since ?? now);
+    this.#meter.update(synced, blocksBehind > MAX_BLOCKS_BEHIND ? heights.network : synced);
     const isRescanning = accounts.some(({ isInStep }) => !isInStep);
 
     let state: SyncState = "synced";
@@ -102,6 +107,7 @@ export class SyncMonitor {
       syncedBlockCount: synced,
       blocksBehind,
       lagSeconds: Math.floor(lagMs / 1000),
+      progress: this.#meter.progress,
       depositAgeMs: now - this.#completeAt,
     };
   }

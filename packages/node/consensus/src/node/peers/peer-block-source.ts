@@ -1,5 +1,4 @@
 import type { Block } from "@mobilecoin-ts/ledger";
-import { blockFromApi } from "@mobilecoin-ts/ledger";
 import type { BlockSource } from "@mobilecoin-ts/ledger-sync";
 import type { Peer } from "./peer.ts";
 
@@ -15,9 +14,8 @@ export class PeerBlockSource implements BlockSource {
     return this.#peer.responderId;
   }
 
-  async fetchBlocks(from: bigint, limit: number, signal: AbortSignal): Promise<Block[]> {
+  async fetchBlocks(from: bigint, limit: number, signal: AbortSignal): Promise<readonly Block[]> {
     await this.#peer.ensureAttested();
-    const { blocks } = await this.#peer.blockchain.getBlocks({ offset: from, limit }, { signal });
-    return blocks.map((block) => blockFromApi(block));
+    return this.#peer.headers.fetchBlocks(from, limit, signal);
   }
 }

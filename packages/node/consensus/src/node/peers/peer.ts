@@ -1,4 +1,5 @@
 import { type Client, createClient, type Transport } from "@connectrpc/connect";
+import { type BlockSource, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
 import { type Clock, LruMap } from "@mobilecoin-ts/runtime";
 import type { MessageStream } from "@mobilecoin-ts/service";
 import type { NodeId, ServiceUri } from "@mobilecoin-ts/wire";
@@ -87,6 +88,8 @@ export class Peer {
   readonly #session: PeerSession;
   readonly #api: Client<typeof ConsensusPeerAPI>;
   readonly blockchain: Client<typeof BlockchainAPI>;
+  /** @internal */
+  readonly headers: BlockSource;
   readonly #stopping = new AbortController();
   readonly #messages: QueuedMessage[] = [];
   /** The last message from each issuer for each slot. */
@@ -112,6 +115,7 @@ export class Peer {
     this.#session = new PeerSession(common);
     this.#api = createClient(ConsensusPeerAPI, options.transport);
     this.blockchain = createClient(BlockchainAPI, options.transport);
+    this.headers = grpcBlockSource(this.responderId, options.transport);
     this.#txSender = new TxSender({ ...common, session: this.#session, api: this.#api });
     this.#txFetcher = new TxFetcher({ ...common, session: this.#session, api: this.#api });
     this.#stream = options.makeStream((issuer) => this.#relays.learn(issuer, false));

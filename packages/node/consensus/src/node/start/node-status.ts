@@ -1,5 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { type Progress, toProgressJson } from "@mobilecoin-ts/runtime/internal";
 import { VERSION } from "@mobilecoin-ts/service";
 import type { ResolvedNetwork } from "../../config/network-config.ts";
 import type { QuorumCheck } from "../peers/quorum-check.ts";
@@ -10,6 +11,7 @@ export interface NodeStatusParts {
   readonly store: Pick<LedgerStore, "blockCount" | "latestBlock" | "blockSignature">;
   readonly worker: {
     readonly isStalled?: boolean;
+    readonly catchUpProgress?: Progress | undefined;
     readonly status: Pick<ByzantineLedger["status"], "behind" | "highestPeerBlock">;
   };
   readonly signerCheck: Pick<SignerCheck, "isIsolated" | "unknownKeyPeers">;
@@ -36,6 +38,7 @@ export function nodeStatus({ store, worker, signerCheck, quorum, network }: Node
     known_peer_count: network.knownPeers.length,
     sync_status: behind ? "catchup" : isIsolated ? "unknown_keys" : idleStatus,
     blocks_behind: Math.max(0, ...ahead),
+    sync_progress: toProgressJson(worker.catchUpProgress),
     latest_block_hash: bytesToHex(latest.id),
     peers_with_unknown_keys: unknownKeyPeers.map(({ configured, signer }) => ({
       responder_id: configured.responderId,

@@ -3,6 +3,7 @@ import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
+import type { Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { compareSequences, type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import {
@@ -54,7 +55,7 @@ export interface ByzantineLedgerOptions {
   readonly network: NetworkStateTracker;
   readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isIsolated">;
   readonly quorum: Pick<QuorumCheck, "hasQuorum" | "hasQuorumWithout">;
-  readonly ledgerSync: Pick<LedgerSync, "attempt">;
+  readonly ledgerSync: Pick<LedgerSync, "attempt"> & { readonly meter?: ProgressMeter };
   readonly peers: PeerNetwork;
   /** Returns this node's signed metadata for a block. */
   readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
@@ -169,6 +170,11 @@ export class ByzantineLedger {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+
+  /** @internal The speed and remaining time of a long catch-up. */
+  get catchUpProgress(): Progress | undefined {
+    return this.isBehind ? this.#options.ledgerSync.meter?.progress : undefined;
   }
 
   /** Whether the node is catching up instead of participating in consensus. */

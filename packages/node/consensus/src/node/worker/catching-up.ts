@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import type { Block } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
@@ -7,8 +8,11 @@ import type { NodeMetrics } from "../node-metrics.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { afterSyncAttempt, nextSyncState, type SyncState } from "./sync-state.ts";
 
-/** The number of blocks requested per catch-up attempt. */
-const SYNC_CHUNK = 100;
+/** The number of blocks per catch-up attempt. The node's inbox is emptied only between attempts. */
+const SYNC_CHUNK = 20_000;
+
+/** The number of fetched blocks to report before yielding to the event loop. */
+const BLOCKS_PER_YIELD = 256n;
 
 /** The time that a node can be behind before it leaves consensus to catch up, in milliseconds. */
 export const DEFAULT_BEHIND_GRACE_MS = 10_000;
@@ -96,6 +100,7 @@ export class CatchingUp {
     for (let index = before; index < after; index++) {
       txManager.settle(store.blockContents(index));
       onBlock?.(store.block(index));
+      if ((index - before + 1n) % BLOCKS_PER_YIELD === 0n) await setImmediate();
     }
     metrics.gauge("cur_slot_num", Number(after));
   }

@@ -42,6 +42,10 @@ export interface SyncStatus {
   readonly blocksBehind: bigint;
   /** How long the service has been trying to catch up to a block that the network reported, in seconds. */
   readonly lagSeconds: number;
+  /** The speed and the estimated remaining time of a first sync or a rescan. Absent unless the service is far behind. */
+  readonly progress?:
+    | { readonly blocksPerSecond: number; readonly remainingSeconds: number | undefined }
+    | undefined;
   /** @internal The deposit feed has every block that the network had this many milliseconds ago. */
   readonly depositAgeMs?: number;
   /**

@@ -65,6 +65,9 @@ const syncStatusModel = model(
     ),
     blocksBehind: decimal,
     lagSeconds: decimal,
+    progress: omitIfUndefined(
+      object({ blocksPerSecond: decimal, remainingSeconds: omitIfUndefined(decimal) }),
+    ),
     restoreBlocksRemaining: omitIfUndefined(decimal),
     migration: omitIfUndefined(
       object({ unverifiedAccountIds: listOf(text), mismatchedAccountIds: listOf(text) }),
@@ -72,6 +75,10 @@ const syncStatusModel = model(
   },
   (status: WalletEngine["syncStatus"]) => ({
     ...status,
+    progress: status.progress && {
+      ...status.progress,
+      blocksPerSecond: Math.round(status.progress.blocksPerSecond),
+    },
     migration: status.migration,
     restoreBlocksRemaining: status.restoreBlocksRemaining,
     lagSeconds: Math.floor(status.lagSeconds),

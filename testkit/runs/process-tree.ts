@@ -58,6 +58,13 @@ export function readPrivateMemory(pids: readonly number[]): number {
   return 1024 * sum(fields.map(([, kilobytes]) => Number(kilobytes)));
 }
 
+/** Returns the bytes that a process tree has written to storage, including children that have exited. */
+export function readWrittenBytes(root: number): number {
+  return sum(
+    listProcessTree(root).map((pid) => Number(/^write_bytes: (\d+)/m.exec(read(`${pid}/io`))?.[1] ?? 0)),
+  );
+}
+
 /** Returns the CPU time of each running thread in a process tree. */
 export function readThreadTimes(root: number): ThreadTime[] {
   return listProcessTree(root).flatMap((pid) =>

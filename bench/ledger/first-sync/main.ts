@@ -1,0 +1,157 @@
+/** `npm run bench -- ledger --first-sync BLOCKS`: measures the programs that start by reading the whole chain. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { Command, Option } from "commander";
+import { z } from "zod";
+import { sum } from "../../../testkit/runs/process-tree.ts";
+import { ACCOUNTS, type Chain, loadChain } from "./chain.ts";
+import type { Usage } from "./measure.ts";
+import { serveChain } from "./servers.ts";
+import { importLedger, indexLedger, type Setting, syncAccounts, syncLedger, watchArchive } from "./tasks.ts";
+
+const STEPS = ["ledger", "rescan", "explorer", "watcher", "accounts"] as const;
+const splitList = (text: string) => text.split(",");
+
+const command = new Command("npm run -s bench -- ledger")
+  .description(
+    "Serves a chain of one-payment blocks on loopback, and measures programs that start from nothing. Requires Linux.",
+  )
+  .requiredOption("--first-sync <blocks>", "length of the chain; each 100,000 blocks take 1 GB in .state")
+  .addOption(
+    new Option("--steps <list>", "what to measure").argParser(splitList).default(STEPS, STEPS.join()),
+  )
+  .addOption(
+    new Option("--accounts <list>", "numbers of accounts").argParser(splitList).default([1, 20], "1,20"),
+  )
+  .option(
+    "--ledger-program <path>",
+    "compare with a program that has the flags of the reference's ledger-from-archive",
+  )
+  .option(
+    "--wallet-program <path>",
+    "compare with a program that has the flags and the API of the reference's mobilecoind",
+  )
+  .option(
+    "--on-top-of <folder>",
+    "also append the blocks to this ledger, which --steps none --ledger FOLDER has generated",
+  )
+  .option("--folder <folder>", "where to store the programs' data", tmpdir())
+  .option("--json", "print the results as one JSON value")
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse();
+const parsed = z
+  .object({
+    firstSync: z.coerce.number().int().min(1_000),
+    steps: z.array(z.enum(STEPS)),
+    accounts: z.array(z.coerce.number().int().min(1).max(ACCOUNTS.length)),
+    ledgerProgram: z.string().optional(),
+    walletProgram: z.string().optional(),
+    onTopOf: z.string().optional(),
+    folder: z.string(),
+    json: z.boolean().default(false),
+  })
+  .safeParse(command.opts());
+const options = parsed.data ?? command.error(z.prettifyError(parsed.error));
+
+interface Result extends Usage {
+  readonly name: string;
+  readonly storedBytes: number;
+  readonly downloadedBytes: number;
+  /** The result that this one is divided by. */
+  baseline?: Result | undefined;
+}
+
+const home = mkdtempSync(join(options.folder, "bench-first-sync-"));
+process.once("exit", () => rmSync(home, { recursive: true, force: true }));
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(130));
+const results: Result[] = [];
+
+function measureDisk(directory: string): number {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((one) =>
+    one.isFile(),
+  );
+  return 512 * sum(files.map(({ parentPath, name }) => statSync(join(parentPath, name)).blocks));
+}
+
+/** Runs a task with new servers. Unless `ledger` is set, the task starts without a ledger. */
+async function run(name: string, chain: Chain, task: (setting: Setting) => Promise<Usage>, ledger?: string) {
+  process.stderr.write(`measuring ${name} ...\n`);
+  const scratch = mkdtempSync(join(home, "run-"));
+  const paths = { directory: join(scratch, "data"), ledger: ledger ?? join(scratch, "ledger") };
+  for (const path of Object.values(paths)) mkdirSync(path, { recursive: true });
+  const readStored = () => sum(Object.values(paths).map(measureDisk));
+  const before = readStored();
+  await using servers = await serveChain(chain);
+  const usage = await task({ chain, servers, ...paths });
+  const result: Result = {
+    name,
+    ...usage,
+    storedBytes: readStored() - before,
+    downloadedBytes: servers.sentBytes(),
+  };
+  rmSync(scratch, { recursive: true });
+  results.push(result);
+  return result;
+}
+
+const { steps, ledgerProgram, walletProgram, onTopOf } = options;
+const chain = await loadChain(options.firstSync);
+if (onTopOf !== undefined || steps.some((step) => ["ledger", "rescan", "explorer"].includes(step))) {
+  const ledger = join(home, "ledger");
+  const ours = await run("ledger", chain, syncLedger, ledger);
+  if (ledgerProgram !== undefined)
+    ours.baseline = await run("ledger, other program", chain, (setting) =>
+      importLedger(setting, ledgerProgram),
+    );
+  if (steps.includes("rescan")) await run("rescan", chain, (setting) => syncAccounts(setting, 1), ledger);
+  if (steps.includes("explorer")) await run("explorer index", chain, indexLedger, ledger);
+  rmSync(ledger, { recursive: true });
+  if (onTopOf !== undefined) {
+    const base = LedgerStore.open(onTopOf, { readOnly: true });
+    const [name, extension] = [
+      `ledger, after ${base.txOutCount()} outputs`,
+      await loadChain(options.firstSync, base),
+    ];
+    await base.close();
+    (await run(name, extension, syncLedger, onTopOf)).baseline = ours;
+  }
+}
+if (steps.includes("watcher")) await run("watcher", chain, watchArchive);
+for (const count of steps.includes("accounts") ? options.accounts : []) {
+  const name = `ledger and ${count} ${count === 1 ? "account" : "accounts"}`;
+  const ours = await run(name, chain, (setting) => syncAccounts(setting, count));
+  if (walletProgram !== undefined)
+    ours.baseline = await run(`${name}, other program`, chain, (setting) =>
+      syncAccounts(setting, count, walletProgram),
+    );
+}
+
+const megabytes = (bytes: number) => `${Math.round(bytes / 1e6)} MB`;
+const ratio = (result: Result, key: "seconds" | "cpuSeconds") =>
+  result.baseline === undefined ? "" : ` (${(result[key] / result.baseline[key]).toFixed(2)})`;
+const describeResponses = ({ responseMs: times }: Result) =>
+  [0.5, 0.99, 1].flatMap((share) => times[Math.ceil(share * times.length) - 1]?.toFixed(0) ?? []).join(" / ");
+if (options.json) {
+  const rows = results.map(({ baseline, ...result }) => ({ ...result, baseline: baseline?.name }));
+  process.stdout.write(`${JSON.stringify({ blocks: options.firstSync, results: rows })}\n`);
+} else {
+  process.stdout.write(
+    `${options.firstSync} blocks, ${megabytes(chain.offsets.at(-1) ?? 0)} in the archive\n`,
+  );
+  const rows = results.map((result) => [
+    result.name,
+    {
+      elapsed: `${result.seconds.toFixed(1)} s${ratio(result, "seconds")}`,
+      "CPU per block": `${((1_000 * result.cpuSeconds) / options.firstSync).toFixed(2)} ms${ratio(result, "cpuSeconds")}`,
+      memory: megabytes(result.privateBytes),
+      stored: megabytes(result.storedBytes),
+      written: megabytes(result.writtenBytes),
+      downloaded: megabytes(result.downloadedBytes),
+      "API ms (median / 99% / max)": describeResponses(result),
+    },
+  ]);
+  console.table(Object.fromEntries(rows));
+}
+process.exit();

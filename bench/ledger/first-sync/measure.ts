@@ -1,0 +1,89 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { setTimeout } from "node:timers/promises";
+import {
+  killProcessTree,
+  listProcessTree,
+  readCpuMs,
+  readPrivateMemory,
+  readWrittenBytes,
+} from "../../../testkit/runs/process-tree.ts";
+
+const SAMPLE_MS = 50;
+const POLL_MS = 100;
+
+export interface Usage {
+  readonly seconds: number;
+  readonly cpuSeconds: number;
+  readonly privateBytes: number;
+  readonly writtenBytes: number;
+  /** The response times of the program's API while it worked, in milliseconds and in ascending order. */
+  readonly responseMs: readonly number[];
+}
+
+/** Makes one request to a program's API. */
+export type TimedCall = <T>(request: () => Promise<T>) => Promise<T>;
+
+/** Waits until a server has finished its work. `poll` repeats a check until it returns true. */
+export type Driver = (
+  timed: TimedCall,
+  poll: (check: () => Promise<boolean>) => Promise<void>,
+) => Promise<void>;
+
+/**
+ * Runs a command until it exits or `drive` resolves, and returns what its process tree has used.
+ *
+ * @throws Error with the end of the command's output if it fails.
+ */
+export async function measureProgram(
+  [program = "", ...words]: readonly string[],
+  drive?: Driver,
+): Promise<Usage> {
+  const started = performance.now();
+  const child = spawn(program, words, { stdio: ["ignore", "pipe", "pipe"] });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding("utf8").on("data", (text: string) => {
+      output = (output + text).slice(-2_000);
+    });
+  }
+  await once(child, "spawn");
+  const pid = child.pid ?? Number.NaN;
+  const peak = { cpuMs: 0, privateBytes: 0, writtenBytes: 0 };
+  const sample = (): void => {
+    peak.cpuMs = Math.max(peak.cpuMs, readCpuMs(pid));
+    peak.privateBytes = Math.max(peak.privateBytes, readPrivateMemory(listProcessTree(pid)));
+    peak.writtenBytes = Math.max(peak.writtenBytes, readWrittenBytes(pid));
+  };
+  const sampler = setInterval(sample, SAMPLE_MS);
+  const isRunning = () => child.exitCode === null && child.signalCode === null;
+  const kill = () => isRunning() && killProcessTree(pid);
+  process.on("exit", kill);
+  const responseMs: number[] = [];
+  const timed: TimedCall = async (request) => {
+    const sentAt = performance.now();
+    const response = await request();
+    responseMs.push(performance.now() - sentAt);
+    return response;
+  };
+  const poll = async (check: () => Promise<boolean>): Promise<void> => {
+    while (isRunning() && !(await check())) await setTimeout(POLL_MS);
+  };
+  const exited = once(child, "exit");
+  try {
+    const ended = exited.then(([status]) => {
+      if (status !== 0 || drive !== undefined)
+        throw new Error(`${program} exited with ${status}:\n${output}`);
+    });
+    await Promise.race([ended, ...(drive === undefined ? [] : [drive(timed, poll)])]);
+    const seconds = (performance.now() - started) / 1_000;
+    if (isRunning()) sample();
+    const { cpuMs, ...bytes } = peak;
+    return { seconds, cpuSeconds: cpuMs / 1_000, ...bytes, responseMs: responseMs.sort((a, b) => a - b) };
+  } finally {
+    clearInterval(sampler);
+    kill();
+    process.off("exit", kill);
+    await exited;
+  }
+}

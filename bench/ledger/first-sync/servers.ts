@@ -1,0 +1,100 @@
+import { once } from "node:events";
+import { createReadStream } from "node:fs";
+import { createServer } from "node:http";
+import { pipeline } from "node:stream/promises";
+import { create } from "@bufbuild/protobuf";
+import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
+import { archiveBlockPath, DEFAULT_MERGE_BUCKETS, mergedArchivePath } from "@mobilecoin-ts/ledger";
+import { MAX_BLOCKS_PER_ANSWER } from "@mobilecoin-ts/ledger-sync";
+import { silentLogger, startServer } from "@mobilecoin-ts/service";
+import { BlockchainAPI, BlocksResponseSchema } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
+import { type Chain, NODE_COUNT, QUORUM_SIZE } from "./chain.ts";
+
+/** An archive and the nodes of a chain, on loopback. */
+export interface ChainServers extends AsyncDisposable {
+  readonly archive: string;
+  readonly peers: readonly string[];
+  readonly quorumSet: string;
+  /** The bytes that the archive has sent so far. */
+  readonly sentBytes: () => number;
+}
+
+const FEE = 400_000_000n;
+
+/** Serves a chain. The responses are encoded in advance, because the servers share the cores with the measured program. */
+export async function serveChain(chain: Chain): Promise<ChainServers> {
+  await using servers = new AsyncDisposableStack();
+  let sentBytes = 0;
+  const web = createServer(({ url = "" }, response) => {
+    const range = locateFile(chain, url.slice(1));
+    if (range === undefined) return void response.writeHead(404).end();
+    const file = createReadStream(chain.file, { ...range, highWaterMark: 1 << 20 });
+    file.on("data", ({ length }) => {
+      sentBytes += length;
+    });
+    // A client may cancel a download.
+    pipeline(file, response.writeHead(200, { "content-length": range.end + 1 - range.start })).catch(
+      () => {},
+    );
+  });
+  await once(web.listen(0, "127.0.0.1"), "listening");
+  servers.defer(() => web.close().closeAllConnections());
+  const address = web.address();
+
+  const fields = chain.headers.map((header) => ({
+    no: BlocksResponseSchema.field.blocks.number,
+    wireType: WireType.LengthDelimited,
+    data: new BinaryWriter().bytes(header).finish(),
+  }));
+  const peers = await Array.fromAsync({ length: NODE_COUNT }, async () => {
+    const node = await startServer({
+      listen: { host: "127.0.0.1", port: 0 },
+      logger: silentLogger,
+      routes: (router) =>
+        router.service(BlockchainAPI, {
+          getLastBlockInfo: () => ({
+            index: BigInt(chain.end - 1),
+            mobMinimumFee: FEE,
+            minimumFees: { 0: FEE },
+            networkBlockVersion: 4,
+          }),
+          getBlocks({ offset, limit }) {
+            const start = Number(offset) - chain.first;
+            const $unknown =
+              start < 0 ? [] : fields.slice(start, start + Math.min(limit, MAX_BLOCKS_PER_ANSWER));
+            return { ...create(BlocksResponseSchema), $unknown };
+          },
+        }),
+    });
+    servers.defer(() => node.close());
+    return `127.0.0.1:${node.port}`;
+  });
+  const running = servers.move();
+  return {
+    archive: `http://127.0.0.1:${typeof address === "object" ? address?.port : address}/`,
+    peers: peers.map((peer) => `insecure-mc://${peer}/`),
+    quorumSet: JSON.stringify({
+      threshold: QUORUM_SIZE,
+      members: peers.map((args) => ({ type: "Node", args })),
+    }),
+    sentBytes: () => sentBytes,
+    [Symbol.asyncDispose]: () => running.disposeAsync(),
+  };
+}
+
+/** Returns the positions of an archive file's first and last byte in the chain's file, or undefined if it does not exist. */
+function locateFile(
+  { first, end, offsets }: Chain,
+  path: string,
+): { start: number; end: number } | undefined {
+  const index = BigInt(`0x${/([0-9a-f]{16})\.pb$/.exec(path)?.[1] ?? 0}`);
+  const isSingle = path === archiveBlockPath(index);
+  const size = isSingle
+    ? 1n
+    : DEFAULT_MERGE_BUCKETS.find((size) => index % size === 0n && path === mergedArchivePath(size, index));
+  if (size === undefined || index < first || index + size > end) return undefined;
+  const position = Number(index) - first;
+  const [start = 0, stop = 0] = [offsets[position], offsets[position + Number(size)]];
+  // A single file lacks the tag and the length that precede a block in a merged file. They take three bytes, because every block has 128 B to 16 KB.
+  return { start: isSingle ? start + 3 : start, end: stop - 1 };
+}

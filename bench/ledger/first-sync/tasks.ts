@@ -1,0 +1,155 @@
+/** The programs that start from nothing. Each task fails unless the program reaches the right result. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
+import { formatNetwork } from "@mobilecoin-ts/sdk";
+import { grpcTransport } from "@mobilecoin-ts/service";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { z } from "zod";
+import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { ACCOUNTS, type Chain, computeBalance, QUORUM_SIZE } from "./chain.ts";
+import { measureProgram, type Usage } from "./measure.ts";
+import type { ChainServers } from "./servers.ts";
+
+const MOBILECOIN = [
+  process.execPath,
+  fileURLToPath(new URL("../../../apps/cli/src/main.ts", import.meta.url)),
+];
+const CHAIN_ID = "local";
+
+export interface Setting {
+  readonly chain: Chain;
+  readonly servers: ChainServers;
+  /** The ledger's directory. */
+  readonly ledger: string;
+  /** An empty directory for everything else. */
+  readonly directory: string;
+}
+
+function listNetworkFlags({ peers, quorumSet, archive }: ChainServers): string[] {
+  return [
+    ...peers.flatMap((peer) => ["--peer", peer]),
+    "--quorum-set",
+    quorumSet,
+    "--tx-source-url",
+    archive,
+  ];
+}
+
+/** Runs `ledger-sync --once`, which also compares the headers of all nodes. */
+export async function syncLedger({ chain, servers, ledger }: Setting): Promise<Usage> {
+  const words = ["ledger-sync", "--once", "--ledger-db", ledger, ...listNetworkFlags(servers)];
+  const usage = await measureProgram([...MOBILECOIN, ...words]);
+  await using store = LedgerStore.open(ledger, { readOnly: true });
+  requireEqual("the block count", store.blockCount(), BigInt(chain.end));
+  return usage;
+}
+
+/** Runs a program with the flags of the reference's `ledger-from-archive`. */
+export function importLedger({ chain, servers, ledger }: Setting, program: string): Promise<Usage> {
+  const words = ["--ledger-db", ledger, "--tx-source-url", servers.archive, "--num-blocks", `${chain.end}`];
+  return measureProgram([program, ...words]);
+}
+
+/**
+ * Runs the wallet service, or a program with the flags of the reference's `mobilecoind`. It adds accounts through
+ * mobilecoind's API, and waits until each has scanned the whole chain.
+ */
+export async function syncAccounts(setting: Setting, count: number, program?: string): Promise<Usage> {
+  const { chain, servers, ledger, directory } = setting;
+  const uri = `insecure-mobilecoind://127.0.0.1:${(await freePorts(1))[0]}/`;
+  const command = [
+    ...(program === undefined
+      ? [...MOBILECOIN, "mobilecoind", "--network", writeNetwork(setting)]
+      : [program]),
+    ...["--chain-id", CHAIN_ID, "--ledger-db", ledger, "--mobilecoind-db", join(directory, "accounts")],
+    ...["--listen-uri", uri, "--poll-interval", "1", ...listNetworkFlags(servers)],
+  ];
+  using transport = grpcTransport(new ServiceUri("mobilecoind", uri));
+  const api = createClient(MobilecoindAPI, transport);
+  return await measureProgram(command, async (timed, poll) => {
+    await poll(() => api.getVersion({}).then(Boolean, rethrowUnlessStarting));
+    const monitors = await Array.fromAsync(
+      ACCOUNTS.slice(0, count),
+      ({ viewPrivateKey, spendPrivateKey }) => {
+        const accountKey = {
+          viewPrivateKey: { data: viewPrivateKey.toBytes() },
+          spendPrivateKey: { data: spendPrivateKey.toBytes() },
+        };
+        return api.addMonitor({ accountKey, numSubaddresses: 2n });
+      },
+    );
+    for (const [i, { monitorId }] of monitors.entries()) {
+      await poll(async () => {
+        const { status } = await timed(() => api.getMonitorStatus({ monitorId }));
+        return (status?.nextBlock ?? 0n) >= chain.end;
+      });
+      const { balance } = await api.getBalance({ monitorId });
+      requireEqual(`the balance of account ${i}`, balance, computeBalance(chain, i));
+    }
+  });
+}
+
+/** Runs `watcher sync` on the archive. */
+export async function watchArchive({ chain, servers, directory }: Setting): Promise<Usage> {
+  const [sources, database] = [join(directory, "sources.toml"), join(directory, "watcher")];
+  writeFileSync(sources, `[[sources]]\ntx_source_url = "${servers.archive}"\n`);
+  const words = ["watcher", "sync", "--sources-path", sources, "--watcher-db", database];
+  const usage = await measureProgram([...MOBILECOIN, ...words]);
+  await using db = new WatcherDb(database);
+  requireEqual("the watcher's last block", db.lastSynced(servers.archive), BigInt(chain.end - 1));
+  return usage;
+}
+
+/** Runs the explorer on a complete ledger, until it has indexed all blocks. */
+export async function indexLedger({ chain, ledger, directory }: Setting): Promise<Usage> {
+  const [port] = await freePorts(1);
+  const words = ["explorer", "--ledger-db", ledger, "--index-db", directory, "--listen-port", `${port}`];
+  const readStatus = async () => (await fetch(`http://127.0.0.1:${port}/api/v1/status`)).json();
+  const status = z.object({ blockCount: z.coerce.number() });
+  return measureProgram([...MOBILECOIN, ...words], async (timed, poll) => {
+    // The request fails until the explorer listens.
+    await poll(() => readStatus().then(Boolean, () => false));
+    await poll(async () => status.parse(await timed(readStatus)).blockCount === chain.end);
+  });
+}
+
+function writeNetwork({ servers, directory }: Setting): string {
+  const path = join(directory, "network.json");
+  // The benchmark makes no attested calls, so any identity will do.
+  const enclaves = [
+    {
+      kind: "mrEnclave" as const,
+      mrEnclave: new Uint8Array(32),
+      configAdvisories: [],
+      hardeningAdvisories: [],
+    },
+  ];
+  const network = formatNetwork({
+    name: "First sync",
+    chainId: CHAIN_ID,
+    asOf: new Date().toISOString().slice(0, 10),
+    consensus: servers.peers,
+    quorum: { threshold: QUORUM_SIZE, nodes: servers.peers },
+    archives: [servers.archive],
+    fogView: [],
+    fogLedger: [],
+    tokens: [],
+    trust: { consensus: enclaves, fogIngest: enclaves, fogView: [], fogLedger: [] },
+  });
+  writeFileSync(path, network);
+  return path;
+}
+
+function rethrowUnlessStarting(error: unknown): false {
+  if (ConnectError.from(error).code !== Code.Unavailable) throw error;
+  return false;
+}
+
+function requireEqual(name: string, actual: bigint | undefined, expected: bigint): void {
+  if (actual !== expected) throw new Error(`expected ${name} to be ${expected}, got ${actual}`);
+}

@@ -1,0 +1,1 @@
+export { describeProgress, type Progress, ProgressMeter, toProgressJson } from "./progress-meter.ts";

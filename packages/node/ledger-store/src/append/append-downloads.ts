@@ -1,0 +1,147 @@
+/**
+ * The catch-up pipeline. Three stages run concurrently: the calling thread downloads, other threads decode and verify, and
+ * one of them commits whole ranges. A block becomes visible, and is reported, only when its range is on disk.
+ */
+import { setImmediate, setTimeout } from "node:timers/promises";
+import type { Block } from "@mobilecoin-ts/ledger";
+import type { LedgerStore } from "../ledger-store.ts";
+import { prepareFiles } from "./append-tasks.ts";
+import { AppendThreads } from "./append-threads.ts";
+import { type BlockSupply, type Preparer, prepareDownloads } from "./download-queue.ts";
+import { estimateWrittenBytes, type PreparedBlock } from "./prepared-block.ts";
+
+const MIB = 1024 * 1024;
+
+/**
+ * The limits of a range, in the bytes of `estimateWrittenBytes`. Large ranges rewrite fewer index pages per block, but need
+ * more memory. Without threads, a commit blocks the event loop, so a range is small and contains only what has arrived.
+ */
+const RANGE_LIMITS = {
+  inline: { bytes: 4 * MIB, waitMs: 0 },
+  threaded: { bytes: 64 * MIB, waitMs: 5_000 },
+};
+/** The work after which threads are started, about 750 blocks with one payment each. It takes as long as starting them. */
+const THREADS_AFTER_BYTES = 32 * MIB;
+const RUNS_AHEAD_PER_THREAD = 4;
+
+export interface AppendDownloadsOptions {
+  /** The index of the first block. */
+  readonly from: bigint;
+  readonly signal: AbortSignal;
+  /** Returns the blocks to store in place of verified ones. A shorter result ends the download after those blocks. */
+  readonly revise?: (blocks: readonly PreparedBlock[]) => Promise<readonly PreparedBlock[]>;
+  /** Called for each block once it is on disk. */
+  readonly onBlock: (block: Block) => void;
+}
+
+/**
+ * Appends a supply's blocks to a ledger until the supply ends.
+ *
+ * @throws the errors of the supply and of `LedgerStore.appendBlock`. The verified blocks before the error are stored.
+ */
+export async function appendDownloads(
+  store: LedgerStore,
+  supply: BlockSupply,
+  { from, signal, revise, onBlock }: AppendDownloadsOptions,
+): Promise<void> {
+  await using stages = new Stages(store, onBlock);
+  const stop = new AbortController();
+  const stopped = AbortSignal.any([signal, stop.signal]);
+  const downloads = prepareDownloads(supply, stages, from, stopped);
+  let next = downloads.next();
+  try {
+    for (;;) {
+      const result = await Promise.race([next, ...stages.deadlines]);
+      if (result === undefined) {
+        await stages.commit();
+        continue;
+      }
+      if (result.done === true) return;
+      const blocks = (await revise?.(result.value)) ?? result.value;
+      await stages.add(blocks);
+      if (blocks.length < result.value.length) return;
+      next = downloads.next();
+    }
+  } catch (error) {
+    stop.abort();
+    throw error;
+  } finally {
+    await downloads.return(undefined);
+    await stages.finish();
+  }
+}
+
+/** Prepares and commits blocks, on the calling thread at first, and on other threads once there is enough work. */
+class Stages implements Preparer, AsyncDisposable {
+  readonly #store: LedgerStore;
+  readonly #onBlock: (block: Block) => void;
+  #threads: AppendThreads | undefined;
+  #totalBytes = 0;
+  #range: PreparedBlock[] = [];
+  #rangeBytes = 0;
+  #deadline: { readonly passed: Promise<undefined>; readonly cancel: AbortController } | undefined;
+  #writing: Promise<void> = Promise.resolve();
+
+  constructor(store: LedgerStore, onBlock: (block: Block) => void) {
+    this.#store = store;
+    this.#onBlock = onBlock;
+  }
+
+  get runsAhead(): number {
+    return this.#threads === undefined ? 1 : RUNS_AHEAD_PER_THREAD * this.#threads.count;
+  }
+
+  /** A promise that resolves when the current range must be committed, if there is such a range. */
+  get deadlines(): readonly Promise<undefined>[] {
+    return this.#deadline === undefined ? [] : [this.#deadline.passed];
+  }
+
+  async prepare(files: readonly Uint8Array[]): Promise<readonly PreparedBlock[]> {
+    return this.#threads?.prepare(files) ?? prepareFiles(files);
+  }
+
+  /** Adds blocks to the current range, and commits it if it is full. */
+  async add(blocks: readonly PreparedBlock[]): Promise<void> {
+    // A thread opens the ledger by its path, which must still be this ledger.
+    if (this.#threads === undefined && this.#totalBytes >= THREADS_AFTER_BYTES && !this.#store.isReplaced())
+      this.#threads = new AppendThreads(this.#store.absoluteFolder);
+    const limits = RANGE_LIMITS[this.#threads === undefined ? "inline" : "threaded"];
+    this.#range.push(...blocks);
+    this.#rangeBytes += blocks.reduce((sum, block) => sum + estimateWrittenBytes(block), 0);
+    if (this.#rangeBytes >= limits.bytes) return this.commit();
+    if (this.#deadline !== undefined) return;
+    const cancel = new AbortController();
+    const { signal } = cancel;
+    const passed =
+      limits.waitMs === 0 ? setImmediate(undefined) : setTimeout(limits.waitMs, undefined, { signal });
+    // Only `cancel` rejects, once the deadline is no longer used.
+    this.#deadline = { passed: passed.catch(() => undefined), cancel };
+  }
+
+  /** Waits for the previous range, and starts to write the current one. */
+  async commit(): Promise<void> {
+    const range = this.#range;
+    this.#totalBytes += this.#rangeBytes;
+    this.#deadline?.cancel.abort();
+    [this.#range, this.#rangeBytes, this.#deadline] = [[], 0, undefined];
+    await this.#writing;
+    this.#writing = this.#store.appendPrepared(range, this.#onBlock, this.#threads);
+    if (this.#threads !== undefined) {
+      // The next commit throws the error.
+      this.#writing.catch(() => {});
+      return;
+    }
+    await this.#writing;
+    // Blocks from a merged file arrive without any I/O, so let timers and requests run.
+    await setImmediate();
+  }
+
+  async finish(): Promise<void> {
+    await this.commit();
+    await this.#writing;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#threads?.[Symbol.asyncDispose]();
+  }
+}

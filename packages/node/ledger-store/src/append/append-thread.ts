@@ -1,0 +1,26 @@
+/** The entry point of an append thread. `workerData` is the directory of a ledger that the process has open for writing. */
+import { parentPort, workerData } from "node:worker_threads";
+import type { LedgerTables } from "../tables.ts";
+import { type AppendTask, listOwnBuffers, packBlocks, prepareFiles } from "./append-tasks.ts";
+import type { PreparedBlock } from "./prepared-block.ts";
+import { RangeWriter } from "./range-writer.ts";
+
+let tables: LedgerTables | undefined;
+
+async function run(task: AppendTask): Promise<void> {
+  if (task.kind === "prepare") return respond(packBlocks(prepareFiles(task.files)));
+  if (task.kind === "write") {
+    // Only one thread writes, so the others need not load the database library.
+    tables ??= new (await import("../tables.ts")).LedgerTables(workerData, false, { isWriterThread: true });
+    return respond(task.blocks.slice(new RangeWriter(tables).append(task.blocks).count));
+  }
+  await tables?.close();
+  parentPort?.close();
+}
+
+function respond(blocks: readonly PreparedBlock[]): void {
+  parentPort?.postMessage(blocks, listOwnBuffers(blocks));
+}
+
+// A rejection ends the thread, which fails its task.
+parentPort?.on("message", (task: AppendTask) => void run(task));

@@ -1,0 +1,172 @@
+import { bytesToHex, compareBytes, u64le } from "@mobilecoin-ts/crypto";
+import { type Block, blockCodec, NO_PARENT_ID } from "@mobilecoin-ts/ledger";
+import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
+import { BLOCK_COUNT_KEY, readBlockCount } from "../count-keys.ts";
+import { MintStore } from "../mint-store.ts";
+import { storeError } from "../store-error.ts";
+import { keyImageListCodec, txOutsByBlockCodec } from "../stored-records.ts";
+import { integerKey, type LedgerTables } from "../tables.ts";
+import { TxOutStore } from "../tx-out-store.ts";
+import type { PreparedBlock } from "./prepared-block.ts";
+
+/** The first block version that requires metadata. */
+export const METADATA_SINCE_VERSION = 3;
+
+/** The number of blocks that were stored, and the reason if that is not all of them. */
+export interface RangeResult {
+  readonly count: number;
+  readonly error?: unknown;
+}
+
+/** Appends ranges of blocks to a ledger's tables (03 section 2.9.1). A single block is a range of one. */
+export class RangeWriter {
+  readonly #tables: LedgerTables;
+  readonly #txOuts: TxOutStore;
+  readonly #mints: MintStore;
+
+  constructor(tables: LedgerTables) {
+    this.#tables = tables;
+    this.#txOuts = new TxOutStore(tables);
+    this.#mints = new MintStore(tables);
+  }
+
+  /**
+   * Appends blocks in one transaction, which is on disk before any reader can see it. If a block is rejected, the blocks
+   * before it are stored. Never throws.
+   */
+  append(blocks: readonly PreparedBlock[]): RangeResult {
+    if (blocks.length === 0) return { count: 0 };
+    let accepted = 0;
+    try {
+      this.#tables.write(() => {
+        const firstTxOutIndex = this.#txOuts.count();
+        let txOutIndex = firstTxOutIndex;
+        let latest = this.#readLatest();
+        for (const prepared of blocks) {
+          requireNext(latest, prepared.block);
+          this.#requireAppendable(prepared);
+          this.#write(prepared, txOutIndex);
+          txOutIndex += BigInt(prepared.outputs.length);
+          latest = prepared.block;
+          accepted += 1;
+        }
+        const leaves = blocks.flatMap(({ outputs }) => outputs.map(({ merkleLeaf }) => merkleLeaf));
+        this.#txOuts.extendTree(firstTxOutIndex, leaves);
+        this.#tables.put("counts", BLOCK_COUNT_KEY, integerKey((latest?.index ?? 0n) + 1n));
+      });
+      return { count: blocks.length };
+    } catch (error) {
+      // The commit itself has failed, for example because the disk is full.
+      if (accepted === blocks.length) return { count: 0, error };
+      const earlier = this.append(blocks.slice(0, accepted));
+      return earlier.count < accepted ? earlier : { count: accepted, error };
+    }
+  }
+
+  #readLatest(): Block | undefined {
+    const count = readBlockCount(this.#tables);
+    if (count === 0n) return undefined;
+    const value = this.#tables.get("blocks", integerKey(count - 1n));
+    if (value === undefined)
+      throw storeError("NotFound", `block ${count - 1n} not found`, { index: count - 1n });
+    return blockCodec.decode(value);
+  }
+
+  #requireAppendable(prepared: PreparedBlock): void {
+    const { block, outputs, keyImages, mintTxs, validatedMintConfigTxs } = prepared;
+    if (outputs.length === 0 && validatedMintConfigTxs.length === 0) {
+      throw storeError("NoOutputs", "the block has neither outputs nor mint configurations");
+    }
+    if (outputs.length < mintTxs.length)
+      throw storeError("TooFewOutputs", "the block has fewer outputs than mint transactions");
+    if (
+      block.index !== 0n &&
+      keyImages.length === 0 &&
+      mintTxs.length === 0 &&
+      validatedMintConfigTxs.length === 0
+    ) {
+      throw storeError(
+        "NoKeyImages",
+        "the block has no key images, mint transactions or mint configurations",
+      );
+    }
+    if (!prepared.hasValidContentsHash) {
+      throw storeError(
+        "InvalidBlockContents",
+        "the block contents do not match the contents hash in the header",
+      );
+    }
+    if (!prepared.hasAmounts) {
+      throw storeError("MissingMaskedAmount", "an output has no masked amount in a supported format");
+    }
+    if (keyImages.some((keyImage) => this.#tables.has("keyImages", keyImage))) {
+      throw storeError("KeyImageAlreadySpent", "the block contains a key image that is already spent");
+    }
+    if (outputs.some(({ publicKey }) => this.#tables.has("txOutIndexByPublicKey", publicKey))) {
+      throw storeError(
+        "DuplicateOutputPublicKey",
+        "the block contains an output whose public key is already in the ledger",
+      );
+    }
+    if (!prepared.hasValidId) {
+      throw storeError("InvalidBlockID", "the block id does not match the header", {
+        id: bytesToHex(block.id),
+      });
+    }
+    this.#mints.requireFreshNonces(prepared);
+    if (block.version >= METADATA_SINCE_VERSION && prepared.metadata === undefined) {
+      throw storeError("BlockMetadataRequired", `version ${block.version} blocks must have metadata`);
+    }
+  }
+
+  #write(prepared: PreparedBlock, firstTxOutIndex: bigint): void {
+    const { block, keyImages, outputs, signature, metadata } = prepared;
+    const tables = this.#tables;
+    const key = integerKey(block.index);
+    const spentIn = u64le(block.index);
+    // No duplicate check here: as in the reference, a key image repeated within one block overwrites its own entry.
+    for (const keyImage of keyImages) tables.put("keyImages", keyImage, spentIn);
+    tables.put("keyImagesByBlock", key, keyImageListCodec.encode({ keyImages }));
+    for (const [i, output] of outputs.entries()) {
+      const txOutKey = integerKey(firstTxOutIndex + BigInt(i));
+      this.#txOuts.put(txOutKey, output);
+      tables.put("blockNumberByTxOutIndex", txOutKey, key);
+    }
+    const txOuts = { firstTxOutIndex, txOutCount: BigInt(outputs.length) };
+    tables.put("txOutsByBlock", key, txOutsByBlockCodec.encode(txOuts));
+    this.#mints.writeBlock(block.index, prepared);
+    tables.put("blocks", key, blockCodec.encode(block));
+    if (signature !== undefined) tables.put("blockSignatures", key, signature);
+    if (metadata !== undefined) tables.put("blockMetadata", key, metadata);
+  }
+}
+
+function requireNext(latest: Block | undefined, { version, index, parentId, id }: Block): void {
+  if (latest === undefined) {
+    if (version !== 0)
+      throw storeError("InvalidBlockVersion", "the first block must have version 0", { version });
+    if (index !== 0n) throw storeError("InvalidBlockIndex", "the first block must have index 0", { index });
+    if (compareBytes(parentId, NO_PARENT_ID) !== 0) {
+      throw storeError("InvalidParentBlockID", "the first block must not have a parent", {
+        id: bytesToHex(id),
+      });
+    }
+    return;
+  }
+  if (version < latest.version || version > MAX_BLOCK_VERSION) {
+    throw storeError(
+      "InvalidBlockVersion",
+      `a version ${version} block cannot follow a version ${latest.version} block`,
+      { version },
+    );
+  }
+  if (index !== latest.index + 1n)
+    throw storeError("InvalidBlockIndex", `expected block index ${latest.index + 1n}, got ${index}`, {
+      index,
+    });
+  if (compareBytes(parentId, latest.id) !== 0) {
+    throw storeError("InvalidParentBlockID", "the parent id does not match the latest block", {
+      parentId: bytesToHex(parentId),
+    });
+  }
+}

@@ -1,0 +1,23 @@
+import { statfsSync } from "node:fs";
+import type { LedgerStore } from "./ledger-store.ts";
+
+/** The stored size of a block with one payment and a node's metadata. */
+const TYPICAL_BLOCK_BYTES = 14_000;
+/** The number of blocks from which a download is checked, and from which a ledger's own average is representative. */
+const MANY_BLOCKS = 1_000;
+
+/** Returns a warning if the ledger's disk is unlikely to hold `targetBlockCount` blocks. */
+export function findSpaceWarning(store: LedgerStore, targetBlockCount: bigint): string | undefined {
+  const [stored, missing] = [Number(store.blockCount()), Number(targetBlockCount - store.blockCount())];
+  if (missing < MANY_BLOCKS) return undefined;
+  const needed =
+    missing * Math.max(TYPICAL_BLOCK_BYTES, stored < MANY_BLOCKS ? 0 : store.fileSize() / stored);
+  const { bavail, bsize } = statfsSync(store.absoluteFolder);
+  const free = bavail * bsize;
+  if (free >= needed) return undefined;
+  return `the remaining ${missing} blocks need about ${formatSize(needed)}, but the disk that holds ${store.folder} has only ${formatSize(free)} free; free some space, or move the ledger to a larger disk`;
+}
+
+function formatSize(bytes: number): string {
+  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${(bytes / 1e9).toFixed(1)} GB`;
+}

@@ -1,0 +1,1 @@
+export { SYNC_TASK } from "./sync/ledger-sync.ts";

@@ -1,0 +1,42 @@
+import type { Block } from "@mobilecoin-ts/ledger";
+import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { findSpaceWarning } from "@mobilecoin-ts/ledger-store/internal";
+import type { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
+import type { Logger } from "@mobilecoin-ts/service";
+import type { NetworkStateTracker } from "../network/network-state.ts";
+
+/** Measures the progress of a catch-up, and warns if the disk is too small for it. */
+export class SyncReporter {
+  readonly #store: LedgerStore;
+  readonly #network: NetworkStateTracker;
+  readonly #log: Logger;
+  readonly #meter: ProgressMeter;
+  #hasWarned = false;
+
+  constructor(store: LedgerStore, network: NetworkStateTracker, meter: ProgressMeter, log: Logger) {
+    this.#store = store;
+    this.#network = network;
+    this.#log = log;
+    this.#meter = meter;
+  }
+
+  /** Records that an attempt starts to download. */
+  start(): void {
+    const total = this.#findTotal();
+    this.#meter.update(this.#store.blockCount(), total);
+    const warning = this.#hasWarned ? undefined : findSpaceWarning(this.#store, total);
+    if (warning === undefined) return;
+    this.#hasWarned = true;
+    this.#log.warn(warning);
+  }
+
+  /** Records an appended block. */
+  update({ index }: Block): void {
+    // The blocks of a range are reported together, so the last one is enough.
+    if (index + 1n >= this.#store.blockCount()) this.#meter.update(index + 1n, this.#findTotal());
+  }
+
+  #findTotal(): bigint {
+    return (this.#network.highestBlockIndex() ?? -1n) + 1n;
+  }
+}

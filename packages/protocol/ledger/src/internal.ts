@@ -1,0 +1,1 @@
+export type { MergedRun } from "./archive-rotation.ts";
