@@ -27,5 +27,5 @@ for (;;) {
     return prepareBlock(data);
   });
   report(`writing ${previous?.index}`);
-  await store.appendPrepared(range, ({ index }) => report(`appended ${index}`), threads);
+  await store.appendPrepared(range, (index) => report(`appended ${index}`), threads);
 }

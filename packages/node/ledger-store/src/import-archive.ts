@@ -68,7 +68,7 @@ export async function importArchive(
     accepts: () => true,
     async fetchBlock(index, stopped) {
       const data = await archives.block(index, { signal: stopped });
-      return data && prepareBlock(data, true);
+      return data && prepareBlock(data);
     },
   };
   try {
@@ -76,7 +76,7 @@ export async function importArchive(
     await appendDownloads(store, supply, {
       from: before,
       signal,
-      onBlock: ({ index }) => onProgress?.({ blockIndex: index }),
+      onBlock: (blockIndex) => onProgress?.({ blockIndex }),
     });
     const index = nextBlockIndex(store.blockCount());
     if (index < (blockCount ?? NO_END)) await archives.requireEnd(index, { signal });

@@ -70,7 +70,7 @@ function u16be(value: number): Uint8Array {
 }
 
 /** Adds the block's index to an error of the append rules. */
-function explainRejection({ index: blockIndex }: Block, cause: unknown): unknown {
+function explainRejection(blockIndex: BlockIndex, cause: unknown): unknown {
   if (!(cause instanceof LedgerError)) return cause;
   return new LedgerError(cause.area, cause.code, `block ${blockIndex} was rejected: ${cause.message}`, {
     cause,
@@ -79,17 +79,19 @@ function explainRejection({ index: blockIndex }: Block, cause: unknown): unknown
 }
 
 /** Returns a stored block whose parts are decoded only if they are used. */
-function readLazily(store: LedgerStore, block: Block): BlockData {
+function readLazily(store: LedgerStore, index: BlockIndex): BlockData {
   return {
-    block,
+    get block() {
+      return store.block(index);
+    },
     get contents() {
-      return store.blockContents(block.index);
+      return store.blockContents(index);
     },
     get signature() {
-      return store.blockSignature(block.index);
+      return store.blockSignature(index);
     },
     get metadata() {
-      return store.blockMetadata(block.index);
+      return store.blockMetadata(index);
     },
   };
 }
@@ -391,7 +393,7 @@ export class LedgerStore {
   appendBlock(data: BlockData): void {
     const started = performance.now();
     const { count, error } = this.#append([prepareBlock(data)]);
-    if (count === 0) throw explainRejection(data.block, error);
+    if (count === 0) throw explainRejection(data.block.index, error);
     const seconds = (performance.now() - started) / 1000;
     for (const listener of this.#listeners) listener(data, seconds);
   }
@@ -405,7 +407,7 @@ export class LedgerStore {
    */
   async appendPrepared(
     range: readonly PreparedBlock[],
-    onBlock: (block: Block) => void,
+    onBlock: (index: BlockIndex) => void,
     threads?: { write(range: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> },
   ): Promise<void> {
     if (range.length === 0) return;
@@ -415,12 +417,12 @@ export class LedgerStore {
     const { count, error } = this.#append(rest);
     const stored = range.slice(0, range.length - rest.length + count);
     const seconds = (performance.now() - started) / 1000 / stored.length;
-    for (const { block } of stored) {
-      for (const listener of this.#listeners) listener(readLazily(this, block), seconds);
-      onBlock(block);
+    for (const { index } of stored) {
+      for (const listener of this.#listeners) listener(readLazily(this, index), seconds);
+      onBlock(index);
     }
     const rejected = rest[count];
-    if (rejected !== undefined) throw explainRejection(rejected.block, error);
+    if (rejected !== undefined) throw explainRejection(rejected.index, error);
   }
 
   #append(range: readonly PreparedBlock[]): RangeResult {

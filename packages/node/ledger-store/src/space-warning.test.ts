@@ -10,6 +10,6 @@ test("warns only if the remaining blocks will not fit", async () => {
   await using store = LedgerStore.open(directory.path, { create: true });
   expect(findSpaceWarning(store, 1_000n)).toBeUndefined();
   expect(findSpaceWarning(store, 10n ** 12n)).toMatch(
-    / blocks need about 14000000\.0 GB, but the disk that holds /,
+    / blocks need about 23000000\.0 GB, but the disk that holds /,
   );
 });

@@ -1,8 +1,8 @@
 import { statfsSync } from "node:fs";
 import type { LedgerStore } from "./ledger-store.ts";
 
-/** The stored size of a block with one payment and a node's metadata. */
-const TYPICAL_BLOCK_BYTES = 14_000;
+/** The stored size of a block with one payment and the attestation evidence of SGX hardware. */
+const TYPICAL_BLOCK_BYTES = 23_000;
 /** The number of blocks from which a download is checked, and from which a ledger's own average is representative. */
 const MANY_BLOCKS = 1_000;
 

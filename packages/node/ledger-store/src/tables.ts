@@ -38,6 +38,13 @@ const MAX_TABLES = 19;
 
 const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
+/**
+ * Views of one buffer, by length. The library needs a value's address, and getting that of a small array first moves it off
+ * the JavaScript heap, which takes longer than storing it.
+ */
+const SCRATCH_BY_LENGTH = ((buffer) =>
+  Array.from({ length: 65 }, (_, length) => new Uint8Array(buffer, 0, length)))(new ArrayBuffer(64));
+
 interface TablesOptions extends Pick<EnvironmentOptions, "readAhead"> {
   /** Whether another thread of this process has the tables open for writing, and holds the writer lock for this one. */
   readonly isWriterThread?: boolean;
@@ -94,7 +101,9 @@ export class LedgerTables {
 
   /** Stores a value. Must be called inside `write`. */
   put(name: TableName, key: Uint8Array, value: Uint8Array): void {
-    this.#tables.get(name)!.putSync(key, value);
+    const scratch = SCRATCH_BY_LENGTH[value.length];
+    scratch?.set(value);
+    this.#tables.get(name)!.putSync(key, scratch ?? value);
   }
 
   /** Yields the entries of a table in ascending key order, optionally limited to the range [`start`, `end`). */

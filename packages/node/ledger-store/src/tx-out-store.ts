@@ -12,7 +12,6 @@ import {
   type TxOutMembershipProof,
   txOutCodec,
 } from "@mobilecoin-ts/transaction";
-import type { PreparedOutput } from "./append/prepared-block.ts";
 import { TX_OUT_COUNT_KEY } from "./count-keys.ts";
 import { integerKey, type LedgerTables, readIntegerKey } from "./tables.ts";
 
@@ -70,7 +69,7 @@ export class TxOutStore {
    * Stores an output under the key of its index. Must be called inside a transaction, which must end with `extendTree`.
    * Throws `KeyExist` if the output's hash or public key is already stored.
    */
-  put(key: Uint8Array, { hash, publicKey, encoded }: PreparedOutput): void {
+  put(key: Uint8Array, encoded: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): void {
     this.#putNew("txOutIndexByHash", hash, key);
     this.#putNew("txOutIndexByPublicKey", publicKey, key);
     this.#tables.put("txOutByIndex", key, encoded);

@@ -11,8 +11,11 @@ export const MAX_BLOCK_FILE_BYTES: number = 32 * 1024 * 1024;
 const MAX_WAITING_BYTES = 8 * 1024 * 1024;
 /** The size at which `takeRun` stops adding blocks. */
 const MAX_RUN_BYTES = 1024 * 1024;
-/** The idle timeout in milliseconds. The download stops if no block is requested for this long. */
-const IDLE_TIMEOUT_MS = 5_000;
+/**
+ * The download stops if no block is requested for this many milliseconds. A reader of runs cancels the download itself, and
+ * pauses while a slow disk commits a range.
+ */
+const IDLE_TIMEOUT_MS = { blocks: 5_000, runs: 30_000 };
 
 /** Splits a merged archive file into encoded blocks, yielding each as soon as it is complete. */
 async function* splitMergedFile(parts: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -104,6 +107,7 @@ export class MergedFile {
   #ended = false;
   #waiters = 0;
   #lastRequestedAt = performance.now();
+  #idleMs = IDLE_TIMEOUT_MS.blocks;
   #change = Promise.withResolvers<void>();
 
   /**
@@ -182,6 +186,7 @@ export class MergedFile {
       size += bytes.length;
     }
     this.#lastRequestedAt = performance.now();
+    this.#idleMs = IDLE_TIMEOUT_MS.runs;
     this.#changed();
     return run;
   }
@@ -232,7 +237,7 @@ export class MergedFile {
         }
         return true;
       }
-      const leftMs = this.#lastRequestedAt + IDLE_TIMEOUT_MS - performance.now();
+      const leftMs = this.#lastRequestedAt + this.#idleMs - performance.now();
       if (leftMs <= 0) return false;
       if (this.#waitingBytes <= MAX_WAITING_BYTES) return true;
       const timer = setTimeout(() => this.#changed(), leftMs);

@@ -3,7 +3,7 @@
  * one of them commits whole ranges. A block becomes visible, and is reported, only when its range is on disk.
  */
 import { setImmediate, setTimeout } from "node:timers/promises";
-import type { Block } from "@mobilecoin-ts/ledger";
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "../ledger-store.ts";
 import { prepareFiles } from "./append-tasks.ts";
 import { AppendThreads } from "./append-threads.ts";
@@ -31,7 +31,7 @@ export interface AppendDownloadsOptions {
   /** Returns the blocks to store in place of verified ones. A shorter result ends the download after those blocks. */
   readonly revise?: (blocks: readonly PreparedBlock[]) => Promise<readonly PreparedBlock[]>;
   /** Called for each block once it is on disk. */
-  readonly onBlock: (block: Block) => void;
+  readonly onBlock: (index: BlockIndex) => void;
 }
 
 /**
@@ -74,7 +74,7 @@ export async function appendDownloads(
 /** Prepares and commits blocks, on the calling thread at first, and on other threads once there is enough work. */
 class Stages implements Preparer, AsyncDisposable {
   readonly #store: LedgerStore;
-  readonly #onBlock: (block: Block) => void;
+  readonly #onBlock: (index: BlockIndex) => void;
   #threads: AppendThreads | undefined;
   #totalBytes = 0;
   #range: PreparedBlock[] = [];
@@ -82,7 +82,7 @@ class Stages implements Preparer, AsyncDisposable {
   #deadline: { readonly passed: Promise<undefined>; readonly cancel: AbortController } | undefined;
   #writing: Promise<void> = Promise.resolve();
 
-  constructor(store: LedgerStore, onBlock: (block: Block) => void) {
+  constructor(store: LedgerStore, onBlock: (index: BlockIndex) => void) {
     this.#store = store;
     this.#onBlock = onBlock;
   }

@@ -1,5 +1,5 @@
-import { decodeArchiveBlock } from "@mobilecoin-ts/ledger";
-import { type PreparedBlock, prepareBlock } from "./prepared-block.ts";
+import { ArchiveBlockDecoder } from "@mobilecoin-ts/ledger/internal";
+import { type PreparedBlock, prepareVerifiedBlock } from "./prepared-block.ts";
 
 /**
  * A request to an append thread. It responds to `prepare` with the result of `prepareFiles`, and to `write` with the blocks
@@ -10,58 +10,44 @@ export type AppendTask =
   | { readonly kind: "write"; readonly blocks: readonly PreparedBlock[] }
   | { readonly kind: "close" };
 
+const decoder = new ArchiveBlockDecoder();
+
 /** Decodes, verifies and prepares archive files. The result ends before the first invalid file. */
 export function prepareFiles(files: readonly Uint8Array[]): PreparedBlock[] {
   const blocks: PreparedBlock[] = [];
   try {
-    for (const file of files) blocks.push(prepareBlock(decodeArchiveBlock(file), true));
+    for (const file of files) {
+      const { data, storedMetadata } = decoder.decode(file);
+      blocks.push(prepareVerifiedBlock(data, storedMetadata));
+    }
   } catch {
     // The caller fetches the invalid block again, which reports the error if no archive has a valid copy.
   }
   return blocks;
 }
 
-/**
- * Moves the stored encodings of blocks into one buffer. A message can then transfer that buffer, which is much faster than
- * copying thousands of small ones.
- */
+/** Moves the bytes of blocks into one buffer. A message can transfer that much faster than it copies many small ones. */
 export function packBlocks(blocks: readonly PreparedBlock[]): PreparedBlock[] {
-  let size = 0;
-  for (const block of blocks) {
-    mapEncodings(block, (bytes) => {
-      size += bytes.length;
-      return bytes;
-    });
-  }
-  const buffer = new Uint8Array(size);
+  const arrays = blocks.flatMap(({ id, rows, signature, metadata }) => [id, rows, signature, metadata]);
+  const buffer = new Uint8Array(arrays.reduce((size, bytes) => size + (bytes?.length ?? 0), 0));
   let end = 0;
-  return blocks.map((block) =>
-    mapEncodings(block, (bytes) => {
-      buffer.set(bytes, end);
-      end += bytes.length;
-      return buffer.subarray(end - bytes.length, end);
-    }),
-  );
-}
-
-function mapEncodings(block: PreparedBlock, map: (bytes: Uint8Array) => Uint8Array): PreparedBlock {
-  return {
-    ...block,
-    keyImages: block.keyImages.map(map),
-    outputs: block.outputs.map(({ encoded, publicKey, hash, merkleLeaf }) => ({
-      encoded: map(encoded),
-      publicKey: map(publicKey),
-      hash: map(hash),
-      merkleLeaf: map(merkleLeaf),
-    })),
-    signature: block.signature && map(block.signature),
-    metadata: block.metadata && map(block.metadata),
+  const move = (bytes: Uint8Array): Uint8Array => {
+    buffer.set(bytes, end);
+    end += bytes.length;
+    return buffer.subarray(end - bytes.length, end);
   };
+  return blocks.map((block) => ({
+    ...block,
+    id: move(block.id),
+    rows: move(block.rows),
+    signature: block.signature && move(block.signature),
+    metadata: block.metadata && move(block.metadata),
+  }));
 }
 
-/** Returns the buffers that can be transferred with blocks: those of their encoded outputs, which nothing else uses. */
+/** Returns the buffers that can be transferred with blocks: those of their rows, which nothing else uses. */
 export function listOwnBuffers(blocks: readonly PreparedBlock[]): ArrayBuffer[] {
-  return listBuffers(blocks.flatMap(({ outputs }) => outputs[0]?.encoded ?? []));
+  return listBuffers(blocks.map(({ rows }) => rows));
 }
 
 export function listBuffers(arrays: readonly Uint8Array[]): ArrayBuffer[] {

@@ -43,7 +43,7 @@ export class AppendThreads implements AsyncDisposable {
     return this.#run({ kind: "prepare", files }, listBuffers(files));
   }
 
-  /** Appends a range, and returns the blocks that were not stored. Only the headers of `blocks` remain usable. */
+  /** Appends a range, and returns the blocks that were not stored. The bytes of `blocks` are unusable afterwards. */
   write(blocks: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> {
     return this.#run({ kind: "write", blocks }, listOwnBuffers(blocks));
   }

@@ -52,7 +52,7 @@ export async function* prepareDownloads(
       const prepared = await pending.blocks;
       const { run } = pending;
       const wrong = prepared.findIndex(
-        (one, i) => one.block.index !== index + BigInt(i) || (run !== undefined && !supply.accepts(one)),
+        (one, i) => one.index !== index + BigInt(i) || (run !== undefined && !supply.accepts(one)),
       );
       const blocks = wrong < 0 ? prepared : prepared.slice(0, wrong);
       index += BigInt(blocks.length);

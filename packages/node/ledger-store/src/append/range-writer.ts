@@ -4,10 +4,10 @@ import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { BLOCK_COUNT_KEY, readBlockCount } from "../count-keys.ts";
 import { MintStore } from "../mint-store.ts";
 import { storeError } from "../store-error.ts";
-import { keyImageListCodec, txOutsByBlockCodec } from "../stored-records.ts";
+import { txOutsByBlockCodec } from "../stored-records.ts";
 import { integerKey, type LedgerTables } from "../tables.ts";
 import { TxOutStore } from "../tx-out-store.ts";
-import type { PreparedBlock } from "./prepared-block.ts";
+import { type BlockRows, blockRowsCodec, type PreparedBlock } from "./prepared-block.ts";
 
 /** The first block version that requires metadata. */
 export const METADATA_SINCE_VERSION = 3;
@@ -17,6 +17,8 @@ export interface RangeResult {
   readonly count: number;
   readonly error?: unknown;
 }
+
+type Tip = Pick<Block, "index" | "id" | "version">;
 
 /** Appends ranges of blocks to a ledger's tables (03 section 2.9.1). A single block is a range of one. */
 export class RangeWriter {
@@ -40,17 +42,17 @@ export class RangeWriter {
     try {
       this.#tables.write(() => {
         const firstTxOutIndex = this.#txOuts.count();
-        let txOutIndex = firstTxOutIndex;
-        let latest = this.#readLatest();
-        for (const prepared of blocks) {
-          requireNext(latest, prepared.block);
-          this.#requireAppendable(prepared);
-          this.#write(prepared, txOutIndex);
-          txOutIndex += BigInt(prepared.outputs.length);
-          latest = prepared.block;
+        const leaves: Uint8Array[] = [];
+        let latest: Tip | undefined = this.#readLatest();
+        for (const block of blocks) {
+          const rows = blockRowsCodec.decode(block.rows);
+          requireNext(latest, block, rows.parentId);
+          this.#requireAppendable(block, rows);
+          this.#write(block, rows, firstTxOutIndex + BigInt(leaves.length));
+          for (const leaf of rows.merkleLeaves) leaves.push(leaf);
+          latest = block;
           accepted += 1;
         }
-        const leaves = blocks.flatMap(({ outputs }) => outputs.map(({ merkleLeaf }) => merkleLeaf));
         this.#txOuts.extendTree(firstTxOutIndex, leaves);
         this.#tables.put("counts", BLOCK_COUNT_KEY, integerKey((latest?.index ?? 0n) + 1n));
       });
@@ -72,8 +74,8 @@ export class RangeWriter {
     return blockCodec.decode(value);
   }
 
-  #requireAppendable(prepared: PreparedBlock): void {
-    const { block, outputs, keyImages, mintTxs, validatedMintConfigTxs } = prepared;
+  #requireAppendable(block: PreparedBlock, { outputs, keyImages, publicKeys }: BlockRows): void {
+    const { mintTxs, validatedMintConfigTxs, faults } = block;
     if (outputs.length === 0 && validatedMintConfigTxs.length === 0) {
       throw storeError("NoOutputs", "the block has neither outputs nor mint configurations");
     }
@@ -90,58 +92,57 @@ export class RangeWriter {
         "the block has no key images, mint transactions or mint configurations",
       );
     }
-    if (!prepared.hasValidContentsHash) {
+    if (faults.includes("contentsHash")) {
       throw storeError(
         "InvalidBlockContents",
         "the block contents do not match the contents hash in the header",
       );
     }
-    if (!prepared.hasAmounts) {
+    if (faults.includes("missingAmount")) {
       throw storeError("MissingMaskedAmount", "an output has no masked amount in a supported format");
     }
     if (keyImages.some((keyImage) => this.#tables.has("keyImages", keyImage))) {
       throw storeError("KeyImageAlreadySpent", "the block contains a key image that is already spent");
     }
-    if (outputs.some(({ publicKey }) => this.#tables.has("txOutIndexByPublicKey", publicKey))) {
+    if (publicKeys.some((publicKey) => this.#tables.has("txOutIndexByPublicKey", publicKey))) {
       throw storeError(
         "DuplicateOutputPublicKey",
         "the block contains an output whose public key is already in the ledger",
       );
     }
-    if (!prepared.hasValidId) {
+    if (faults.includes("id")) {
       throw storeError("InvalidBlockID", "the block id does not match the header", {
         id: bytesToHex(block.id),
       });
     }
-    this.#mints.requireFreshNonces(prepared);
-    if (block.version >= METADATA_SINCE_VERSION && prepared.metadata === undefined) {
+    this.#mints.requireFreshNonces(block);
+    if (block.version >= METADATA_SINCE_VERSION && block.metadata === undefined) {
       throw storeError("BlockMetadataRequired", `version ${block.version} blocks must have metadata`);
     }
   }
 
-  #write(prepared: PreparedBlock, firstTxOutIndex: bigint): void {
-    const { block, keyImages, outputs, signature, metadata } = prepared;
+  #write(block: PreparedBlock, rows: BlockRows, firstTxOutIndex: bigint): void {
     const tables = this.#tables;
     const key = integerKey(block.index);
     const spentIn = u64le(block.index);
     // No duplicate check here: as in the reference, a key image repeated within one block overwrites its own entry.
-    for (const keyImage of keyImages) tables.put("keyImages", keyImage, spentIn);
-    tables.put("keyImagesByBlock", key, keyImageListCodec.encode({ keyImages }));
-    for (const [i, output] of outputs.entries()) {
+    for (const keyImage of rows.keyImages) tables.put("keyImages", keyImage, spentIn);
+    tables.put("keyImagesByBlock", key, rows.keyImageList);
+    for (const [i, output] of rows.outputs.entries()) {
       const txOutKey = integerKey(firstTxOutIndex + BigInt(i));
-      this.#txOuts.put(txOutKey, output);
+      this.#txOuts.put(txOutKey, output, rows.hashes[i]!, rows.publicKeys[i]!);
       tables.put("blockNumberByTxOutIndex", txOutKey, key);
     }
-    const txOuts = { firstTxOutIndex, txOutCount: BigInt(outputs.length) };
+    const txOuts = { firstTxOutIndex, txOutCount: BigInt(rows.outputs.length) };
     tables.put("txOutsByBlock", key, txOutsByBlockCodec.encode(txOuts));
-    this.#mints.writeBlock(block.index, prepared);
-    tables.put("blocks", key, blockCodec.encode(block));
-    if (signature !== undefined) tables.put("blockSignatures", key, signature);
-    if (metadata !== undefined) tables.put("blockMetadata", key, metadata);
+    this.#mints.writeBlock(block.index, block);
+    tables.put("blocks", key, rows.header);
+    if (block.signature !== undefined) tables.put("blockSignatures", key, block.signature);
+    if (block.metadata !== undefined) tables.put("blockMetadata", key, block.metadata);
   }
 }
 
-function requireNext(latest: Block | undefined, { version, index, parentId, id }: Block): void {
+function requireNext(latest: Tip | undefined, { version, index, id }: Tip, parentId: Uint8Array): void {
   if (latest === undefined) {
     if (version !== 0)
       throw storeError("InvalidBlockVersion", "the first block must have version 0", { version });

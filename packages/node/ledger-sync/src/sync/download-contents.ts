@@ -90,7 +90,7 @@ class AgreedContents implements BlockSupply {
   }
 
   accepts(prepared: PreparedBlock): boolean {
-    return this.#check(this.#options.headers.at(prepared.block.index), prepared) === undefined;
+    return this.#check(this.#options.headers.at(prepared.index), prepared) === undefined;
   }
 
   async fetchBlock(index: bigint, signal: AbortSignal): Promise<PreparedBlock | undefined> {
@@ -148,13 +148,13 @@ class AgreedContents implements BlockSupply {
 
   /** Returns the reason why a block cannot be used. If there is none, the block counts as progress. */
   #check(expected: Block, prepared: PreparedBlock): string | undefined {
-    const { block, metadata, hasValidId, hasValidContentsHash, hasForeignMetadata } = prepared;
+    const { id, version, metadata, faults } = prepared;
     // A valid id covers all other fields of the header.
-    if (!hasValidId || !hasValidContentsHash || !equalBytes(block.id, expected.id))
+    if (faults.includes("id") || faults.includes("contentsHash") || !equalBytes(id, expected.id))
       return "TransactionsAndBlockMismatch";
     if (this.#options.needsMetadata) {
-      if (metadata === undefined && block.version >= METADATA_SINCE_VERSION) return "the metadata is missing";
-      if (hasForeignMetadata) return "the metadata belongs to a different block";
+      if (metadata === undefined && version >= METADATA_SINCE_VERSION) return "the metadata is missing";
+      if (faults.includes("foreignMetadata")) return "the metadata belongs to a different block";
     }
     this.#onData();
     this.#onBlock();

@@ -53,16 +53,18 @@ export class HeaderFeed implements Disposable {
     return this.#end;
   }
 
-  /** Returns a header below `end` that has not been forgotten. */
+  /** Returns a header below `end` that has not been taken. */
   at(index: bigint): Block {
     const header = this.#headers.get(index);
     if (header === undefined) throw new RangeError(`there is no agreed header for block ${index}`);
     return header;
   }
 
-  /** Frees the header of a block that has been stored. */
-  forget(index: bigint): void {
+  /** Removes and returns the header of a block that has been stored. */
+  take(index: bigint): Block {
+    const header = this.at(index);
     this.#headers.delete(index);
+    return header;
   }
 
   [Symbol.dispose](): void {

@@ -1,4 +1,3 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Block, type BlockMetadata, blockMetadataCodec, LedgerError } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { appendDownloads, type PreparedBlock } from "@mobilecoin-ts/ledger-store/internal";
@@ -123,12 +122,12 @@ export class LedgerSync {
           signal: limited,
           revise: (blocks) => {
             received += blocks.length;
-            return this.#revise(blocks);
+            return this.#revise(blocks, headers);
           },
-          onBlock: (block) => {
+          onBlock: (index) => {
             appended += 1;
-            headers.forget(block.index);
-            this.#reporter.update(block);
+            this.#reporter.update(index);
+            const block = headers.take(index);
             onBlock?.(block);
           },
         }),
@@ -151,16 +150,15 @@ export class LedgerSync {
   }
 
   /** Returns verified blocks as they are stored. The result ends before a block that spends a key image twice. */
-  async #revise(blocks: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> {
+  async #revise(blocks: readonly PreparedBlock[], headers: HeaderFeed): Promise<readonly PreparedBlock[]> {
     const { metadataFor } = this.#options;
     const revised: PreparedBlock[] = [];
     for (const prepared of blocks) {
-      const { block, keyImages } = prepared;
-      if (new Set(keyImages.map((keyImage) => bytesToHex(keyImage))).size < keyImages.length) {
-        this.#logUnsafe(block.index, "it reuses a key image");
+      if (prepared.faults.includes("repeatedKeyImage")) {
+        this.#logUnsafe(prepared.index, "it reuses a key image");
         break;
       }
-      const own = await metadataFor?.(block);
+      const own = metadataFor && (await metadataFor(headers.at(prepared.index)));
       const metadata = own === undefined ? prepared.metadata : blockMetadataCodec.encode(own);
       revised.push({ ...prepared, signature: undefined, metadata });
     }

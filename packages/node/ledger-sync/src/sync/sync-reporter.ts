@@ -1,4 +1,3 @@
-import type { Block } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { findSpaceWarning } from "@mobilecoin-ts/ledger-store/internal";
 import type { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
@@ -31,7 +30,7 @@ export class SyncReporter {
   }
 
   /** Records an appended block. */
-  update({ index }: Block): void {
+  update(index: bigint): void {
     // The blocks of a range are reported together, so the last one is enough.
     if (index + 1n >= this.#store.blockCount()) this.#meter.update(index + 1n, this.#findTotal());
   }
