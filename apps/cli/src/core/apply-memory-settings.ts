@@ -2,12 +2,16 @@ import { withNodeMemorySettings } from "@mobilecoin-ts/consensus/memory";
 import { REFERENCE_PROGRAMS } from "../reference/programs.ts";
 import { mayLoseInheritedDescriptors } from "./inherited-descriptors.ts";
 
+/** The commands that pass so much data through their heaps that the default settings would double their memory use. */
+const TUNED_COMMANDS = ["consensus-node", "ledger-sync", "ledger-from-archive", "ledger import"];
+
 /**
- * If the command runs a consensus node, replaces this process with one that has the node's memory settings, and does not
+ * If the command is one of `TUNED_COMMANDS`, replaces this process with one that has a node's memory settings, and does not
  * return. The process keeps its id and standard streams, so a service manager sees no difference.
  */
-export function applyMemorySettings([name = ""]: readonly string[]): void {
-  if ((REFERENCE_PROGRAMS[name]?.command ?? name) !== "consensus-node") return;
+export function applyMemorySettings([name = "", subcommand]: readonly string[]): void {
+  const command = REFERENCE_PROGRAMS[name]?.command ?? name;
+  if (!TUNED_COMMANDS.includes(command) && !TUNED_COMMANDS.includes(`${command} ${subcommand}`)) return;
   // Windows cannot replace a process. Elsewhere, doing so would disconnect a parent's IPC channel or a debugger.
   const isDebugged = process.execArgv.some((flag) => flag.startsWith("--inspect"));
   if (process.platform === "win32" || process.send !== undefined || isDebugged) return;

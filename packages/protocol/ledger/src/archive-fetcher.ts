@@ -110,8 +110,13 @@ export class ArchiveFetcher {
   }
 
   /** @internal Returns unverified blocks from a merged file. See `ArchiveRotation.takeMerged`. */
-  takeMerged(index: bigint, limit: number, signal: AbortSignal): Promise<MergedRun | undefined> {
-    return this.#rotation.takeMerged(index, limit, signal);
+  takeMerged(
+    index: bigint,
+    limit: number,
+    signal: AbortSignal,
+    onProgress?: () => void,
+  ): Promise<MergedRun | undefined> {
+    return this.#rotation.takeMerged(index, limit, signal, onProgress);
   }
 
   /**

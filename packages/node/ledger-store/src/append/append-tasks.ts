@@ -1,3 +1,4 @@
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import { ArchiveBlockDecoder } from "@mobilecoin-ts/ledger/internal";
 import { type PreparedBlock, prepareVerifiedBlock } from "./prepared-block.ts";
 
@@ -12,13 +13,14 @@ export type AppendTask =
 
 const decoder = new ArchiveBlockDecoder();
 
-/** Decodes, verifies and prepares archive files. The result ends before the first invalid file. */
+/** Decodes, verifies and prepares archive files, and frees their buffers. The result ends before the first invalid file. */
 export function prepareFiles(files: readonly Uint8Array[]): PreparedBlock[] {
   const blocks: PreparedBlock[] = [];
   try {
     for (const file of files) {
       const { data, storedMetadata } = decoder.decode(file);
       blocks.push(prepareVerifiedBlock(data, storedMetadata));
+      releaseBytes(file);
     }
   } catch {
     // The caller fetches the invalid block again, which reports the error if no archive has a valid copy.
@@ -33,8 +35,10 @@ export function packBlocks(blocks: readonly PreparedBlock[]): PreparedBlock[] {
   let end = 0;
   const move = (bytes: Uint8Array): Uint8Array => {
     buffer.set(bytes, end);
+    const moved = buffer.subarray(end, end + bytes.length);
     end += bytes.length;
-    return buffer.subarray(end - bytes.length, end);
+    releaseBytes(bytes);
+    return moved;
   };
   return blocks.map((block) => ({
     ...block,

@@ -7,6 +7,7 @@ import {
   openOverHttp,
   shownAddress,
 } from "@mobilecoin-ts/ledger";
+import type { MergedRun } from "@mobilecoin-ts/ledger/internal";
 import { nextBlockOnDisk, openArchiveFileOnDisk } from "@mobilecoin-ts/ledger-store";
 import { s3FileOpener } from "../s3/s3-reader.ts";
 import type { S3Credentials } from "../s3/s3-store.ts";
@@ -31,6 +32,13 @@ export interface ContentsSource {
   ): Promise<BlockData | undefined>;
   /** Confirms that a missing block is the end of the source. Rejects if it is a gap, or if the source is empty. */
   requireEnd?(index: bigint, signal: AbortSignal): Promise<void>;
+  /** @internal Returns unverified blocks from a merged file. See `ArchiveRotation.takeMerged`. */
+  takeMerged?(
+    index: bigint,
+    limit: number,
+    signal: AbortSignal,
+    onProgress: () => void,
+  ): Promise<MergedRun | undefined>;
   /** @internal Returns the source's approximate number of blocks, which is at least `known`. */
   estimateBlockCount?(known: bigint, signal: AbortSignal): Promise<bigint>;
 }
@@ -78,6 +86,7 @@ export function archiveSource(url: string, options: ArchiveSourceOptions = {}): 
     fetchBlock: (index, expected, signal, onProgress) =>
       fetcher.block(index, { signal, ...(expected && { expected }), ...(onProgress && { onProgress }) }),
     requireEnd: (index, signal) => fetcher.requireEnd(index, { signal }),
+    takeMerged: (...request) => fetcher.takeMerged(...request),
     estimateBlockCount: (known, signal) => fetcher.estimateBlockCount(known, signal),
   };
 }

@@ -1,13 +1,18 @@
 import type { BlockData } from "@mobilecoin-ts/ledger";
+import { ArchiveBlockDecoder, type MergedRun } from "@mobilecoin-ts/ledger/internal";
 import { abortable, type Clock, reasonOf, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { ContentsSource } from "../sources/contents-source.ts";
 
 /** The idle timeout of a source. */
 const FETCH_TIME_LIMIT_MS = 30_000;
+const RUN_BLOCKS = 100;
 
 /** Reads blocks from sources one at a time, and tracks which sources are failing. */
 export class SourceReader {
   readonly #clock: Clock;
+  readonly #decoder = new ArchiveBlockDecoder();
+  /** The last blocks that each source has delivered from a merged file. */
+  readonly #runs = new Map<ContentsSource, { readonly run: MergedRun; readonly first: bigint }>();
   readonly #failures = new Map<string, string>();
   /** For each source that has run out of blocks, the missing index and the time when it was first found missing. */
   readonly #ends = new Map<string, { readonly index: bigint; readonly since: number }>();
@@ -35,13 +40,15 @@ export class SourceReader {
     signal: AbortSignal | undefined,
   ): Promise<BlockData | undefined> {
     try {
-      const data = await withTimeLimit(
-        this.#clock,
-        FETCH_TIME_LIMIT_MS,
-        signal,
-        "the request timed out",
-        (limited, onProgress) => abortable(source.fetchBlock(index, undefined, limited, onProgress), limited),
-      );
+      const data =
+        this.#takeFromRun(source, index) ??
+        (await withTimeLimit(
+          this.#clock,
+          FETCH_TIME_LIMIT_MS,
+          signal,
+          "the request timed out",
+          (limited, onProgress) => abortable(this.#fetch(source, index, limited, onProgress), limited),
+        ));
       if (data === undefined) await this.#checkEnd(source, index, endCheckedAfterMs, signal);
       else if (data.block.index !== index)
         throw new Error(`the source returned the wrong block (${data.block.index})`);
@@ -51,6 +58,28 @@ export class SourceReader {
       if (signal?.aborted !== true) this.#failures.set(source.name, reasonOf(error));
       throw error;
     }
+  }
+
+  async #fetch(source: ContentsSource, index: bigint, signal: AbortSignal, onProgress: () => void) {
+    const run = await source.takeMerged?.(index, RUN_BLOCKS, signal, onProgress);
+    if (run !== undefined) this.#runs.set(source, { run, first: index });
+    return this.#takeFromRun(source, index) ?? source.fetchBlock(index, undefined, signal, onProgress);
+  }
+
+  /** Returns a valid block from the source's last run. The error of an invalid one is reported for its own file. */
+  #takeFromRun(source: ContentsSource, index: bigint): BlockData | undefined {
+    const last = this.#runs.get(source);
+    const file = last?.run.blocks[Number(index - last.first)];
+    if (last === undefined || file === undefined) return undefined;
+    try {
+      const { data } = this.#decoder.decode(file);
+      if (data.block.index === index) return data;
+    } catch {
+      // The caller fetches the block's own file instead.
+    }
+    last.run.reject();
+    this.#runs.delete(source);
+    return undefined;
   }
 
   async #checkEnd(

@@ -8,6 +8,7 @@ import { type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { ContentsSource } from "../sources/contents-source.ts";
 import { claimedSigner, type EvidenceSource } from "../sources/evidence-source.ts";
+import { encodeRepeatedEvidence } from "./evidence-hash.ts";
 import type { EvidenceJudge } from "./evidence-verifier.ts";
 import { SourceReader } from "./source-reader.ts";
 import type { Violation, ViolationKind, WatcherDb } from "./watcher-db.ts";
@@ -339,7 +340,7 @@ export class Watcher {
         note("EvidenceInvalid", reasonOf(error));
       }
     }
-    return signature && { signer: signature.signer, bytes: encodeEvidence(evidence) };
+    return signature && { signer: signature.signer, bytes: encodeRepeatedEvidence(evidence) };
   }
 
   #report(violations: readonly Violation[]): void {
