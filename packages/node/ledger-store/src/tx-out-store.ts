@@ -66,13 +66,13 @@ export class TxOutStore {
   }
 
   /**
-   * Stores an output under the key of its index. Must be called inside a transaction, which must end with `extendTree`.
-   * Throws `KeyExist` if the output's hash or public key is already stored.
+   * Adds an output to the indexes. Must be called inside a transaction, which must also store the output and call
+   * `extendTree`. Throws `KeyExist` if the output's hash or public key is already stored.
    */
-  put(key: Uint8Array, encoded: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): void {
+  index(txOutIndex: bigint, hash: Uint8Array, publicKey: Uint8Array): void {
+    const key = integerKey(txOutIndex);
     this.#putNew("txOutIndexByHash", hash, key);
     this.#putNew("txOutIndexByPublicKey", publicKey, key);
-    this.#tables.put("txOutByIndex", key, encoded);
   }
 
   /** Adds the leaves of the outputs from index `first` on to the Merkle tree, and updates the count. */

@@ -18,7 +18,7 @@ const MIB = 1024 * 1024;
  */
 const RANGE_LIMITS = {
   inline: { bytes: 4 * MIB, waitMs: 0 },
-  threaded: { bytes: 64 * MIB, waitMs: 5_000 },
+  threaded: { bytes: 96 * MIB, waitMs: 5_000 },
 };
 /** The work after which threads are started, about 750 blocks with one payment each. It takes as long as starting them. */
 const THREADS_AFTER_BYTES = 32 * MIB;

@@ -12,7 +12,10 @@ async function run(task: AppendTask): Promise<void> {
   if (task.kind === "write") {
     // Only one thread writes, so the others need not load the database library.
     tables ??= new (await import("../tables.ts")).LedgerTables(workerData, false, { isWriterThread: true });
-    return respond(task.blocks.slice(new RangeWriter(tables).append(task.blocks).count));
+    const rest = task.blocks.slice(new RangeWriter(tables).append(task.blocks).count);
+    // Waiting for the garbage collector would keep several ranges in memory.
+    if (rest.length === 0) for (const buffer of listOwnBuffers(task.blocks)) buffer.transfer(0);
+    return respond(rest);
   }
   await tables?.close();
   parentPort?.close();

@@ -42,23 +42,31 @@ export class RangeWriter {
     try {
       this.#tables.write(() => {
         const firstTxOutIndex = this.#txOuts.count();
-        const leaves: Uint8Array[] = [];
+        const indexed: { block: PreparedBlock; rows: BlockRows; txOutIndex: bigint }[] = [];
+        let txOutIndex = firstTxOutIndex;
         let latest: Tip | undefined = this.#readLatest();
+        // The indexes come first, so that their pages lie together. Every range rewrites many of them, and the kernel
+        // writes back their neighbors too.
         for (const block of blocks) {
           const rows = blockRowsCodec.decode(block.rows);
           requireNext(latest, block, rows.parentId);
           this.#requireAppendable(block, rows);
-          this.#write(block, rows, firstTxOutIndex + BigInt(leaves.length));
-          for (const leaf of rows.merkleLeaves) leaves.push(leaf);
+          this.#index(block, rows, txOutIndex);
+          indexed.push({ block, rows, txOutIndex });
+          txOutIndex += BigInt(rows.outputs.length);
           latest = block;
           accepted += 1;
         }
-        this.#txOuts.extendTree(firstTxOutIndex, leaves);
+        for (const one of indexed) this.#store(one.block, one.rows, one.txOutIndex);
+        this.#txOuts.extendTree(
+          firstTxOutIndex,
+          indexed.flatMap(({ rows }) => rows.merkleLeaves),
+        );
         this.#tables.put("counts", BLOCK_COUNT_KEY, integerKey((latest?.index ?? 0n) + 1n));
       });
       return { count: blocks.length };
     } catch (error) {
-      // The commit itself has failed, for example because the disk is full.
+      // The write itself has failed, for example because the disk is full.
       if (accepted === blocks.length) return { count: 0, error };
       const earlier = this.append(blocks.slice(0, accepted));
       return earlier.count < accepted ? earlier : { count: accepted, error };
@@ -121,21 +129,27 @@ export class RangeWriter {
     }
   }
 
-  #write(block: PreparedBlock, rows: BlockRows, firstTxOutIndex: bigint): void {
-    const tables = this.#tables;
-    const key = integerKey(block.index);
+  /** Writes the records that the checks of later blocks read. */
+  #index(block: PreparedBlock, { keyImages, hashes, publicKeys }: BlockRows, firstTxOutIndex: bigint): void {
     const spentIn = u64le(block.index);
     // No duplicate check here: as in the reference, a key image repeated within one block overwrites its own entry.
-    for (const keyImage of rows.keyImages) tables.put("keyImages", keyImage, spentIn);
+    for (const keyImage of keyImages) this.#tables.put("keyImages", keyImage, spentIn);
+    for (const [i, hash] of hashes.entries())
+      this.#txOuts.index(firstTxOutIndex + BigInt(i), hash, publicKeys[i]!);
+    this.#mints.writeBlock(block.index, block);
+  }
+
+  #store(block: PreparedBlock, rows: BlockRows, firstTxOutIndex: bigint): void {
+    const tables = this.#tables;
+    const key = integerKey(block.index);
     tables.put("keyImagesByBlock", key, rows.keyImageList);
     for (const [i, output] of rows.outputs.entries()) {
       const txOutKey = integerKey(firstTxOutIndex + BigInt(i));
-      this.#txOuts.put(txOutKey, output, rows.hashes[i]!, rows.publicKeys[i]!);
+      tables.put("txOutByIndex", txOutKey, output);
       tables.put("blockNumberByTxOutIndex", txOutKey, key);
     }
     const txOuts = { firstTxOutIndex, txOutCount: BigInt(rows.outputs.length) };
     tables.put("txOutsByBlock", key, txOutsByBlockCodec.encode(txOuts));
-    this.#mints.writeBlock(block.index, block);
     tables.put("blocks", key, rows.header);
     if (block.signature !== undefined) tables.put("blockSignatures", key, block.signature);
     if (block.metadata !== undefined) tables.put("blockMetadata", key, block.metadata);
