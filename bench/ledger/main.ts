@@ -20,7 +20,7 @@ Ten million outputs take several minutes and 10 GB in --folder (default: the tem
 --ledger, the ledger is kept in that directory and the next run extends it.
 `;
 
-if (process.argv.includes("--first-sync")) await import("./first-sync/main.ts");
+if (process.argv.includes("--first-sync")) await import("./first-sync/command.ts");
 
 const { values: options } = parseArgs({
   options: {

@@ -22,7 +22,7 @@ export interface Usage {
 }
 
 /** Makes one request to a program's API. */
-export type TimedCall = <T>(request: () => Promise<T>) => Promise<T>;
+type TimedCall = <T>(request: () => Promise<T>) => Promise<T>;
 
 /** Waits until a server has finished its work. `poll` repeats a check until it returns true. */
 export type Driver = (

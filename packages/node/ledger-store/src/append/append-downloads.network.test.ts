@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import { Point } from "@mobilecoin-ts/curve";
 import {
   ArchiveFetcher,
   archiveBlockPath,
@@ -25,6 +24,8 @@ const KEY_IMAGES = 100;
 const LENGTH = 400;
 const BUCKET = 100;
 
+const OUTPUTS = sampleChain({ blockCount: 1, outputsPerBlock: 2 * LENGTH, seed: 8 })[0]!.contents.outputs;
+
 const directory = mkdtempSync(join(tmpdir(), "append-downloads-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -34,14 +35,10 @@ function createChain(
   spoil?: (earlier: BlockContents) => Partial<BlockContents>,
 ): BlockData[] {
   const chain = sampleChain({ blockCount: 1 });
-  const [template] = chain[0]!.contents.outputs;
-  let point = Point.BASE;
+  const unused = [...OUTPUTS];
   for (let i = 1; i < LENGTH; i++) {
     const parent = chain[i - 1]!;
-    const outputs = Array.from({ length: 1 + (i % 3) }, () => {
-      point = point.add(Point.BASE);
-      return { ...template!, publicKey: point.encode() };
-    });
+    const outputs = unused.splice(0, 1 + (i % 3));
     const keyImages = Array.from({ length: KEY_IMAGES }, (_, n) =>
       Uint8Array.from(createHash("sha256").update(`${i} ${n}`).digest()),
     );
