@@ -27,5 +27,6 @@ for (;;) {
     return prepareBlock(data);
   });
   report(`writing ${previous?.index}`);
+  threads?.hold(range);
   await store.appendPrepared(range, (index) => report(`appended ${index}`), threads);
 }

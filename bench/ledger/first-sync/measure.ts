@@ -9,7 +9,8 @@ import {
   readWrittenBytes,
 } from "../../../testkit/runs/process-tree.ts";
 
-const SAMPLE_MS = 50;
+/** Sampling takes CPU time from the measured program, so it is infrequent. */
+const SAMPLE_MS = 200;
 const POLL_MS = 100;
 
 export interface Usage {

@@ -41,11 +41,9 @@ export async function serveChain(chain: Chain): Promise<ChainServers> {
   servers.defer(() => web.close().closeAllConnections());
   const address = web.address();
 
-  const fields = chain.headers.map((header) => ({
-    no: BlocksResponseSchema.field.blocks.number,
-    wireType: WireType.LengthDelimited,
-    data: new BinaryWriter().bytes(header).finish(),
-  }));
+  const { number: no } = BlocksResponseSchema.field.blocks;
+  const wireType = WireType.LengthDelimited;
+  const fields = chain.headers.map((header) => new BinaryWriter().tag(no, wireType).bytes(header).finish());
   const peers = await Array.fromAsync({ length: NODE_COUNT }, async () => {
     const node = await startServer({
       listen: { host: "127.0.0.1", port: 0 },
@@ -60,8 +58,11 @@ export async function serveChain(chain: Chain): Promise<ChainServers> {
           }),
           getBlocks({ offset, limit }) {
             const start = Number(offset) - chain.first;
-            const $unknown =
+            const wanted =
               start < 0 ? [] : fields.slice(start, start + Math.min(limit, MAX_BLOCKS_PER_ANSWER));
+            // An unknown field is written as a tag and raw data, so one field can carry all the encoded headers.
+            const $unknown =
+              wanted.length === 0 ? [] : [{ no, wireType, data: Buffer.concat(wanted).subarray(1) }];
             return { ...create(BlocksResponseSchema), $unknown };
           },
         }),

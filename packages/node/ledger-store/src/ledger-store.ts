@@ -72,7 +72,8 @@ function u16be(value: number): Uint8Array {
 /** Adds the block's index to an error of the append rules. */
 function explainRejection(blockIndex: BlockIndex, cause: unknown): unknown {
   if (!(cause instanceof LedgerError)) return cause;
-  return new LedgerError(cause.area, cause.code, `block ${blockIndex} was rejected: ${cause.message}`, {
+  const result = cause.code === "IO" ? "was not stored" : "was rejected";
+  return new LedgerError(cause.area, cause.code, `block ${blockIndex} ${result}: ${cause.message}`, {
     cause,
     data: { ...cause.data, blockIndex },
   });
@@ -402,18 +403,18 @@ export class LedgerStore {
    * @internal Appends a range of blocks in one transaction, and then reports each stored block to the listeners and to
    * `onBlock`.
    *
-   * @param threads The threads that write the range. By default, the calling thread writes it.
+   * @param threads The threads that hold the range, and write it. By default, the calling thread writes it.
    * @throws the same errors as `appendBlock`. The blocks before a rejected one are stored.
    */
   async appendPrepared(
     range: readonly PreparedBlock[],
     onBlock: (index: BlockIndex) => void,
-    threads?: { write(range: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> },
+    threads?: { write(count: number): Promise<readonly PreparedBlock[]> },
   ): Promise<void> {
     if (range.length === 0) return;
     const started = performance.now();
     // An error loses its data between threads, so this thread repeats what the writing thread has not stored.
-    const rest = threads === undefined ? range : await this.#awaitOtherThread(threads.write(range));
+    const rest = threads === undefined ? range : await this.#awaitOtherThread(threads.write(range.length));
     const { count, error } = this.#append(rest);
     const stored = range.slice(0, range.length - rest.length + count);
     const seconds = (performance.now() - started) / 1000 / stored.length;

@@ -90,9 +90,14 @@ describe("archive fetcher", () => {
   });
 });
 
-test.each([1n, 4_097n, 4_321_987n])("estimates that an archive has %i blocks", async (count) => {
-  const fetchBytes = async ({ pathname }: URL) =>
-    BigInt(`0x${pathname.slice(-19, -3)}`) < count ? new Uint8Array(1) : undefined;
-  const fetcher = new ArchiveFetcher({ urls: [base], fetchBytes });
-  expect(await fetcher.estimateBlockCount(1n, new AbortController().signal)).toBe(count);
-});
+test.each([1n, 4_097n, 4_321_987n])(
+  "estimates that an archive has %i blocks, although another is down",
+  async (count) => {
+    const fetchBytes = async ({ host, pathname }: URL) => {
+      if (host === "down.example") throw new Error("no connection");
+      return BigInt(`0x${pathname.slice(-19, -3)}`) < count ? new Uint8Array(1) : undefined;
+    };
+    const fetcher = new ArchiveFetcher({ urls: [base, "https://down.example/"], fetchBytes });
+    expect(await fetcher.estimateBlockCount(1n, new AbortController().signal)).toBe(count);
+  },
+);

@@ -163,15 +163,21 @@ export class ArchiveFetcher {
   }
 
   /**
-   * @internal Returns the number of blocks in the archives, for progress reports. It takes about two requests per binary
-   * digit, and a gap can make it too low. Throws the same errors as `block`.
+   * @internal Returns the number of blocks in the archives, for progress reports. It probes about two blocks per binary
+   * digit, and a gap or an outage can make it too low.
    *
    * @param known A number of blocks that the archives are known to have.
    */
   async estimateBlockCount(known: bigint, signal: AbortSignal): Promise<bigint> {
     let count = known;
     const tryStep = async (step: bigint): Promise<boolean> => {
-      const isFound = await this.#has(count + step - 1n, signal);
+      // A failing archive counts as one that lacks the block.
+      const has = (archive: ArchiveReader, request: AbortSignal) =>
+        archive.has(count + step - 1n, request).then(
+          (isFound) => isFound || undefined,
+          () => undefined,
+        );
+      const isFound = (await this.#rotation.race(this.#rotation.next(), signal, has, true)) ?? false;
       if (isFound) count += step;
       return isFound;
     };

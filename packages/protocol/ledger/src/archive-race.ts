@@ -16,7 +16,10 @@ export interface RaceOptions<Source> {
   readonly clock: Clock;
   /** The time after which the next source is tried as well, in milliseconds. */
   readonly delayMs: number;
-  /** Whether to stop waiting for unresponsive sources once all were tried and another one has responded. */
+  /**
+   * Whether it is normal that no source has a result. After one has responded, the others are then tried together, and are
+   * not awaited for longer than `delayMs`.
+   */
   readonly isOptional: boolean;
   readonly signal: AbortSignal | undefined;
   /** Receives the duration of the winning request, and the time so far of each request that it has overtaken. */
@@ -56,8 +59,7 @@ export async function raceSources<Source, T>(
   };
   try {
     for (let hasResponse = false; signal?.aborted !== true; ) {
-      const next = untried.shift();
-      if (next !== undefined) start(next);
+      for (const source of untried.splice(0, isOptional && hasResponse ? untried.length : 1)) start(source);
       if (running.size === 0) return undefined;
       // Requests that receive data share the link, so each of them doubles the time before another one joins.
       const receiving = [...running.keys()].filter(({ hasData }) => hasData).length;

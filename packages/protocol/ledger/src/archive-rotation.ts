@@ -1,6 +1,13 @@
 import { abortable, type Clock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { MergedFile } from "./archive-merged-file.ts";
 import { type RaceRequest, raceSources, raceTimer } from "./archive-race.ts";
+import {
+  ArchiveRanking,
+  expectedSpeedOf,
+  isOvertaken,
+  MIN_MEASURED_MS,
+  type Standing,
+} from "./archive-ranking.ts";
 
 /** The merged files of one archive. A merged file can be opened only at its first block. */
 export interface MergedFiles {
@@ -22,33 +29,18 @@ export interface MergedRun {
 }
 
 /** The least time before a slow request or download gets a second one from another archive. */
-const SECOND_REQUEST_MS = 2_000;
+const SECOND_REQUEST_MS = MIN_MEASURED_MS;
 /** The time that an archive has to respond to a probe for a merged file. */
 const PROBE_LIMIT_MS = 30_000;
 /** The maximum number of searches that skip an archive that has repeatedly had no merged file. */
 const MAX_SKIPPED_SEARCHES = 64;
-/** The speed that is expected from an archive that has not been measured. */
-const ASSUMED_BYTES_PER_SECOND = 4_000_000;
-/** The speed that concurrent requests for single files reach even from a distant archive. */
-const SINGLES_BYTES_PER_SECOND = 100_000;
-/** The factor by which speeds must differ to change the order, and to justify downloading the same blocks twice. */
-const SPEEDUP = { order: 2, secondDownload: 4 };
-/** The difference in response time that does not change the order. */
-const RESPONSE_TOLERANCE_MS = 250;
-
-interface Entry<Archive> {
-  readonly archive: Archive;
-  /** The number of consecutive failed requests. */
-  failures: number;
-  /** The number of consecutive probes that found no merged file. */
-  misses: number;
-  /** The number of the next search that probes this archive. */
-  nextSearch: number;
-  /** The duration of its last timed request. */
-  responseMs?: number;
-  /** Its newest merged file, whose throughput is the archive's measured speed. */
-  file?: MergedFile | undefined;
-}
+/** The factor by which an archive must be expected to be faster to justify downloading the same blocks twice. */
+const NEEDED_SPEEDUP = 4;
+/**
+ * The bytes that second downloads may waste: an initial allowance, and a share of a slow download's bytes. If the local link
+ * is what is slow, no archive is faster. `trialSeconds` is about how long both downloads run until one is cancelled.
+ */
+const WASTE = { initialBytes: 1_000_000, share: 0.05, trialSeconds: 3 };
 
 /**
  * Decides which archive to read each block from. All blocks of a merged file come from the archive that opened it, so
@@ -58,26 +50,26 @@ interface Entry<Archive> {
 export class ArchiveRotation<
   Archive extends { readonly name: string; readonly mergedFiles?: MergedFiles | undefined },
 > {
-  readonly #entries: readonly Entry<Archive>[];
+  readonly #ranking: ArchiveRanking<Archive>;
   readonly #clock: Clock;
-  #turn = 0;
   #searchCount = 0;
   #search: Promise<void> | undefined;
   #searchedIndex: bigint | undefined;
   /** The probes that look for a faster copy of a slow download. */
-  readonly #secondProbes = new Map<Entry<Archive>, Promise<unknown>>();
+  readonly #secondProbes = new Map<Standing<Archive>, Promise<unknown>>();
   /** The time at which the current download was opened or last compared with the other archives. */
   #comparedAt = 0;
   #lastResponseMs = 0;
+  #spareBytes = WASTE.initialBytes;
 
   constructor(archives: readonly Archive[], clock: Clock) {
-    this.#entries = archives.map((archive) => ({ archive, failures: 0, misses: 0, nextSearch: 0 }));
+    this.#ranking = new ArchiveRanking(archives, clock);
     this.#clock = clock;
   }
 
   /** Returns all archives in the order in which to request a single file. */
   next(): readonly Archive[] {
-    return this.#rotate().map(({ archive }) => archive);
+    return this.#ranking.rank().map(({ archive }) => archive);
   }
 
   /**
@@ -87,7 +79,7 @@ export class ArchiveRotation<
    * @param onProgress Called whenever an archive responds or sends bytes during the wait.
    */
   async orderFor(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<readonly Archive[]> {
-    const hasChoice = this.#entries.length > 1;
+    const hasChoice = this.#ranking.standings.length > 1;
     const holder = hasChoice ? (await this.#awaitMerged(index, signal, onProgress))?.archive : undefined;
     const order = this.next();
     return holder === undefined ? order : [holder, ...order.filter((archive) => archive !== holder)];
@@ -130,18 +122,18 @@ export class ArchiveRotation<
       isOptional,
       signal,
       onTimed: (archive, ms) => {
-        for (const entry of this.#entries) if (entry.archive === archive) entry.responseMs = ms;
+        this.#ranking.record(archive, () => ({ responseMs: ms }));
         this.#lastResponseMs = ms;
       },
     });
   }
 
   succeeded(archive: Archive): void {
-    for (const entry of this.#entries) if (entry.archive === archive) entry.failures = 0;
+    this.#ranking.record(archive, () => ({ failures: 0 }));
   }
 
   failed(archive: Archive): void {
-    for (const entry of this.#entries) if (entry.archive === archive) entry.failures += 1;
+    this.#ranking.record(archive, ({ failures }) => ({ failures: failures + 1 }));
   }
 
   /** Returns the archive whose merged file has delivered a block, or undefined if none can. */
@@ -149,7 +141,7 @@ export class ArchiveRotation<
     index: bigint,
     signal: AbortSignal | undefined,
     onProgress: (() => void) | undefined,
-  ): Promise<Entry<Archive> | undefined> {
+  ): Promise<Standing<Archive> | undefined> {
     // Only an abort rejects, and it ends the loop.
     while (this.#search !== undefined && !signal?.aborted)
       await abortable(this.#search, signal).catch(() => {});
@@ -173,32 +165,33 @@ export class ArchiveRotation<
 
   #needsSearch(index: bigint): boolean {
     if (index === this.#searchedIndex || this.#findHolders(index).length > 0) return false;
-    return this.#entries.some(({ archive }) => archive.mergedFiles?.canStartAt(index));
+    return this.#ranking.standings.some(({ archive }) => archive.mergedFiles?.canStartAt(index));
   }
 
   /** Returns the working archives whose open merged file covers a block, and records those files. */
-  #findHolders(index: bigint): readonly Entry<Archive>[] {
-    const holders = this.#entries.filter(
+  #findHolders(index: bigint): readonly Standing<Archive>[] {
+    const holders = this.#ranking.standings.filter(
       ({ archive, failures }) => failures === 0 && archive.mergedFiles?.covers(index),
     );
-    for (const holder of holders) holder.file = holder.archive.mergedFiles?.fileAt?.(index);
+    for (const { archive } of holders)
+      this.#ranking.record(archive, () => ({ file: archive.mergedFiles?.fileAt?.(index) }));
     return holders;
   }
 
   /** Waits until a block arrives or a download starts or ends. Periodically starts a second download if that may be faster. */
   async #awaitArrival(
     index: bigint,
-    holders: readonly Entry<Archive>[],
+    holders: readonly Standing<Archive>[],
     signal: AbortSignal | undefined,
     onProgress: (() => void) | undefined,
   ): Promise<void> {
-    if (this.#clock.now() - this.#comparedAt >= SECOND_REQUEST_MS) {
+    if (Math.abs(this.#clock.now() - this.#comparedAt) >= SECOND_REQUEST_MS) {
       this.#comparedAt = this.#clock.now();
       this.#startSecondDownload(index, holders, signal);
     }
     const finished = new AbortController();
     const arrivals = holders.flatMap(({ file }) => file?.waitFor(index, finished.signal, onProgress) ?? []);
-    const leftMs = Math.min(this.#comparedAt + SECOND_REQUEST_MS - this.#clock.now(), SECOND_REQUEST_MS);
+    const leftMs = Math.max(SECOND_REQUEST_MS - Math.abs(this.#clock.now() - this.#comparedAt), 0);
     const change = raceTimer([...arrivals, ...this.#secondProbes.values()], this.#clock, leftMs);
     // Only an abort rejects, and the caller checks the signal.
     await abortable(change, signal).catch(() => {});
@@ -208,19 +201,23 @@ export class ArchiveRotation<
   /** Requests the file with a block from the most promising archive, if that is expected to be much faster than `holders`. */
   #startSecondDownload(
     index: bigint,
-    holders: readonly Entry<Archive>[],
+    holders: readonly Standing<Archive>[],
     signal: AbortSignal | undefined,
   ): void {
-    const needed = SPEEDUP.secondDownload * Math.max(...holders.map(expectedSpeedOf));
-    const [rival] = this.#entries
+    const speed = Math.max(...holders.map(expectedSpeedOf));
+    this.#spareBytes += (WASTE.share * speed * SECOND_REQUEST_MS) / 1_000;
+    const [rival] = this.#ranking
+      .rank()
       .filter((entry) => !holders.includes(entry) && !this.#secondProbes.has(entry))
       .filter(({ failures, nextSearch }) => failures === 0 && nextSearch <= this.#searchCount)
-      .filter((entry) => expectedSpeedOf(entry) > needed)
+      .filter((entry) => expectedSpeedOf(entry) > NEEDED_SPEEDUP * speed)
       .toSorted((a, b) => expectedSpeedOf(b) - expectedSpeedOf(a));
     if (rival === undefined) {
-      for (const holder of holders) if (this.#isSlowerThanSingles(holder)) holder.file?.cancel();
+      for (const holder of holders) if (this.#ranking.isSlowerThanSingles(holder)) holder.file?.cancel();
       return;
     }
+    if (this.#spareBytes < WASTE.trialSeconds * speed) return;
+    this.#spareBytes -= WASTE.trialSeconds * speed;
     const lowest = holders[0]?.file?.first ?? index;
     let start = index;
     while (start > lowest && !rival.archive.mergedFiles?.canStartAt(start)) start--;
@@ -235,8 +232,9 @@ export class ArchiveRotation<
     onProgress: (() => void) | undefined,
   ): Promise<void> {
     this.#searchCount++;
-    const candidates = this.#rotate()
-      .filter((entry) => !this.#isSlowerThanSingles(entry))
+    const candidates = this.#ranking
+      .rank()
+      .filter((entry) => !this.#ranking.isSlowerThanSingles(entry))
       .toSorted((a, b) => a.failures - b.failures || a.misses - b.misses)
       .filter(({ nextSearch }, position) => position === 0 || nextSearch <= this.#searchCount);
     const entries = new Map(candidates.map((entry) => [entry.archive, entry]));
@@ -251,7 +249,7 @@ export class ArchiveRotation<
   }
 
   /** Opens an archive's merged file that starts at a block, and returns whether it has one. */
-  async #probe(entry: Entry<Archive>, index: bigint, signal: AbortSignal | undefined): Promise<boolean> {
+  async #probe(entry: Standing<Archive>, index: bigint, signal: AbortSignal | undefined): Promise<boolean> {
     const files = entry.archive.mergedFiles;
     try {
       await withTimeLimit(this.#clock, PROBE_LIMIT_MS, signal, "the request timed out", async (limited) => {
@@ -260,53 +258,18 @@ export class ArchiveRotation<
     } catch {
       if (signal?.aborted) return false;
       // The archive is still tried for the block if all others fail, and that attempt reports its error.
-      entry.failures += 1;
+      this.failed(entry.archive);
     }
     if (files?.covers(index)) {
-      Object.assign(entry, { failures: 0, misses: 0, nextSearch: 0, file: files.fileAt?.(index) });
+      this.#ranking.record(entry.archive, () => ({
+        failures: 0,
+        misses: 0,
+        nextSearch: 0,
+        file: files.fileAt?.(index),
+      }));
       return true;
     }
     entry.nextSearch = this.#searchCount + Math.min(2 ** entry.misses++, MAX_SKIPPED_SEARCHES);
     return false;
   }
-
-  /** Returns whether an archive's merged files trickle, while another working archive has only single files. */
-  #isSlowerThanSingles(entry: Entry<Archive>): boolean {
-    if (!isMeasured(entry) || expectedSpeedOf(entry) >= SINGLES_BYTES_PER_SECOND) return false;
-    return this.#entries.some((other) => other !== entry && other.failures === 0 && other.misses > 0);
-  }
-
-  /** Returns the next rotation of the archives, sorted by failures, then by throughput, and then by response time. */
-  #rotate(): readonly Entry<Archive>[] {
-    const entries = this.#entries;
-    const start = this.#turn++ % Math.max(entries.length, 1);
-    const working = entries.filter(({ failures }) => failures === 0);
-    const bestSpeed = Math.max(...working.map(({ file }) => file?.throughput.bytesPerSecond ?? 0));
-    const bestMs = Math.min(...working.map(({ responseMs }) => responseMs ?? Number.POSITIVE_INFINITY));
-    const isSlow = (entry: Entry<Archive>) =>
-      Number(
-        this.#isSlowerThanSingles(entry) ||
-          (entry.file !== undefined && SPEEDUP.order * expectedSpeedOf(entry) < bestSpeed),
-      );
-    const isLate = ({ responseMs = 0 }: Entry<Archive>) =>
-      Number(responseMs > SPEEDUP.order * bestMs + RESPONSE_TOLERANCE_MS);
-    return [...entries.slice(start), ...entries.slice(0, start)].sort(
-      (a, b) => a.failures - b.failures || isSlow(a) - isSlow(b) || isLate(a) - isLate(b),
-    );
-  }
-}
-
-/** Returns whether an archive's newest download has run long enough to be given up for its speed. */
-function isMeasured({ file }: Entry<unknown>): boolean {
-  return (file?.throughput.totalMs ?? 0) >= SECOND_REQUEST_MS;
-}
-
-function expectedSpeedOf({ file }: Entry<unknown>): number {
-  return file?.throughput.bytesPerSecond ?? ASSUMED_BYTES_PER_SECOND;
-}
-
-/** Returns whether a download lacks a block that `leader` has, and is too slow to catch up. */
-function isOvertaken(entry: Entry<unknown>, leader: Entry<unknown>, index: bigint): boolean {
-  if (!isMeasured(entry) || entry.file?.has(index)) return false;
-  return expectedSpeedOf(entry) < SPEEDUP.order * expectedSpeedOf(leader);
 }

@@ -176,9 +176,11 @@ async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal
     } catch (cause) {
       signal.throwIfAborted();
       if (cause instanceof LedgerSyncError && cause.code === "LedgerMismatch") throw cause;
+      const isLocal = cause instanceof LedgerSyncError && cause.code === "DBError";
+      const fix = isLocal ? "fix the problem above" : "check the peers and archives named in the log";
       throw new CliError("could not sync the ledger with the network", {
         cause,
-        advice: `the ledger has ${store.blockCount()} blocks, all verified; check the peers and archives named in the log, then run the same command again`,
+        advice: `the ledger has ${store.blockCount()} blocks, all verified; ${fix}, then run the same command again`,
       });
     }
   });

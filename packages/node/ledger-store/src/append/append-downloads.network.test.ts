@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
+import { ed25519PublicKey, ed25519Sign } from "@mobilecoin-ts/crypto";
 import {
   ArchiveFetcher,
   archiveBlockPath,
@@ -14,6 +15,7 @@ import {
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
+import { mintTxPrefixHash } from "@mobilecoin-ts/transaction";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { importArchive } from "../import-archive.ts";
 import { LedgerStore } from "../ledger-store.ts";
@@ -29,6 +31,33 @@ const OUTPUTS = sampleChain({ blockCount: 1, outputsPerBlock: 2 * LENGTH, seed: 
 const directory = mkdtempSync(join(tmpdir(), "append-downloads-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
+const MINTER = new Uint8Array(32).fill(3);
+
+/** Returns a mint configuration for block 200, and a mint for each later block. */
+function createMinting(index: number): Pick<BlockContents, "mintTxs" | "validatedMintConfigTxs"> {
+  const signerSet = { individualSigners: [ed25519PublicKey(MINTER)], multiSigners: [], threshold: 1 };
+  const common = { tokenId: 1n, nonce: new Uint8Array(64).fill(index % 256), tombstoneBlock: 1_000n };
+  const config = {
+    ...common,
+    configs: [{ tokenId: 1n, signerSet, mintLimit: 1_000n }],
+    totalMintLimit: 1_000n,
+  };
+  const { publicKey } = OUTPUTS[0]!;
+  const prefix = {
+    ...common,
+    amount: 1n,
+    viewPublicKey: publicKey,
+    spendPublicKey: publicKey,
+    eFogHint: undefined,
+  };
+  const mintConfigTx = { prefix: config, signature: [] };
+  const mintTx = { prefix, signature: [ed25519Sign(MINTER, mintTxPrefixHash(prefix))] };
+  return {
+    validatedMintConfigTxs: index === 200 ? [{ mintConfigTx, signerSet }] : [],
+    mintTxs: index > 200 ? [mintTx] : [],
+  };
+}
+
 /** Returns a chain whose block at `badIndex`, if there is one, has its contents changed by `spoil`. */
 function createChain(
   badIndex?: number,
@@ -43,7 +72,7 @@ function createChain(
       Uint8Array.from(createHash("sha256").update(`${i} ${n}`).digest()),
     );
     const contents = {
-      ...parent.contents,
+      ...createMinting(i),
       outputs,
       keyImages,
       ...(i === badIndex && spoil?.(parent.contents)),

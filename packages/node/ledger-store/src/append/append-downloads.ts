@@ -17,8 +17,8 @@ const MIB = 1024 * 1024;
  * more memory. Without threads, a commit blocks the event loop, so a range is small and contains only what has arrived.
  */
 const RANGE_LIMITS = {
-  inline: { bytes: 4 * MIB, waitMs: 0 },
-  threaded: { bytes: 96 * MIB, waitMs: 5_000 },
+  small: { bytes: 4 * MIB, waitMs: 0 },
+  large: { bytes: 88 * MIB, waitMs: 5_000 },
 };
 /** The work after which threads are started, about 750 blocks with one payment each. It takes as long as starting them. */
 const THREADS_AFTER_BYTES = 32 * MIB;
@@ -27,6 +27,8 @@ const RUNS_AHEAD_PER_THREAD = 4;
 export interface AppendDownloadsOptions {
   /** The index of the first block. */
   readonly from: bigint;
+  /** Whether thousands of blocks are known to follow. By default, threads start only once there has been enough work. */
+  readonly isLong?: boolean;
   readonly signal: AbortSignal;
   /** Returns the blocks to store in place of verified ones. A shorter result ends the download after those blocks. */
   readonly revise?: (blocks: readonly PreparedBlock[]) => Promise<readonly PreparedBlock[]>;
@@ -42,9 +44,10 @@ export interface AppendDownloadsOptions {
 export async function appendDownloads(
   store: LedgerStore,
   supply: BlockSupply,
-  { from, signal, revise, onBlock }: AppendDownloadsOptions,
+  { from, isLong, signal, revise, onBlock }: AppendDownloadsOptions,
 ): Promise<void> {
   await using stages = new Stages(store, onBlock);
+  if (isLong) stages.startThreads();
   const stop = new AbortController();
   const stopped = AbortSignal.any([signal, stop.signal]);
   const downloads = prepareDownloads(supply, stages, from, stopped);
@@ -96,18 +99,25 @@ class Stages implements Preparer, AsyncDisposable {
     return this.#deadline === undefined ? [] : [this.#deadline.passed];
   }
 
+  /** Starts the threads, unless they run already or a range has been started without them. */
+  startThreads(): void {
+    // A thread opens the ledger by its path, which must still be this ledger.
+    if (this.#threads === undefined && this.#range.length === 0 && !this.#store.isReplaced())
+      this.#threads = new AppendThreads(this.#store.absoluteFolder);
+  }
+
   async prepare(files: readonly Uint8Array[]): Promise<readonly PreparedBlock[]> {
     return this.#threads?.prepare(files) ?? prepareFiles(files);
   }
 
   /** Adds blocks to the current range, and commits it if it is full. */
   async add(blocks: readonly PreparedBlock[]): Promise<void> {
-    // A thread opens the ledger by its path, which must still be this ledger.
-    if (this.#threads === undefined && this.#totalBytes >= THREADS_AFTER_BYTES && !this.#store.isReplaced())
-      this.#threads = new AppendThreads(this.#store.absoluteFolder);
-    const limits = RANGE_LIMITS[this.#threads === undefined ? "inline" : "threaded"];
+    if (this.#totalBytes >= THREADS_AFTER_BYTES) this.startThreads();
+    // The first range is small, so that the first blocks and the speed are reported soon.
+    const limits = RANGE_LIMITS[this.#threads === undefined || this.#totalBytes === 0 ? "small" : "large"];
     this.#range.push(...blocks);
     this.#rangeBytes += blocks.reduce((sum, block) => sum + estimateWrittenBytes(block), 0);
+    this.#threads?.hold(blocks);
     if (this.#rangeBytes >= limits.bytes) return this.commit();
     if (this.#deadline !== undefined) return;
     const cancel = new AbortController();

@@ -3,12 +3,13 @@ import { ArchiveBlockDecoder } from "@mobilecoin-ts/ledger/internal";
 import { type PreparedBlock, prepareVerifiedBlock } from "./prepared-block.ts";
 
 /**
- * A request to an append thread. It responds to `prepare` with the result of `prepareFiles`, and to `write` with the blocks
- * that it has not stored. `close` has no response.
+ * A request to an append thread. It responds to `prepare` with the result of `prepareFiles`, and to `write`, which appends the
+ * oldest `count` held blocks, with those that it has not stored. `hold` and `close` have no response.
  */
 export type AppendTask =
   | { readonly kind: "prepare"; readonly files: readonly Uint8Array[] }
-  | { readonly kind: "write"; readonly blocks: readonly PreparedBlock[] }
+  | { readonly kind: "hold"; readonly blocks: readonly PreparedBlock[] }
+  | { readonly kind: "write"; readonly count: number }
   | { readonly kind: "close" };
 
 const decoder = new ArchiveBlockDecoder();

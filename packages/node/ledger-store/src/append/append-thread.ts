@@ -6,15 +6,18 @@ import type { PreparedBlock } from "./prepared-block.ts";
 import { RangeWriter } from "./range-writer.ts";
 
 let tables: LedgerTables | undefined;
+const held: PreparedBlock[] = [];
 
 async function run(task: AppendTask): Promise<void> {
   if (task.kind === "prepare") return respond(packBlocks(prepareFiles(task.files)));
+  if (task.kind === "hold") return void held.push(...task.blocks);
   if (task.kind === "write") {
+    const range = held.splice(0, task.count);
     // Only one thread writes, so the others need not load the database library.
     tables ??= new (await import("../tables.ts")).LedgerTables(workerData, false, { isWriterThread: true });
-    const rest = task.blocks.slice(new RangeWriter(tables).append(task.blocks).count);
+    const rest = range.slice(new RangeWriter(tables).append(range).count);
     // Waiting for the garbage collector would keep several ranges in memory.
-    if (rest.length === 0) for (const buffer of listOwnBuffers(task.blocks)) buffer.transfer(0);
+    if (rest.length === 0) for (const buffer of listOwnBuffers(range)) buffer.transfer(0);
     return respond(rest);
   }
   await tables?.close();

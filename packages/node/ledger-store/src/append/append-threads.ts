@@ -43,9 +43,20 @@ export class AppendThreads implements AsyncDisposable {
     return this.#run({ kind: "prepare", files }, listBuffers(files));
   }
 
-  /** Appends a range, and returns the blocks that were not stored. The bytes of `blocks` are unusable afterwards. */
-  write(blocks: readonly PreparedBlock[]): Promise<readonly PreparedBlock[]> {
-    return this.#run({ kind: "write", blocks }, listOwnBuffers(blocks));
+  /**
+   * Moves blocks to the writing thread, after which their bytes are unusable. Collecting a range on the calling thread would
+   * cause a full garbage collection of its larger heap for each range.
+   */
+  hold(blocks: readonly PreparedBlock[]): void {
+    this.#threads[0]?.worker.postMessage(
+      { kind: "hold", blocks } satisfies AppendTask,
+      listOwnBuffers(blocks),
+    );
+  }
+
+  /** Appends the oldest `count` held blocks as one range, and returns those that were not stored. */
+  write(count: number): Promise<readonly PreparedBlock[]> {
+    return this.#run({ kind: "write", count }, []);
   }
 
   /** Lets each thread finish its task, because terminating a writer would leave the database locked. */

@@ -133,6 +133,19 @@ test.each(["complete", "unmerged"])(
   },
 );
 
+test("ten distant archives are probed together for a merged file that the first one lacks", async () => {
+  const clock = new FakeClock();
+  const { urls, options } = createArchives(Array<string>(10).fill("unmerged"), (signal) =>
+    clock.sleep(1_000, signal),
+  );
+  const { sync } = createSync(chain.slice(0, 1), {
+    archives: urls.map((url) => archiveSource(url, options)),
+    clock,
+  });
+  await sync.attempt();
+  expect(clock.now()).toBeLessThan(6_000);
+});
+
 test("a merged file with an invalid block is replaced by the other archive's blocks", async () => {
   const archives = createArchives(["corrupt", "complete"]);
   expect(await readWithSync(archives)).toEqual(headers);

@@ -7,7 +7,7 @@ import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { NetworkStateTracker } from "../network/network-state.ts";
-import type { BlockSource } from "../sources/block-source.ts";
+import { type BlockSource, MAX_BLOCKS_PER_ANSWER } from "../sources/block-source.ts";
 import { archiveSource, type ContentsSource } from "../sources/contents-source.ts";
 import { SourceRotation, withContents } from "./download-contents.ts";
 import { HeaderFeed } from "./header-feed.ts";
@@ -119,6 +119,7 @@ export class LedgerSync {
       await withContents({ ...options, clock: this.#clock, log: this.#log }, (supply, limited) =>
         appendDownloads(store, supply, {
           from: headers.first,
+          isLong: headers.end - headers.first >= MAX_BLOCKS_PER_ANSWER,
           signal: limited,
           revise: (blocks) => {
             received += blocks.length;

@@ -77,9 +77,14 @@ export class SourceReader {
     } catch {
       // The caller fetches the block's own file instead.
     }
-    last.run.reject();
-    this.#runs.delete(source);
+    this.cancel(source);
     return undefined;
+  }
+
+  /** Stops downloading a source's merged file. */
+  cancel(source: ContentsSource): void {
+    this.#runs.get(source)?.run.reject();
+    this.#runs.delete(source);
   }
 
   async #checkEnd(

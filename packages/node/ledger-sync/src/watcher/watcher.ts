@@ -223,7 +223,10 @@ export class Watcher {
     signal: AbortSignal | undefined,
   ): Promise<BlockData | undefined> {
     const { maxBlockHeight } = this.#options;
-    if (signal?.aborted || (maxBlockHeight !== undefined && index > maxBlockHeight)) return undefined;
+    if (signal?.aborted || (maxBlockHeight !== undefined && index > maxBlockHeight)) {
+      this.#reader.cancel(source);
+      return undefined;
+    }
     try {
       return await this.#reader.read(source, index, endCheckedAfterMs, signal);
     } catch (error) {

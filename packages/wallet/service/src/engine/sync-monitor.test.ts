@@ -74,3 +74,21 @@ test("reports the speed and the remaining time only while it is far behind", () 
   });
   expect(at(20, [9_001n, 9_001n, 9_000n]).progress).toBeUndefined();
 });
+
+test("estimates the remaining time for all accounts, although some wait for their turn", () => {
+  let now = 0;
+  const monitor = new SyncMonitor({ now: () => now, sleep: async () => {} });
+  const at = (seconds: number, ...scanned: bigint[]) => {
+    now = 1_000 * seconds;
+    const accounts = scanned.map((scannedBlockCount) => ({ scannedBlockCount, isInStep: false }));
+    return monitor.update({
+      heights: { network: 1_000n, local: 1_000n },
+      accounts,
+      hasBacklog: false,
+      isStalled: false,
+    });
+  };
+  at(0, 0n, 0n);
+  expect(at(5, 500n, 0n).progress?.remainingSeconds).toBe(15);
+  expect(at(15, 1_000n, 500n).progress?.remainingSeconds).toBe(5);
+});

@@ -35,6 +35,8 @@ export interface SyncProgress {
 export class SyncMonitor {
   readonly #clock: Clock;
   readonly #meter: ProgressMeter;
+  /** The highest number of accounts that were far behind during the current measurement. */
+  #laggingCount = 0n;
   #respondedAt: number;
   /**
    * The recent reports of the network height. A report is kept only if it is higher than every later report, so the
@@ -85,7 +87,7 @@ export class SyncMonitor {
     if (blocksBehind > 0n)
       this.#target ??= { blockCount: heights.network, since: now, reportedAt: this.#respondedAt };
     const lagMs = now - (this.#target?.since ?? now);
-    this.#meter.update(synced, blocksBehind > MAX_BLOCKS_BEHIND ? heights.network : synced);
+    this.#measure(progress);
     const isRescanning = accounts.some(({ isInStep }) => !isInStep);
 
     let state: SyncState = "synced";
@@ -110,5 +112,17 @@ export class SyncMonitor {
       progress: this.#meter.progress,
       depositAgeMs: now - this.#completeAt,
     };
+  }
+
+  /** Updates the meter with the average over the lagging accounts. Accounts take turns, so the slowest one often stands still. */
+  #measure({ heights: { local, network }, accounts }: SyncProgress): void {
+    const counts =
+      accounts.length === 0 ? [local] : accounts.map(({ scannedBlockCount }) => scannedBlockCount);
+    const lags = counts
+      .map((count) => network - (count < local ? count : local))
+      .filter((lag) => lag > MAX_BLOCKS_BEHIND);
+    if (lags.length === 0 || lags.length > this.#laggingCount) this.#laggingCount = BigInt(lags.length);
+    const average = lags.reduce((sum, lag) => sum + lag, 0n) / (this.#laggingCount || 1n);
+    this.#meter.update(network - average, network);
   }
 }
