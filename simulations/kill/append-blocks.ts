@@ -17,7 +17,7 @@ const report = (line: string) => writeSync(process.stdout.fd, `${line}\n`);
 // Node.js normally writes the compile cache on exit, but this process never exits normally.
 flushCompileCache();
 const store = LedgerStore.open(process.argv[2]!, { create: true });
-const threads = process.argv[3] === undefined ? undefined : new AppendThreads(store.absoluteFolder);
+const threads = process.argv[3] === undefined ? undefined : await AppendThreads.start(store.absoluteFolder);
 let previous = store.blockCount() === 0n ? undefined : store.latestBlock();
 report(`ready ${store.blockCount()}`);
 for (;;) {

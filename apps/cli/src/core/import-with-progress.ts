@@ -20,6 +20,7 @@ export async function importWithProgress(
   let total: bigint | undefined;
   const findTotal = async (): Promise<void> => {
     const available = await archives.estimateBlockCount(longAt, finished.signal);
+    if (finished.signal.aborted) return;
     total = blockCount !== undefined && blockCount < available ? blockCount : available;
     const warning = findSpaceWarning(store, total);
     if (warning === undefined) return;
@@ -31,7 +32,7 @@ export async function importWithProgress(
       signal,
       ...(blockCount === undefined ? {} : { blockCount }),
       onProgress({ blockIndex }) {
-        // The import reports a failing archive itself, and works without a total.
+        // The import also works without a total.
         if (blockIndex === longAt) findTotal().catch(() => {});
         if (blockIndex + 1n < store.blockCount()) return;
         if (total === undefined) progress.show(`block ${blockIndex} appended`);

@@ -27,6 +27,14 @@ test("estimates the remaining time from the recent rate, and logs it every ten s
   );
 });
 
+test("ignores the startup, and the wait for the next range", () => {
+  const { at } = createMeter();
+  at(0, 0n);
+  expect([at(4, 5n), at(8)]).toEqual([undefined, undefined]);
+  at(9, 5_005n);
+  expect(at(13)?.blocksPerSecond).toBe(1_000);
+});
+
 test("has no estimate for stalled work, and no progress after the end or a restart", () => {
   const { at } = createMeter();
   at(0, 0n);

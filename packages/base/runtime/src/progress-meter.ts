@@ -20,6 +20,8 @@ interface ProgressLogging {
 const WINDOW_MS = 60_000;
 /** The time between samples. Shorter work has no progress. */
 const SAMPLE_MS = 1_000;
+/** The time without an advance after which the wait lowers the rate. */
+const STALL_MS = 15_000;
 const REPORT_MS = 10_000;
 
 /** Estimates the rate and the remaining time of a pass over the ledger's blocks. */
@@ -29,6 +31,7 @@ export class ProgressMeter {
   #samples: { readonly at: number; readonly count: number }[] = [];
   #count = 0;
   #target = 0;
+  #advancedAt = 0;
   #reportedAt = 0;
 
   /** @param logging If set, the progress is logged every ten seconds while `update` is being called. */
@@ -40,14 +43,18 @@ export class ProgressMeter {
   /** Records the current state. Reaching the target or going back starts a new measurement. */
   update(blockCount: bigint, targetBlockCount: bigint): void {
     const [at, count] = [this.#clock.now(), Number(blockCount)];
-    if (count < this.#count || blockCount >= targetBlockCount) this.#samples = [];
+    if (count < this.#count || this.#count >= this.#target) {
+      this.#samples = [];
+      this.#reportedAt = at;
+    } else if (count > this.#count) {
+      // The rate is measured between advances, because blocks arrive in ranges and the first one includes startup.
+      this.#advancedAt = at;
+      if (at - (this.#samples.at(-1)?.at ?? Number.NEGATIVE_INFINITY) >= SAMPLE_MS)
+        this.#samples.push({ at, count });
+      while (at - (this.#samples[1]?.at ?? at) >= WINDOW_MS) this.#samples.shift();
+    }
     this.#count = count;
     this.#target = Number(targetBlockCount);
-    if (blockCount >= targetBlockCount) return;
-    const last = this.#samples.at(-1);
-    if (last === undefined) this.#reportedAt = at;
-    if (last === undefined || at - last.at >= SAMPLE_MS) this.#samples.push({ at, count });
-    while (at - (this.#samples[1]?.at ?? at) >= WINDOW_MS) this.#samples.shift();
     if (at - this.#reportedAt < REPORT_MS) return;
     this.#reportedAt = at;
     const { progress } = this;
@@ -57,9 +64,10 @@ export class ProgressMeter {
 
   /** The current progress, or undefined if the work is finished or has only just started. */
   get progress(): Progress | undefined {
-    const now = this.#clock.now();
+    const isStalled = this.#clock.now() - this.#advancedAt > STALL_MS;
+    const now = isStalled ? this.#clock.now() : this.#advancedAt;
     const start = this.#samples.findLast(({ at }) => now - at >= WINDOW_MS) ?? this.#samples[0];
-    if (start === undefined || now - start.at < SAMPLE_MS) return undefined;
+    if (start === undefined || this.#count >= this.#target || now - start.at < SAMPLE_MS) return undefined;
     const rate = (1_000 * (this.#count - start.count)) / (now - start.at);
     return {
       blockCount: this.#count,

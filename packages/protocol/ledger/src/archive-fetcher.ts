@@ -164,7 +164,7 @@ export class ArchiveFetcher {
 
   /**
    * @internal Returns the number of blocks in the archives, for progress reports. It probes about two blocks per binary
-   * digit, and a gap or an outage can make it too low.
+   * digit, and a gap, an outage or an abort can make it too low. Never rejects.
    *
    * @param known A number of blocks that the archives are known to have.
    */

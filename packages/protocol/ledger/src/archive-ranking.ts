@@ -29,6 +29,8 @@ export interface Standing<Archive> {
   /** The time at which one of these facts last changed. */
   usedAt: number;
   demotionMs: number;
+  /** The time at which it last got another chance. */
+  forgivenAt: number;
 }
 
 /** Orders archives by failures, then by throughput, and then by response time. Equal archives take turns. */
@@ -48,6 +50,7 @@ export class ArchiveRanking<Archive> {
       file: undefined,
       usedAt: 0,
       demotionMs: DEMOTION.firstMs,
+      forgivenAt: 0,
     }));
   }
 
@@ -71,10 +74,18 @@ export class ArchiveRanking<Archive> {
       responseMs > SIGNIFICANT * bestMs + RESPONSE_TOLERANCE_MS;
     const penaltyOf = (one: Standing<Archive>) =>
       4 * one.failures + 2 * Number(isSlow(one)) + Number(isLate(one));
+    const now = this.#clock.now();
     for (const one of standings) {
-      if (penaltyOf(one) === 0 || this.#clock.now() - one.usedAt < one.demotionMs) continue;
+      if (penaltyOf(one) === 0 && now - one.forgivenAt > DEMOTION.mostMs) one.demotionMs = DEMOTION.firstMs;
+      if (penaltyOf(one) === 0 || now - one.usedAt < one.demotionMs) continue;
       const demotionMs = Math.min(DEMOTION.growth * one.demotionMs, DEMOTION.mostMs);
-      Object.assign(one, { failures: 0, responseMs: undefined, file: undefined, demotionMs });
+      Object.assign(one, {
+        failures: 0,
+        responseMs: undefined,
+        file: undefined,
+        demotionMs,
+        forgivenAt: now,
+      });
     }
     const start = this.#turn++ % Math.max(standings.length, 1);
     return [...standings.slice(start), ...standings.slice(0, start)].sort(

@@ -13,4 +13,7 @@ test("an archive that is ranked last gets another chance, after a time that grow
   expect([isUsedAt(14), isUsedAt(15)]).toEqual([false, true]);
   rotation.failed(a);
   expect([isUsedAt(74), isUsedAt(75)]).toEqual([false, true]);
+  isUsedAt(4_000);
+  rotation.failed(a);
+  expect(isUsedAt(4_015), "after an hour without faults").toBe(true);
 });

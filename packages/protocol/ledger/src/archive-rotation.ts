@@ -38,9 +38,9 @@ const MAX_SKIPPED_SEARCHES = 64;
 const NEEDED_SPEEDUP = 4;
 /**
  * The bytes that second downloads may waste: an initial allowance, and a share of a slow download's bytes. If the local link
- * is what is slow, no archive is faster. `trialSeconds` is about how long both downloads run until one is cancelled.
+ * is what is slow, no archive is faster.
  */
-const WASTE = { initialBytes: 1_000_000, share: 0.05, trialSeconds: 3 };
+const WASTE = { initialBytes: 1_000_000, share: 0.05 };
 
 /**
  * Decides which archive to read each block from. All blocks of a merged file come from the archive that opened it, so
@@ -154,13 +154,20 @@ export class ArchiveRotation<
       const holders = this.#findHolders(index);
       const first = holders.find(({ file }) => file?.has(index) ?? true);
       if (first !== undefined) {
-        for (const other of holders) if (isOvertaken(other, first, index)) other.file?.cancel();
+        for (const other of holders) if (isOvertaken(other, first, index)) this.#cancelLoser(other, first);
         return first;
       }
       if (holders.length === 0) break;
       await this.#awaitArrival(index, holders, signal, onProgress);
     }
     return undefined;
+  }
+
+  /** Cancels a download, and counts what it has received since both were running as waste. */
+  #cancelLoser(loser: Standing<Archive>, winner: Standing<Archive>): void {
+    const overlapMs = Math.min(...[loser, winner].map(({ file }) => file?.throughput.totalMs ?? 0));
+    this.#spareBytes -= (expectedSpeedOf(loser) * overlapMs) / 1_000;
+    loser.file?.cancel();
   }
 
   #needsSearch(index: bigint): boolean {
@@ -216,8 +223,7 @@ export class ArchiveRotation<
       for (const holder of holders) if (this.#ranking.isSlowerThanSingles(holder)) holder.file?.cancel();
       return;
     }
-    if (this.#spareBytes < WASTE.trialSeconds * speed) return;
-    this.#spareBytes -= WASTE.trialSeconds * speed;
+    if (this.#spareBytes <= 0) return;
     const lowest = holders[0]?.file?.first ?? index;
     let start = index;
     while (start > lowest && !rival.archive.mergedFiles?.canStartAt(start)) start--;
@@ -238,14 +244,19 @@ export class ArchiveRotation<
       .toSorted((a, b) => a.failures - b.failures || a.misses - b.misses)
       .filter(({ nextSearch }, position) => position === 0 || nextSearch <= this.#searchCount);
     const entries = new Map(candidates.map((entry) => [entry.archive, entry]));
+    const silent = new Set(entries.keys());
     const probe: RaceRequest<Archive, true> = async (archive, request) => {
       const isOpen = await this.#probe(entries.get(archive)!, index, request);
-      if (!request.aborted) onProgress?.();
+      if (request.aborted) return undefined;
+      silent.delete(archive);
+      onProgress?.();
       return isOpen || undefined;
     };
     const isOpen = await this.race([...entries.keys()], signal, probe, true);
     this.#comparedAt = this.#clock.now();
-    if (!isOpen && !signal?.aborted) this.#searchedIndex = index;
+    if (isOpen || signal?.aborted) return;
+    this.#searchedIndex = index;
+    for (const archive of silent) this.#recordMiss(entries.get(archive)!);
   }
 
   /** Opens an archive's merged file that starts at a block, and returns whether it has one. */
@@ -269,7 +280,11 @@ export class ArchiveRotation<
       }));
       return true;
     }
-    entry.nextSearch = this.#searchCount + Math.min(2 ** entry.misses++, MAX_SKIPPED_SEARCHES);
+    this.#recordMiss(entry);
     return false;
+  }
+
+  #recordMiss(entry: Standing<Archive>): void {
+    entry.nextSearch = this.#searchCount + Math.min(2 ** entry.misses++, MAX_SKIPPED_SEARCHES);
   }
 }

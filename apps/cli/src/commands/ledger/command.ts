@@ -165,7 +165,9 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       const fetcher = archiveFetcher(archives.map(archiveUrl));
       // Check the archives first, so that a typo does not leave an empty ledger behind.
       if (!isLedgerDirectory(directory))
-        await interruptible(RESUME_ADVICE, (signal) => requireOrigin(fetcher, signal));
+        await interruptible(RESUME_ADVICE, (signal) =>
+          requireOrigin(archiveFetcher(archives.map(archiveUrl), { mergeBuckets: [] }), signal),
+        );
       await using store = LedgerStore.open(directory, { create: true });
       const before = store.blockCount();
       const appended = await interruptible(RESUME_ADVICE, (signal) =>

@@ -47,7 +47,7 @@ export async function appendDownloads(
   { from, isLong, signal, revise, onBlock }: AppendDownloadsOptions,
 ): Promise<void> {
   await using stages = new Stages(store, onBlock);
-  if (isLong) stages.startThreads();
+  if (isLong) await stages.startThreads();
   const stop = new AbortController();
   const stopped = AbortSignal.any([signal, stop.signal]);
   const downloads = prepareDownloads(supply, stages, from, stopped);
@@ -79,6 +79,7 @@ class Stages implements Preparer, AsyncDisposable {
   readonly #store: LedgerStore;
   readonly #onBlock: (index: BlockIndex) => void;
   #threads: AppendThreads | undefined;
+  #hasTriedThreads = false;
   #totalBytes = 0;
   #range: PreparedBlock[] = [];
   #rangeBytes = 0;
@@ -99,11 +100,12 @@ class Stages implements Preparer, AsyncDisposable {
     return this.#deadline === undefined ? [] : [this.#deadline.passed];
   }
 
-  /** Starts the threads, unless they run already or a range has been started without them. */
-  startThreads(): void {
+  /** Tries once to start the threads. Does nothing while a range has been started without them. */
+  async startThreads(): Promise<void> {
+    if (this.#hasTriedThreads || this.#range.length > 0) return;
+    this.#hasTriedThreads = true;
     // A thread opens the ledger by its path, which must still be this ledger.
-    if (this.#threads === undefined && this.#range.length === 0 && !this.#store.isReplaced())
-      this.#threads = new AppendThreads(this.#store.absoluteFolder);
+    if (!this.#store.isReplaced()) this.#threads = await AppendThreads.start(this.#store.absoluteFolder);
   }
 
   async prepare(files: readonly Uint8Array[]): Promise<readonly PreparedBlock[]> {
@@ -112,7 +114,7 @@ class Stages implements Preparer, AsyncDisposable {
 
   /** Adds blocks to the current range, and commits it if it is full. */
   async add(blocks: readonly PreparedBlock[]): Promise<void> {
-    if (this.#totalBytes >= THREADS_AFTER_BYTES) this.startThreads();
+    if (this.#totalBytes >= THREADS_AFTER_BYTES) await this.startThreads();
     // The first range is small, so that the first blocks and the speed are reported soon.
     const limits = RANGE_LIMITS[this.#threads === undefined || this.#totalBytes === 0 ? "small" : "large"];
     this.#range.push(...blocks);

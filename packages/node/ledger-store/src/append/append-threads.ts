@@ -28,8 +28,23 @@ export class AppendThreads implements AsyncDisposable {
   readonly #waiting: Job[] = [];
   #failure: Error | undefined;
 
-  /** @param directory The absolute path of a ledger that this process has open for writing. */
-  constructor(directory: string) {
+  /**
+   * Starts the threads. Returns undefined if they cannot run, as in a bundle that lacks their script.
+   *
+   * @param directory The absolute path of a ledger that this process has open for writing.
+   */
+  static async start(directory: string): Promise<AppendThreads | undefined> {
+    const threads = new AppendThreads(directory);
+    try {
+      await Promise.all(threads.#threads.map(() => threads.prepare([])));
+      return threads;
+    } catch {
+      await threads[Symbol.asyncDispose]();
+      return undefined;
+    }
+  }
+
+  private constructor(directory: string) {
     const count = Math.min(availableParallelism(), MAX_THREADS);
     this.#threads = Array.from({ length: count }, () => this.#start(directory));
   }

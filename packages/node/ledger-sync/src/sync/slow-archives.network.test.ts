@@ -58,6 +58,18 @@ const READERS = {
     importArchive(store, archiveFetcher(archives), { signal, blockCount: BigInt(chain.length) }),
 };
 
+test("a sync tries one trickling archive after another until it finds a fast one", async () => {
+  const finished = new AbortController();
+  await using servers = new AsyncDisposableStack();
+  const slow = await Array.fromAsync({ length: 2 }, async () =>
+    servers.use(await serveTrickle(merged, 5_000, finished.signal)),
+  );
+  const urls = [...slow, servers.use(await serveArchive(merged))].map(({ url }) => url);
+  await using store = LedgerStore.open(mkdtempSync(join(directory, "ledger-")), { create: true });
+  await READERS["a sync"](store, urls, finished.signal).finally(() => finished.abort());
+  expect(store.latestBlock()).toEqual(chain.at(-1)?.block);
+});
+
 describe.each(Object.entries(READERS))("%s gets past a trickling archive", (_, read) => {
   test.concurrent.each([
     ["from the start of a merged file", merged, 1, merged],

@@ -7,6 +7,7 @@ interface Reading {
   readonly meter: ProgressMeter;
   /** The source's estimated block count, or undefined while it is being estimated. */
   total: bigint | undefined;
+  readonly estimating: AbortController;
 }
 
 /** Measures and logs the progress of the sources that a watcher is far behind. */
@@ -28,29 +29,27 @@ export class WatcherProgress {
     return all.toSorted((a, b) => (b.remainingSeconds ?? 0) - (a.remainingSeconds ?? 0))[0];
   }
 
-  /** Records how many blocks of a source have been read, and whether it may have many more. */
-  update(
-    source: ContentsSource,
-    blockCount: bigint,
-    hasMore: boolean,
-    signal: AbortSignal | undefined,
-  ): void {
+  /** Records how many blocks of a source have been read. */
+  update(source: ContentsSource, blockCount: bigint): void {
     const reading = this.#readings.get(source);
-    if (reading === undefined) {
-      if (hasMore) void this.#start(source, blockCount, signal ?? new AbortController().signal);
-    } else if (reading.total !== undefined) {
-      reading.meter.update(blockCount, reading.total);
-      if (blockCount >= reading.total) this.#readings.delete(source);
-    }
+    if (reading?.total === undefined) return;
+    reading.meter.update(blockCount, reading.total);
+    if (blockCount >= reading.total) this.stop(source);
   }
 
-  async #start(source: ContentsSource, blockCount: bigint, signal: AbortSignal): Promise<void> {
+  /** Starts to estimate the size of a source that may have many more blocks, unless that has been done. */
+  start(source: ContentsSource, blockCount: bigint): void {
+    if (this.#readings.has(source)) return;
     const meter = new ProgressMeter(this.#clock, { log: this.#log, task: `reading ${loggedName(source)}` });
-    const reading: Reading = { meter, total: undefined };
+    const reading: Reading = { meter, total: undefined, estimating: new AbortController() };
     this.#readings.set(source, reading);
-    // The watcher reports a failing source itself, and the next full round repeats the estimate.
-    const total =
-      (await source.estimateBlockCount?.(blockCount, signal).catch(() => undefined)) ?? blockCount;
-    reading.total = this.#lastIndex !== undefined && this.#lastIndex < total ? this.#lastIndex + 1n : total;
+    void source.estimateBlockCount?.(blockCount, reading.estimating.signal).then((total) => {
+      reading.total = this.#lastIndex !== undefined && this.#lastIndex < total ? this.#lastIndex + 1n : total;
+    });
+  }
+
+  stop(source: ContentsSource): void {
+    this.#readings.get(source)?.estimating.abort();
+    this.#readings.delete(source);
   }
 }

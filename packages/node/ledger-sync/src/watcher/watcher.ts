@@ -144,10 +144,12 @@ export class Watcher {
         deadline ??= setTimeout(RANGE_WAIT_MS, "late" as const, { ref: false });
       }
       this.#processRange(source.name, range);
+      this.#progress.update(source, first + BigInt(read));
       await setImmediate();
     }
+    if (read === MAX_ROUNDS && !signal?.aborted) this.#progress.start(source, first + BigInt(read));
+    else this.#progress.stop(source);
     signal?.throwIfAborted();
-    this.#progress.update(source, first + BigInt(read), read === MAX_ROUNDS, signal);
     await this.#requestEvidence(source.name, signal);
     return read;
   }

@@ -68,6 +68,7 @@ test("is neither synced nor ready while the ledger sync is stalled", () => {
 test("reports the speed and the remaining time only while it is far behind", () => {
   const at = monitored();
   at(0, [9_000n, 9_000n, 0n]);
+  at(2, [9_000n, 9_000n, 1_000n]);
   expect(at(4, [9_000n, 9_000n, 2_000n]).progress).toMatchObject({
     blocksPerSecond: 500,
     remainingSeconds: 14,
@@ -89,6 +90,7 @@ test("estimates the remaining time for all accounts, although some wait for thei
     });
   };
   at(0, 0n, 0n);
+  at(1, 100n, 0n);
   expect(at(5, 500n, 0n).progress?.remainingSeconds).toBe(15);
   expect(at(15, 1_000n, 500n).progress?.remainingSeconds).toBe(5);
 });
