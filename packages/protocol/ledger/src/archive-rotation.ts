@@ -61,6 +61,8 @@ export class ArchiveRotation<
   #comparedAt = 0;
   #lastResponseMs = 0;
   #spareBytes = WASTE.initialBytes;
+  /** The speed of the download that last got a second one, in bytes per second. */
+  #challengedSpeed = 0;
 
   constructor(archives: readonly Archive[], clock: Clock) {
     this.#ranking = new ArchiveRanking(archives, clock);
@@ -154,20 +156,13 @@ export class ArchiveRotation<
       const holders = this.#findHolders(index);
       const first = holders.find(({ file }) => file?.has(index) ?? true);
       if (first !== undefined) {
-        for (const other of holders) if (isOvertaken(other, first, index)) this.#cancelLoser(other, first);
+        for (const other of holders) if (isOvertaken(other, first, index)) other.file?.cancel();
         return first;
       }
       if (holders.length === 0) break;
       await this.#awaitArrival(index, holders, signal, onProgress);
     }
     return undefined;
-  }
-
-  /** Cancels a download, and counts what it has received since both were running as waste. */
-  #cancelLoser(loser: Standing<Archive>, winner: Standing<Archive>): void {
-    const overlapMs = Math.min(...[loser, winner].map(({ file }) => file?.throughput.totalMs ?? 0));
-    this.#spareBytes -= (expectedSpeedOf(loser) * overlapMs) / 1_000;
-    loser.file?.cancel();
   }
 
   #needsSearch(index: bigint): boolean {
@@ -212,7 +207,10 @@ export class ArchiveRotation<
     signal: AbortSignal | undefined,
   ): void {
     const speed = Math.max(...holders.map(expectedSpeedOf));
-    this.#spareBytes += (WASTE.share * speed * SECOND_REQUEST_MS) / 1_000;
+    const bytesPerPeriod = (speed * SECOND_REQUEST_MS) / 1_000;
+    // A trickle would take hours to make up for what a much faster download has wasted.
+    if (NEEDED_SPEEDUP * speed < this.#challengedSpeed) this.#spareBytes = WASTE.initialBytes;
+    this.#spareBytes += WASTE.share * bytesPerPeriod;
     const [rival] = this.#ranking
       .rank()
       .filter((entry) => !holders.includes(entry) && !this.#secondProbes.has(entry))
@@ -224,6 +222,9 @@ export class ArchiveRotation<
       return;
     }
     if (this.#spareBytes <= 0) return;
+    // On a shared link, the second download takes about this much from the first one, whether or not it is cancelled.
+    this.#spareBytes -= bytesPerPeriod;
+    this.#challengedSpeed = speed;
     const lowest = holders[0]?.file?.first ?? index;
     let start = index;
     while (start > lowest && !rival.archive.mergedFiles?.canStartAt(start)) start--;

@@ -95,7 +95,7 @@ class Stages implements Preparer, AsyncDisposable {
     return this.#threads === undefined ? 1 : RUNS_AHEAD_PER_THREAD * this.#threads.count;
   }
 
-  /** A promise that resolves when the current range must be committed, if there is such a range. */
+  /** A promise that resolves when the current range must be committed. The list is empty if there is no range. */
   get deadlines(): readonly Promise<undefined>[] {
     return this.#deadline === undefined ? [] : [this.#deadline.passed];
   }

@@ -12,6 +12,7 @@ const HEADERS_TIME_LIMIT_MS = 30_000;
  */
 const HEADERS_GRACE_MS = 1_000;
 
+/** The grace period once the agreed headers fill the request, so that slower peers cannot add to them. */
 const COMPLETE_GRACE_MS = 100;
 
 const RETRIES = { delays: fibonacciDelays(10), maxAttempts: 6 };
@@ -75,7 +76,6 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
         }
         const agreed = agreedHeaders(network, responses);
         if (agreed !== undefined) {
-          // Slower peers cannot add to a complete range.
           clock.sleep(agreed.length === limit ? COMPLETE_GRACE_MS : HEADERS_GRACE_MS, requestSignal).then(
             () => enough.abort(new DOMException("enough peers have responded", "AbortError")),
             () => {},
