@@ -127,10 +127,18 @@ test("keeps the notes and recognized payments of releases 0.2 and 0.3", async ()
 test("names transfers between accounts, and warns about an unselected account", async () => {
   const { session, wallet, view, refresh } = await openTab();
   const words = generateMnemonic();
+  // The vault derives the new account's address while its wallet opens. Let the wallet finish first.
+  const opening = Promise.withResolvers<void>();
+  const addressOf = session.vault.addressOf.bind(session.vault);
+  vi.spyOn(session.vault, "addressOf").mockImplementation(async (...request) => {
+    await opening.promise;
+    return addressOf(...request);
+  });
   const { id } = await session.vault.addAccount({ name: "Savings", words });
   await session.refreshAccounts();
   expect(readDeviceStatus(session).unchecked).toEqual(["Savings"]);
   const savings = await vi.waitUntil(() => session.openAccounts.value.get(id), 30_000);
+  opening.resolve();
   await (await wallet.pay({ to: savings.code, amount: 5n * MOB })).confirmed();
   await Promise.all([refresh(), savings.refresh()]);
   expect([view.value.history[0], savings.view.value.history[0]]).toMatchObject([

@@ -77,7 +77,8 @@ export async function openSession({
         // A damaged or removed account has no address. Transfers to it appear as ordinary payments.
         const code = await vault.addressOf(id, network).catch(() => undefined);
         const content = code === undefined ? undefined : await codeReader.readCode(code);
-        if (content?.kind === "publicAddress") ownAddresses.set(id, content.address);
+        // The account may have opened in the meantime, and its wallet has the address that screens display.
+        if (content?.kind === "publicAddress" && !ownAddresses.has(id)) ownAddresses.set(id, content.address);
       }
       const address = ownAddresses.get(id);
       if (address !== undefined) addresses.set(id, address);
