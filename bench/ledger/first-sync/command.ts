@@ -9,9 +9,17 @@ import { sum } from "../../../testkit/runs/process-tree.ts";
 import { ACCOUNTS, type Chain, loadChain } from "./chain.ts";
 import type { Usage } from "./measure.ts";
 import { serveChain } from "./servers.ts";
-import { importLedger, indexLedger, type Setting, syncAccounts, syncLedger, watchArchive } from "./tasks.ts";
+import {
+  importLedger,
+  indexLedger,
+  joinNetwork,
+  type Setting,
+  syncAccounts,
+  syncLedger,
+  watchArchive,
+} from "./tasks.ts";
 
-const STEPS = ["ledger", "rescan", "explorer", "watcher", "accounts"] as const;
+const STEPS = ["ledger", "rescan", "explorer", "validator", "watcher", "accounts"] as const;
 const splitList = (text: string) => text.split(",");
 
 const command = new Command("npm run -s bench -- ledger")
@@ -98,7 +106,10 @@ async function run(name: string, chain: Chain, task: (setting: Setting) => Promi
 
 const { steps, ledgerProgram, walletProgram, onTopOf } = options;
 const chain = await loadChain(options.firstSync);
-if (onTopOf !== undefined || steps.some((step) => ["ledger", "rescan", "explorer"].includes(step))) {
+if (
+  onTopOf !== undefined ||
+  steps.some((step) => ["ledger", "rescan", "explorer", "validator"].includes(step))
+) {
   const ledger = join(home, "ledger");
   const ours = await run("ledger", chain, syncLedger, ledger);
   if (ledgerProgram !== undefined)
@@ -107,6 +118,7 @@ if (onTopOf !== undefined || steps.some((step) => ["ledger", "rescan", "explorer
     );
   if (steps.includes("rescan")) await run("rescan", chain, (setting) => syncAccounts(setting, 1), ledger);
   if (steps.includes("explorer")) await run("explorer index", chain, indexLedger, ledger);
+  if (steps.includes("validator")) await run("new validator", chain, joinNetwork, ledger);
   rmSync(ledger, { recursive: true });
   if (onTopOf !== undefined) {
     const base = LedgerStore.open(onTopOf, { readOnly: true });

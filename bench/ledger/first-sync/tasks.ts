@@ -1,16 +1,22 @@
 /** The programs that start from nothing. Each task fails unless the program reaches the right result. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { Devnet } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { formatNetwork } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import { parse, stringify } from "smol-toml";
 import { z } from "zod";
+import { networkFile } from "../../../packages/devnet/src/network-plan.ts";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { startMobilecoin } from "../../../testkit/cli/mobilecoin.ts";
+import { validatorCommand } from "../../../testkit/cli/validator-command.ts";
 import { ACCOUNTS, type Chain, computeBalance, QUORUM_SIZE } from "./chain.ts";
 import { measureProgram, type Usage } from "./measure.ts";
 import type { ChainServers } from "./servers.ts";
@@ -92,6 +98,35 @@ export async function syncAccounts(setting: Setting, count: number, program?: st
       requireEqual(`the balance of account ${i}`, balance, computeBalance(chain, i));
     }
   });
+}
+
+/** Runs a validator that has only the origin block, until it has caught up with a peer that has the complete ledger. */
+export async function joinNetwork({ chain, servers, ledger, directory }: Setting): Promise<Usage> {
+  const devnet = await Devnet.start(directory, { topology: "dense2", anyPorts: true });
+  const { plan } = devnet;
+  await devnet.close();
+  const [established, joining] = [plan.nodes[0]!, plan.nodes[1]!];
+  const network = parse(readFileSync(networkFile(joining), "utf8"));
+  writeFileSync(networkFile(joining), stringify({ ...network, tx_source_urls: [servers.archive] }));
+  const newLedger = join(directory, "new-ledger");
+  {
+    await using source = LedgerStore.open(ledger, { readOnly: true });
+    await using origin = LedgerStore.open(newLedger, { create: true });
+    origin.appendBlock(source.blockData(0n));
+  }
+  await using peer = startMobilecoin(validatorCommand(plan, established, ledger));
+  await peer.says(/consensus node started/);
+  using transport = grpcTransport(
+    new ServiceUri("consensusClient", `insecure-mc://127.0.0.1:${joining.clientPort}/`),
+  );
+  const api = createClient(BlockchainAPI, transport);
+  return await measureProgram(
+    [...MOBILECOIN, ...validatorCommand(plan, joining, newLedger)],
+    async (timed, poll) => {
+      await poll(() => api.getLastBlockInfo({}).then(Boolean, rethrowUnlessStarting));
+      await poll(async () => (await timed(() => api.getLastBlockInfo({}))).index === BigInt(chain.end - 1));
+    },
+  );
 }
 
 /** Runs `watcher sync` on the archive. */

@@ -7,6 +7,8 @@ import { lesser } from "../lesser.ts";
 import type { ExplorerIndex, IndexedBlock } from "./explorer-index.ts";
 import type { LedgerReader } from "./ledger-reader.ts";
 import { readBlocks, type WholeBlock } from "./read-block.ts";
+import { scanOutputs } from "./scan-outputs.ts";
+import { ScanThreads } from "./scan-threads.ts";
 
 /** The range of blocks read from one source in one batch. */
 interface SignedStep {
@@ -25,6 +27,8 @@ const BLOCKS_PER_STEP = 256;
 const SIGNATURES_PER_STEP = 512;
 /** The number of batches per transaction. Larger transactions rewrite fewer pages per block, but delay requests longer. */
 const STEPS_PER_RANGE = 32;
+/** The backlog of blocks that takes longer to scan than threads take to start. */
+const MIN_BLOCKS_FOR_THREADS = 2_000n;
 
 /** Returns a 32-byte fingerprint of the chain and the fee view key. It does not reveal the key. */
 export function subjectOf(ledger: LedgerReader, feeViewKey: Scalar | undefined): Uint8Array {
@@ -50,17 +54,26 @@ export async function extendIndex(
   signal: AbortSignal,
   meter?: ProgressMeter,
 ): Promise<void> {
+  const isLong = ledger().blockCount() - index.blockCount() >= MIN_BLOCKS_FOR_THREADS;
+  await using threads = isLong ? new ScanThreads(feeViewKey) : undefined;
   while (!signal.aborted) {
     const from = index.blockCount();
     meter?.update(from, ledger().blockCount());
+    const steps = [];
+    for (let next = from; steps.length < STEPS_PER_RANGE && next < ledger().blockCount(); ) {
+      const blocks = nextBlocks(ledger(), next);
+      const outputs = blocks.flatMap(({ contents }) => contents.outputs);
+      steps.push({ blocks, outputs, scanning: threads?.scan(outputs) });
+      next += BigInt(blocks.length);
+      await setImmediate();
+    }
     const before = from === 0n ? undefined : index.block(from - 1n);
     const range: IndexedBlock[] = [];
-    for (let steps = 0; steps < STEPS_PER_RANGE && !signal.aborted; steps++) {
-      const next = from + BigInt(range.length);
-      const blocks = nextBlocks(ledger(), next);
-      range.push(...readBlocks(blocks, range.at(-1)?.row ?? before, feeViewKey));
-      if (next + BigInt(blocks.length) >= ledger().blockCount()) break;
+    for (const { blocks, outputs, scanning } of steps) {
+      const amounts = (await scanning) ?? scanOutputs(outputs, feeViewKey);
+      range.push(...readBlocks(blocks, range.at(-1)?.row ?? before, amounts));
       await setImmediate();
+      if (signal.aborted) break;
     }
     if (range.length === 0) return;
     index.append(from, range);

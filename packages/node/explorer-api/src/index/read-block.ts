@@ -1,19 +1,10 @@
-import { BURN_VIEW_PRIVATE_KEY, burnAddress } from "@mobilecoin-ts/account";
 import { mintOutputs } from "@mobilecoin-ts/consensus";
 import { compareBytes } from "@mobilecoin-ts/crypto";
-import type { Scalar } from "@mobilecoin-ts/curve";
 import type { Block, BlockContents } from "@mobilecoin-ts/ledger";
-import { blockVersion, openTxOuts, type TxOut } from "@mobilecoin-ts/transaction";
+import { blockVersion, type TxOut } from "@mobilecoin-ts/transaction";
 import type { IndexedBlock } from "./explorer-index.ts";
 import type { BlockRow, OpenedOutput } from "./records.ts";
-
-/**
- * The highest token id that is considered valid. Unmasking an output that belongs to another account yields a random
- * token id, which almost always exceeds this limit.
- */
-const HIGHEST_TOKEN_ID = 2n ** 32n - 1n;
-
-const BURN_SPEND_KEY = burnAddress().spendPublicKey;
+import type { PublicAmounts } from "./scan-outputs.ts";
 
 /** A block header and its contents. */
 export interface WholeBlock {
@@ -21,15 +12,12 @@ export interface WholeBlock {
   readonly contents: BlockContents;
 }
 
-/** Returns the index entries for consecutive blocks. Their outputs are scanned in one batch for speed. */
+/** Returns the index entries for consecutive blocks, given the result of `scanOutputs` for all their outputs. */
 export function readBlocks(
   blocks: readonly WholeBlock[],
   before: BlockRow | undefined,
-  feeViewKey: Scalar | undefined,
+  { burnt, fees }: PublicAmounts,
 ): IndexedBlock[] {
-  const outputs = blocks.flatMap(({ contents }) => contents.outputs);
-  const burnt = decryptOutputs(outputs, BURN_VIEW_PRIVATE_KEY, BURN_SPEND_KEY);
-  const fees = feeViewKey === undefined ? new Map() : decryptOutputs(outputs, feeViewKey);
   let first = 0;
   let previous = before;
   return blocks.map((whole) => {
@@ -107,33 +95,6 @@ function locationsAndEvents(
       ),
     ],
   };
-}
-
-interface OpenAmount {
-  readonly tokenId: bigint;
-  readonly value: bigint;
-}
-
-/**
- * Returns the amounts of the outputs that a view key can decrypt, keyed by output position.
- *
- * @param spendKey If set, only outputs sent to this subaddress spend public key are returned. This matters for burns,
- * because the burn view key also decrypts outputs at other subaddresses, which may be spendable.
- */
-function decryptOutputs(
-  outputs: readonly TxOut[],
-  viewKey: Scalar,
-  spendKey?: Uint8Array,
-): ReadonlyMap<number, OpenAmount> {
-  return new Map(
-    openTxOuts(viewKey, outputs, HIGHEST_TOKEN_ID).flatMap(
-      ({ position, amount, subaddressSpendPublicKey: found }) => {
-        const matchesSpendKey =
-          spendKey === undefined || (found !== undefined && compareBytes(found, spendKey) === 0);
-        return matchesSpendKey ? [[position, { tokenId: amount.tokenId, value: amount.value }] as const] : [];
-      },
-    ),
-  );
 }
 
 /**

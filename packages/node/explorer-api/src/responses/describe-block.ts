@@ -3,6 +3,7 @@ import type { TxOut } from "@mobilecoin-ts/transaction";
 import type * as Api from "../api-types.ts";
 import { mintedOutputs, readBlocks, type WholeBlock } from "../index/read-block.ts";
 import type { OpenedOutput } from "../index/records.ts";
+import { scanOutputs } from "../index/scan-outputs.ts";
 import { burnAnswers } from "./burns.ts";
 import { mintAnswer, mintConfigTxAnswer } from "./mints.ts";
 
@@ -19,7 +20,11 @@ export type BlockItself = Pick<
  */
 export function describeBlock(
   { block, contents }: WholeBlock,
-  opened: readonly OpenedOutput[] = readBlocks([{ block, contents }], undefined, undefined)[0]!.row.opened,
+  opened: readonly OpenedOutput[] = readBlocks(
+    [{ block, contents }],
+    undefined,
+    scanOutputs(contents.outputs, undefined),
+  )[0]!.row.opened,
 ): BlockItself {
   const firstOutput = block.cumulativeTxOutCount - BigInt(contents.outputs.length);
   const { rootElement } = block;

@@ -8,8 +8,8 @@ import type { NodeMetrics } from "../node-metrics.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { afterSyncAttempt, nextSyncState, type SyncState } from "./sync-state.ts";
 
-/** The number of blocks per catch-up attempt. The node's inbox is emptied only between attempts. */
-const SYNC_CHUNK = 20_000;
+/** The number of blocks per catch-up attempt. Each attempt starts new threads, and the inbox is emptied only between attempts. */
+const SYNC_CHUNK = 100_000;
 
 /** The number of fetched blocks to report before yielding to the event loop. */
 const BLOCKS_PER_YIELD = 256n;
@@ -21,7 +21,7 @@ export interface CatchingUpOptions {
   readonly store: LedgerStore;
   readonly network: Pick<NetworkStateTracker, "isBehind" | "highestBlockIndex">;
   readonly ledgerSync: Pick<LedgerSync, "attempt">;
-  readonly txManager: Pick<TxManager, "settle">;
+  readonly txManager: Pick<TxManager, "settleByLedger">;
   readonly clock: Clock;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
@@ -97,8 +97,8 @@ export class CatchingUp {
       this.#state = afterSyncAttempt(failures, false, clock.now());
     }
     const after = store.blockCount();
+    if (after > before) txManager.settleByLedger();
     for (let index = before; index < after; index++) {
-      txManager.settle(store.blockContents(index));
       onBlock?.(store.block(index));
       if ((index - before + 1n) % BLOCKS_PER_YIELD === 0n) await setImmediate();
     }
