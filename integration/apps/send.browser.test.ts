@@ -1,3 +1,4 @@
+import { encodePrintable, readPrintable } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
@@ -72,11 +73,28 @@ test.skipIf(chromiumPath === undefined)(
     await password.press("Enter");
     await page.locator("[data-status=confirmed]").waitFor();
 
+    // A requested amount is fixed until the user chooses to change it.
+    const own = readPrintable(address);
+    if (own.kind !== "publicAddress") throw new Error(`expected an address, got ${own.kind}`);
+    const request = { address: own.address, value: 2n * 10n ** 12n, tokenId: 0n, memo: "", paymentId: 7n };
+    await wallet.reviewRequest(encodePrintable({ kind: "paymentRequest", request }));
+    await page.getByText("Payment request for 2 MOB").waitFor();
+    await page.goBack();
+    expect(await amount.isEditable()).toBe(false);
+    await button("Change amount").click();
+    await amount.fill("1");
+    expect(await button("Max").count()).toBe(0);
+
     // The network never receives this payment, and receives its cancellation only after a reload.
     const proposals = /\/ClientTxPropose$/;
     await visitor.route(proposals, (route) => route.abort());
-    await wallet.review(address, "1");
+    const rings = Promise.withResolvers<void>();
+    await visitor.route(/\/GetOutputs$/, (route) => rings.promise.then(() => route.fallback()));
+    await wallet.submitForReview();
+    await page.getByText("The request is for 2 MOB, but you’re sending 1 MOB.").waitFor();
     await wallet.confirm();
+    await button("Sending…").waitFor();
+    rings.resolve();
     await wallet.waitForStatus("pending", "delayed");
     await button("Cancel payment").click();
     const sheet = page.getByRole("dialog");

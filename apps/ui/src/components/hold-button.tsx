@@ -54,7 +54,7 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
   const release = () => {
     if (cancel()) prompt.value = "holdHint";
   };
-  const promptText = prompt.value && messages[prompt.value];
+  const promptText = busy ? undefined : prompt.value && messages[prompt.value];
   return (
     <button
       type="button"

@@ -1,6 +1,10 @@
 import { amount as amountText, Button, Field, language, Notice, Page } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { FiatValue } from "../settings/rates/fiat-value.tsx";
+import { AmountField } from "./amount/amount-field.tsx";
+import { Available } from "./amount/available.tsx";
 import { useBalanceCheck, useMaxAmount } from "./amount/balance-check.ts";
 import { useOwnTokens } from "./amount/own-tokens.ts";
 import { readAmount } from "./amount/read-amount.ts";
@@ -8,6 +12,7 @@ import { SendAmountField } from "./amount/send-amount-field.tsx";
 import { messages } from "./messages.ts";
 import { OtherServer } from "./other-server.tsx";
 import type { Draft } from "./pay-flow.ts";
+import { isRequestedAmount } from "./payee.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { isRedemption } from "./redemption.ts";
 import { RepeatWarning } from "./repeat-warning.tsx";
@@ -20,7 +25,7 @@ export interface AmountPageProps {
   readonly onNext: (amount: bigint) => void;
 }
 
-/** Renders the page for entering a payment's amount. */
+/** Renders the page for entering a payment's amount. A requested amount is fixed until the user chooses to change it. */
 export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const { payee, typed, tokenId, note, redemption } = draft;
   const { network } = useSession();
@@ -32,6 +37,15 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const max = useMaxAmount(tokenId);
   const shortfall = useBalanceCheck(amount, token, max);
   const isReady = amount !== undefined && shortfall === undefined && isRedemption(redemption);
+  const [isFixed, setFixed] = useState(isRequestedAmount(payee, amount, tokenId));
+  const field = {
+    typed,
+    token,
+    tokens,
+    error: shortfall,
+    onInput: (value: string) => onChange({ typed: value }),
+    onToken: (id: bigint) => onChange({ tokenId: id }),
+  };
   return (
     <Page title={payee.isBurn ? messages.burn : messages.send} back="/pay">
       <PayeeHead payee={payee} />
@@ -51,12 +65,21 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
           if (isReady) onNext(amount);
         }}
       >
-        <SendAmountField
-          {...{ typed, token, tokens, max }}
-          onInput={(value) => onChange({ typed: value })}
-          onToken={(id) => onChange({ tokenId: id })}
-          error={shortfall}
-        />
+        {isFixed ? (
+          <AmountField
+            {...field}
+            isReadOnly
+            hint={<Available tokenId={tokenId} />}
+            conversion={<FiatValue value={amount ?? 0n} tokenId={tokenId} />}
+            action={
+              <Button kind="quiet" onClick={() => setFixed(false)}>
+                <span class="amount-action">{messages.changeAmount}</span>
+              </Button>
+            }
+          />
+        ) : (
+          <SendAmountField {...field} max={max} isRequested={payee.asked?.amount !== undefined} />
+        )}
         {payee.isBurn && (
           <Field
             label={messages.redemption}

@@ -43,6 +43,9 @@ export const messages = defineMessages("pay", {
   allowServer: "Allow and reload",
   request: "Payment request",
   requestFor: (amount: string) => `Payment request for ${amount}`,
+  amountChanged: "This isn’t the requested amount",
+  amountChangedAdvice: (requested: string, amount: string) =>
+    `The request is for ${requested}, but you’re sending ${amount}.`,
   requestNote: (note: string) => `Their note: “${note}”`,
   alreadyPaid: "You already paid this request",
   alreadyPaidAdvice: (amount: string, day: string) =>
@@ -79,6 +82,7 @@ export const messages = defineMessages("pay", {
   remaining: "Remaining balance",
   holdToSend: (amount: string) => `Hold to send ${amount}`,
   holdToBurn: (amount: string) => `Hold to burn ${amount}`,
+  sending: "Sending…",
   cannotPrepare: "Couldn’t prepare this payment",
   actionFailed: "Something went wrong",
   tryAgain: "Try again",

@@ -32,6 +32,11 @@ interface RequestedPayment {
   readonly note: string;
 }
 
+/** Returns whether a payment's amount and token are those that the payee requested. */
+export function isRequestedAmount({ asked }: Payee, amount: bigint | undefined, tokenId: bigint): boolean {
+  return amount !== undefined && asked?.amount === amount && asked.tokenId === tokenId;
+}
+
 /** The burn address. Funds sent to it can never be spent. */
 export const BURN: Payee = {
   ...{ code: BURN_CODE, address: BURN_CODE, addressHash: BURN_ADDRESS_HASH, isBurn: true },

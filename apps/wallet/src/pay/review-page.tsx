@@ -5,6 +5,7 @@ import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { FiatValue } from "../settings/rates/fiat-value.tsx";
 import { messages } from "./messages.ts";
 import type { Order } from "./pay-flow.ts";
+import { isRequestedAmount } from "./payee.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { PrivacySummary } from "./privacy-summary.tsx";
 import { RepeatWarning } from "./repeat-warning.tsx";
@@ -25,7 +26,9 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
   const { code, isLedgerDevice } = useAccount();
   const token = tokenOf(network, order.tokenId);
   const amount = amountText(order.amount, token);
-  const { isBurn } = order.payee;
+  const { isBurn, asked } = order.payee;
+  const requested =
+    asked?.amount === undefined ? undefined : amountText(asked.amount, tokenOf(network, asked.tokenId));
   const outcome =
     state.is === "failed" && review.wasConfirmed && !isLedgerDevice
       ? { "data-payment-id": order.id, "data-status": "error" }
@@ -38,6 +41,14 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
         <FiatValue value={order.amount} tokenId={order.tokenId} />
       </div>
       <PayeeHead payee={order.payee} />
+      {requested !== undefined &&
+        (isRequestedAmount(order.payee, order.amount, order.tokenId) ? (
+          <Notice title={messages.requestFor(requested)} />
+        ) : (
+          <Notice tone="warning" title={messages.amountChanged}>
+            {messages.amountChangedAdvice(requested, amount)}
+          </Notice>
+        ))}
       {state.is !== "sending" && (
         <RepeatWarning
           payee={order.payee}

@@ -39,6 +39,7 @@ const payeeOf = (addressHash: string, asked?: Payee["asked"]): Payee => ({
 });
 const toAlice = payeeOf(alice!.addressHash);
 const toLongName = payeeOf(longName!.addressHash);
+const toRequest = payeeOf(alice!.addressHash, { id: 7n, amount: 3n * MOB, tokenId: 0n, note: "Two coffees" });
 const toNewRecipient = payeeOf("99".repeat(16));
 
 const draft: Draft = { payee: toAlice, tokenId: 0n, typed: "12.5", note: "Lunch", redemption: "" };
@@ -113,10 +114,10 @@ export const stories = {
   "pay/amount-own-account": () => amount({ payee: { ...toNewRecipient, address: `a2${SAMPLE_CODE}` } }),
   "pay/amount-empty": () => amount({ payee: toNewRecipient, typed: "", note: "" }),
   "pay/amount-too-much": () => amount({ typed: "5000", payee: toLongName }),
-  "pay/amount-request": () =>
-    amount({
-      payee: payeeOf(alice!.addressHash, { id: 7n, amount: 3n * MOB, tokenId: 0n, note: "Two coffees" }),
-    }),
+  "pay/request-amount": () => amount({ payee: toRequest, typed: "3" }, priced),
+  "pay/request-amount-changed": () => amount({ payee: toRequest }),
+  "pay/request-review": () => review(ready, { payee: toRequest, amount: 3n * MOB }),
+  "pay/request-review-changed": () => review(ready, { payee: toRequest }),
   "pay/amount-long": () => amount({ typed: "18446744.073709551615", payee: toLongName }),
   "pay/amount-offline": () =>
     amount({}, { view: { syncStatus: { state: "offline", since: SAMPLE_NOW, error: undefined } } }),

@@ -10,7 +10,7 @@ import { TestBrowser } from "../session/testing/test-browser.ts";
 import type { VaultData } from "../session/vault-record.ts";
 import { VaultError } from "../vault/error.ts";
 import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
-import { isJournaled, SpendIntents } from "./spend-intents.ts";
+import { isAnySpendRunning, isJournaled, SpendIntents } from "./spend-intents.ts";
 
 const MOB = 10n ** 12n;
 
@@ -76,6 +76,23 @@ test("every tab lists a stalled payment, and a stopped one until it is sent agai
     [],
   ]);
   expect(listUnsynced({ ...before, payments: other.view.value.payments })).toMatchObject([{ id }]);
+});
+
+test("polls without reading the vault until a marker changes", async () => {
+  const { other, confirm } = await openTabs();
+  const read = vi.fn((kind: string) => other.vault.read(kind));
+  const intents = new SpendIntents({ read, update: other.vault.update.bind(other.vault) }, other, other.id);
+  await intents.poll();
+  const { id, gate, review, done } = await confirm();
+  expect(await isAnySpendRunning()).toBe(true);
+  review.leave();
+  gate.reject(new Error("offline"));
+  await done;
+  await intents.poll();
+  expect(intents.all.value).toMatchObject([{ id, isRunning: false }]);
+  read.mockClear();
+  await intents.poll();
+  expect(read).not.toHaveBeenCalled();
 });
 
 test("does not list a failure that the review shows", async () => {

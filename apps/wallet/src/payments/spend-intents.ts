@@ -64,6 +64,7 @@ export class SpendIntents {
   readonly #updates = new TaskQueue();
   /** The ids of the spends whose end this tab is waiting for. */
   readonly #awaited = new Set<string>();
+  #isLoaded = false;
 
   /** @param scope the name that identifies the account and its network */
   constructor(vault: VaultData, account: Account, scope: string) {
@@ -134,6 +135,19 @@ export class SpendIntents {
     this.#hasFailed.value = status === "rejected";
   }
 
+  /** Refreshes unless the list is known to be current, so that an idle wallet does not read the vault after each sync. */
+  async poll(): Promise<void> {
+    // On slow storage, polls would otherwise accumulate ahead of the next spend.
+    if (!this.#updates.isIdle) return;
+    const listed = this.#all.value;
+    const marked = this.#listMarked();
+    const { payments } = this.#account.view.value;
+    const isCurrent =
+      listed.length === marked.length &&
+      listed.every((intent) => marked.includes(intent.id) && !isJournaled(intent, payments));
+    if (!this.#isLoaded || this.#hasFailed.value || !isCurrent) await this.refresh();
+  }
+
   #reconcile(): Promise<void> {
     return this.#update(async (record) => {
       const { payments, view } = this.#account;
@@ -159,6 +173,7 @@ export class SpendIntents {
         intents.push(intent);
       }
       this.#all.value = intents;
+      this.#isLoaded = true;
       for (const { id } of stored) {
         if (!intents.some((intent) => intent.id === id)) await record.change((all) => omit(all, id));
       }
@@ -201,6 +216,12 @@ export class SpendIntents {
   #unmark(id: string): void {
     withStorage((storage) => storage.removeItem(this.#prefix + id));
   }
+}
+
+/** Returns whether any tab is building a spend that the user has confirmed. */
+export async function isAnySpendRunning(): Promise<boolean> {
+  const { held = [] } = await navigator.locks.query();
+  return held.some(({ name }) => name?.startsWith(CONFIRMED_PREFIX));
 }
 
 /** Returns whether the journal has a spend. */

@@ -18,6 +18,6 @@ export function useIntents(): SpendIntents {
 export function useUnjournaled(): readonly SpendIntent[] {
   const intents = useIntents();
   const { payments, asOf } = useAccount().view.value;
-  useEffect(() => void intents.refresh(), [intents, asOf]);
+  useEffect(() => void intents.poll(), [intents, asOf]);
   return intents.all.value.filter((intent) => !isJournaled(intent, payments));
 }

@@ -119,8 +119,8 @@ export class AccountTracker {
   }
 
   /** Reloads changes made by other tabs. */
-  async refresh(): Promise<void> {
-    await this.record.refresh();
+  async refresh(changedKind?: string): Promise<void> {
+    await this.record.refresh(changedKind);
     await this.#history.refreshAlerts();
   }
 

@@ -32,7 +32,7 @@ export interface OpenContacts extends Contacts {
   /** Returns addresses by contact id, which the wallet uses to authenticate sender memos. */
   readonly addresses: (reader: CodeReader) => Promise<ReadonlyMap<string, PublicAddress>>;
   /** Reloads changes made by other tabs. */
-  readonly refresh: () => Promise<void>;
+  readonly refresh: (changedKind?: string) => Promise<void>;
 }
 
 type CodeReader = Pick<PageWallet, "readCode" | "encodePrintable">;
@@ -73,7 +73,7 @@ export async function openContacts(vault: VaultData, reader: () => CodeReader): 
       }
       return addresses;
     },
-    refresh: () => record.refresh(),
+    refresh: (changedKind) => record.refresh(changedKind),
   };
 }
 

@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { withDisclosure } from "./disclosures.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { openDisclosures, withDisclosure } from "./disclosures.ts";
 import type { Disclosure } from "./session.ts";
 
 const noted = (action: Disclosure["action"], hour: number, who = "fog.example"): Disclosure => ({
@@ -24,4 +24,42 @@ test("logs syncs once per day and server, and payments individually", () => {
     "pay fog.example 1",
     "sync fog.example 2",
   ]);
+});
+
+async function openLog() {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let stored: unknown;
+  const update = vi.fn(async (_: string, change: (current: unknown) => unknown) => {
+    stored = change(stored);
+    return stored;
+  });
+  const isBusy = vi.fn(async () => false);
+  const open = () => openDisclosures({ read: async () => stored, update }, isBusy);
+  return { log: await open(), update, isBusy, readStored: async () => (await open()).all.value };
+}
+
+test("shows every sync immediately, but stores the count only every 15 minutes", async () => {
+  const { log, update, readStored } = await openLog();
+  for (let times = 1; times <= 20; times++) {
+    log.note("sync", "fog.example");
+    expect(log.all.value).toMatchObject([{ times }]);
+    await vi.advanceTimersByTimeAsync(60_000);
+  }
+  expect(update).toHaveBeenCalledTimes(2);
+  log.note("pay", "recipient");
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(await readStored()).toMatchObject([{ action: "pay" }, { times: 20 }]);
+});
+
+test("postpones a write during a payment, and retries one that fails", async () => {
+  const { log, update, isBusy, readStored } = await openLog();
+  isBusy.mockResolvedValue(true);
+  log.note("sync", "fog.example");
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(update).not.toHaveBeenCalled();
+  isBusy.mockResolvedValue(false);
+  update.mockRejectedValueOnce(new Error("the storage is full"));
+  await vi.runAllTimersAsync();
+  expect([log.all.value, await readStored()]).toMatchObject([[{ times: 1 }], [{ times: 1 }]]);
 });

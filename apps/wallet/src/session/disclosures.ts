@@ -1,7 +1,8 @@
 import { list, mapped, refuseValue, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
-import type { Vault } from "../vault/vault.ts";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { batch, computed, signal } from "@preact/signals";
 import type { Disclosure, Disclosures } from "./session.ts";
-import { moment, VaultRecord } from "./vault-record.ts";
+import { moment, type VaultData, VaultRecord } from "./vault-record.ts";
 
 const ACTIONS: readonly Disclosure["action"][] = [
   "sync",
@@ -20,6 +21,11 @@ const ACTIONS: readonly Disclosure["action"][] = [
 const MAX_ENTRIES = 500;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
+
+/** The delay before a new entry is stored, so that entries that arrive together share one write. */
+const ENTRY_DELAY_MS = 1_000;
+/** The delay before a higher count is stored. Every sync raises one, and an idle wallet should rarely write. */
+const COUNT_DELAY_MS = 15 * 60_000;
 
 const disclosuresShape: Shape<readonly Disclosure[]> = list(
   struct<Disclosure>({
@@ -44,41 +50,78 @@ const disclosuresShape: Shape<readonly Disclosure[]> = list(
 export interface OpenDisclosures extends Disclosures {
   /** Persists the entries recorded since the last call. */
   readonly store: () => Promise<void>;
+  /** Starts `store` as soon as no payment needs the vault. */
+  readonly storeWhenIdle: () => void;
+  /** Stops writing in the background. */
+  readonly close: () => void;
   /** Reloads changes made by other tabs. */
-  readonly refresh: () => Promise<void>;
+  readonly refresh: (changedKind?: string) => Promise<void>;
 }
 
-/** Opens the disclosure log. `now` returns the time in Unix milliseconds. */
-export async function openDisclosures(vault: Vault, now: () => number = Date.now): Promise<OpenDisclosures> {
+/** Opens the disclosure log. It shows entries immediately, and postpones background writes while `isBusy` returns true. */
+export async function openDisclosures(
+  vault: VaultData,
+  isBusy: () => Promise<boolean>,
+): Promise<OpenDisclosures> {
   const record = await VaultRecord.open(vault, "disclosures", disclosuresShape, []);
-  let unsaved: readonly Disclosure[] = [];
-  let isScheduled = false;
-  const store = async (): Promise<void> => {
-    isScheduled = false;
-    if (unsaved.length === 0) return;
-    const added = unsaved;
-    unsaved = [];
-    try {
-      await record.change((current) => added.reduceRight(withDisclosure, current));
-    } catch (error) {
-      unsaved = [...unsaved, ...added];
-      throw error;
-    }
+  const unsaved = signal<readonly Disclosure[]>([]);
+  /** The log as the current write will leave it. */
+  const saving = signal<readonly Disclosure[] | undefined>(undefined);
+  const all = computed(() => unsaved.value.reduceRight(withDisclosure, saving.value ?? record.value.value));
+  const writes = new TaskQueue();
+  let scheduled: { readonly timer: ReturnType<typeof setTimeout>; readonly delay: number } | undefined;
+  let isClosed = false;
+
+  const store = () =>
+    writes.run(async () => {
+      const added = unsaved.value;
+      if (added.length === 0) return;
+      batch(() => {
+        saving.value = all.value;
+        unsaved.value = [];
+      });
+      try {
+        await record.change((current) => added.reduceRight(withDisclosure, current));
+      } catch (error) {
+        unsaved.value = unsaved.value.reduceRight(withDisclosure, added);
+        throw error;
+      } finally {
+        saving.value = undefined;
+      }
+    });
+  const storeWhenIdle = () => {
+    clearTimeout(scheduled?.timer);
+    scheduled = undefined;
+    isBusy()
+      .then((mustWait) => (mustWait ? schedule(ENTRY_DELAY_MS) : store()))
+      // The entries stay in memory, and the next write includes them.
+      .catch(() => schedule(COUNT_DELAY_MS));
+  };
+  const schedule = (delay: number): void => {
+    if (isClosed || (scheduled !== undefined && scheduled.delay <= delay)) return;
+    clearTimeout(scheduled?.timer);
+    scheduled = { timer: setTimeout(storeWhenIdle, delay), delay };
   };
   return {
-    all: record.value,
+    all,
     note: (action, who) => {
-      unsaved = withDisclosure(unsaved, { at: new Date(now()), action, who, times: 1 });
-      // Batch entries that arrive close together into one write. If it fails, the next write includes them.
-      if (!isScheduled) setTimeout(() => void store().catch(() => {}), 1000);
-      isScheduled = true;
+      const entry = { at: new Date(), action, who, times: 1 };
+      const isNew = withDisclosure(all.peek(), entry)[0] === entry;
+      unsaved.value = withDisclosure(unsaved.peek(), entry);
+      schedule(isNew ? ENTRY_DELAY_MS : COUNT_DELAY_MS);
     },
-    clear: () => {
-      unsaved = [];
-      return record.change(() => []);
-    },
+    clear: () =>
+      writes.run(() => {
+        unsaved.value = [];
+        return record.change(() => []);
+      }),
     store,
-    refresh: () => record.refresh(),
+    storeWhenIdle,
+    close: () => {
+      isClosed = true;
+      clearTimeout(scheduled?.timer);
+    },
+    refresh: (changedKind) => record.refresh(changedKind),
   };
 }
 

@@ -8,7 +8,7 @@ export const notesShape = record(text);
 
 export interface OpenNotes extends Notes {
   /** Reloads changes made by other tabs. */
-  readonly refresh: () => Promise<void>;
+  readonly refresh: (changedKind?: string) => Promise<void>;
 }
 
 /** Returns the note key that stores the user's name for an address known only by its short hash, in hex. */
@@ -32,6 +32,6 @@ export async function openNotes(vault: Vault): Promise<OpenNotes> {
         else notes.set(id, note.trim());
         return notes;
       }),
-    refresh: () => stored.refresh(),
+    refresh: (changedKind) => stored.refresh(changedKind),
   };
 }

@@ -192,3 +192,13 @@ test("scans a view-only account from its scan start, and again from an earlier o
   await session.refreshAccounts();
   expect(await readFound()).toBe(3n * MOB);
 });
+
+test("reloads only the record that another tab has changed", async () => {
+  const browser = new TestBrowser(ledger);
+  const { session } = await browser.openTab();
+  const other = await browser.openTab();
+  using reads = vi.spyOn(session.vault, "read");
+  await other.session.notes.set("1", "rent");
+  await vi.waitFor(() => expect(session.notes.all.value.get("1")).toBe("rent"), { timeout: 60_000 });
+  expect(reads).not.toHaveBeenCalledWith("settings");
+});

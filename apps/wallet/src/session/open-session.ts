@@ -4,6 +4,7 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import { ledgerDevice } from "../ledger-device/this-browser.ts";
+import { isAnySpendRunning } from "../payments/spend-intents.ts";
 import type { DeviceGate } from "../vault/device-gate.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { AccountTracker } from "./account-tracker.ts";
@@ -21,6 +22,8 @@ import { openSettings } from "./settings.ts";
 const REFRESH_RETRY_MS = 2_000;
 /** The delay before reopening an unselected account that failed to open, in milliseconds. */
 const REOPEN_MS = 30_000;
+/** The delay before rereading user data that could not be read, in milliseconds. */
+const REREAD_MS = 10_000;
 
 export interface OpenSessionOptions {
   /** An unlocked vault with at least one account. */
@@ -62,7 +65,7 @@ export async function openSession({
     openContacts(vault, reader),
     openNotes(vault),
     openSettings(vault),
-    openDisclosures(vault),
+    openDisclosures(vault, isAnySpendRunning),
     listAccounts(),
   ]);
   const accounts = signal(accountList);
@@ -182,26 +185,34 @@ export async function openSession({
   });
   const stopLeaving = device.onLeave(() => {
     for (const tracker of openAccounts.trackers) void tracker.store();
+    disclosures.storeWhenIdle();
   });
+  let rereading: ReturnType<typeof setTimeout> | undefined;
+  /** Reloads the user data of one kind, or all of it. It retries, so that another tab's settings always take effect. */
+  const refreshData = (kind?: string): void => {
+    const records = [people, notes, settings, disclosures, ...openAccounts.trackers];
+    Promise.all(records.map((record) => record.refresh(kind))).catch(() => {
+      clearTimeout(rereading);
+      if (!isEnded) rereading = setTimeout(() => refreshData(), REREAD_MS);
+    });
+  };
   const end = async (): Promise<void> => {
     isEnded = true;
     clearTimeout(retry);
     clearTimeout(reopening);
+    clearTimeout(rereading);
     stopWatching();
     stopReturning();
     stopLeaving();
     rate.close();
+    disclosures.close();
     onLock();
     await openAccounts.close();
   };
   const stopWatching = vault.watch((change) => {
     if (change.type === "locked") void end();
     else if (change.type === "accounts") refreshInBackground();
-    // This fails if the vault has been locked in the meantime, in which case the data is no longer displayed.
-    else
-      Promise.all(
-        [people, notes, settings, disclosures, ...openAccounts.trackers].map((data) => data.refresh()),
-      ).catch(() => {});
+    else refreshData(change.type === "data" ? change.kind : undefined);
   });
 
   scheduleWatching();

@@ -34,7 +34,7 @@ const settingsShape: Shape<SettingValues> = struct<SettingValues>({
 
 export interface OpenSettings extends Settings {
   /** Reloads changes made by other tabs. */
-  readonly refresh: () => Promise<void>;
+  readonly refresh: (changedKind?: string) => Promise<void>;
 }
 
 export async function openSettings(vault: Vault): Promise<OpenSettings> {
@@ -42,6 +42,6 @@ export async function openSettings(vault: Vault): Promise<OpenSettings> {
   return {
     values: record.value,
     change: (change) => record.change((current) => ({ ...current, ...change })),
-    refresh: () => record.refresh(),
+    refresh: (changedKind) => record.refresh(changedKind),
   };
 }

@@ -48,8 +48,9 @@ export class VaultRecord<T> {
     return this.#value;
   }
 
-  /** Reloads changes made by other tabs. */
-  async refresh(): Promise<void> {
+  /** Reloads changes made by other tabs. Reads nothing if `changedKind` names another record. */
+  async refresh(changedKind = this.#kind): Promise<void> {
+    if (changedKind !== this.#kind) return;
     this.#value.value = this.#parse(await this.#vault.read(this.#kind));
   }
 

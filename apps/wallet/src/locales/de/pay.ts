@@ -56,6 +56,9 @@ export const pay: Pick<
     allowServer: "Erlauben und neu laden",
     request: "Zahlungsanfrage",
     requestFor: (amount) => `Zahlungsanfrage über ${amount}`,
+    amountChanged: "Das ist nicht der angefragte Betrag",
+    amountChangedAdvice: (requested, amount) =>
+      `Die Anfrage lautet auf ${requested}, aber du sendest ${amount}.`,
     requestNote: (note) => `Notiz zur Anfrage: „${note}“`,
     alreadyPaid: "Du hast diese Anfrage bereits bezahlt",
     alreadyPaidAdvice: (amount, day) =>
@@ -95,6 +98,7 @@ export const pay: Pick<
     remaining: "Restguthaben",
     holdToSend: (amount) => `Halten, um ${amount} zu senden`,
     holdToBurn: (amount) => `Halten, um ${amount} zu verbrennen`,
+    sending: "Wird gesendet…",
     cannotPrepare: "Zahlung konnte nicht vorbereitet werden",
     actionFailed: "Etwas ist schiefgelaufen",
     tryAgain: "Erneut versuchen",
@@ -380,6 +384,7 @@ export const pay: Pick<
       "Angebote laufen nach einer bestimmten Anzahl von Blöcken ab. Wie lange das dauert, hängt von der Aktivität im Netzwerk ab.",
     review: "Prüfen",
     reviewOffer: "Angebot prüfen",
+    creatingOffer: "Angebot wird erstellt…",
     holdToOffer: (amount) => `Halten, um ${amount} anzubieten`,
     reserved: "Der Betrag bleibt reserviert, bis das Angebot angenommen oder storniert wird oder abläuft.",
 

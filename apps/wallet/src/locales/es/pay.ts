@@ -57,6 +57,9 @@ export const pay: Pick<
     allowServer: "Permitir y volver a cargar",
     request: "Solicitud de pago",
     requestFor: (amount) => `Solicitud de pago de ${amount}`,
+    amountChanged: "Este no es el importe solicitado",
+    amountChangedAdvice: (requested, amount) =>
+      `La solicitud es de ${requested}, pero vas a enviar ${amount}.`,
     requestNote: (note) => `Su nota: “${note}”`,
     alreadyPaid: "Ya pagaste esta solicitud",
     alreadyPaidAdvice: (amount, day) =>
@@ -95,6 +98,7 @@ export const pay: Pick<
     remaining: "Saldo restante",
     holdToSend: (amount) => `Mantén para enviar ${amount}`,
     holdToBurn: (amount) => `Mantén para quemar ${amount}`,
+    sending: "Enviando…",
     cannotPrepare: "No se pudo preparar este pago",
     actionFailed: "Algo salió mal",
     tryAgain: "Reintentar",
@@ -376,6 +380,7 @@ export const pay: Pick<
       "Las ofertas vencen tras cierto número de bloques, así que el plazo depende de la actividad de la red.",
     review: "Revisar",
     reviewOffer: "Revisar oferta",
+    creatingOffer: "Creando oferta…",
     holdToOffer: (amount) => `Mantén para ofrecer ${amount}`,
     reserved: "Tus fondos quedan reservados hasta que la oferta se acepte, se cancele o venza.",
 

@@ -57,6 +57,9 @@ export const pay: Pick<
     allowServer: "Autoriser et actualiser",
     request: "Demande de paiement",
     requestFor: (amount) => `Demande de paiement de ${amount}`,
+    amountChanged: "Ce n’est pas le montant demandé",
+    amountChangedAdvice: (requested, amount) =>
+      `La demande est de ${requested}, mais vous envoyez ${amount}.`,
     requestNote: (note) => `Note du destinataire : « ${note} »`,
     alreadyPaid: "Vous avez déjà payé cette demande",
     alreadyPaidAdvice: (amount, day) =>
@@ -99,6 +102,7 @@ export const pay: Pick<
     remaining: "Solde restant",
     holdToSend: (amount) => `Maintenir pour envoyer ${amount}`,
     holdToBurn: (amount) => `Maintenir pour détruire ${amount}`,
+    sending: "Envoi en cours…",
     cannotPrepare: "Impossible de préparer ce paiement",
     actionFailed: "Une erreur s’est produite",
     tryAgain: "Réessayer",
@@ -382,6 +386,7 @@ export const pay: Pick<
       "Les offres expirent après un certain nombre de blocs. Le délai dépend donc de l’activité du réseau.",
     review: "Continuer",
     reviewOffer: "Récapitulatif de l’offre",
+    creatingOffer: "Création de l’offre…",
     holdToOffer: (amount) => `Maintenir pour proposer ${amount}`,
     reserved: "Vos fonds sont réservés jusqu’à l’acceptation, l’annulation ou l’expiration de l’offre.",
 

@@ -52,6 +52,9 @@ export const pay: Pick<
     allowServer: "Permitir e recarregar",
     request: "Cobrança",
     requestFor: (amount) => `Cobrança de ${amount}`,
+    amountChanged: "Este não é o valor cobrado",
+    amountChangedAdvice: (requested, amount) =>
+      `A cobrança é de ${requested}, mas você vai enviar ${amount}.`,
     requestNote: (note) => `Descrição de quem cobrou: “${note}”`,
     alreadyPaid: "Você já pagou esta cobrança",
     alreadyPaidAdvice: (amount, day) =>
@@ -88,6 +91,7 @@ export const pay: Pick<
     remaining: "Saldo restante",
     holdToSend: (amount) => `Segure para enviar ${amount}`,
     holdToBurn: (amount) => `Segure para queimar ${amount}`,
+    sending: "Enviando…",
     cannotPrepare: "Não foi possível preparar o pagamento",
     actionFailed: "Algo deu errado",
     tryAgain: "Tentar de novo",
@@ -354,6 +358,7 @@ export const pay: Pick<
       "As ofertas expiram após um certo número de blocos, então o prazo depende do movimento da rede.",
     review: "Revisar",
     reviewOffer: "Revisar oferta",
+    creatingOffer: "Criando oferta…",
     holdToOffer: (amount) => `Segure para oferecer ${amount}`,
     reserved: "Seu dinheiro fica reservado até a oferta ser aceita, ser cancelada ou expirar.",
     offer: "Oferta de troca",

@@ -24,6 +24,7 @@ export interface AmountFieldProps {
   readonly conversion?: ComponentChildren;
   /** Whether this is the page's main field, which receives the initial focus. */
   readonly isFirst?: boolean | undefined;
+  readonly isReadOnly?: boolean | undefined;
 }
 
 /** Renders a large amount input with its token. Parse errors appear as the user types. */
@@ -55,6 +56,7 @@ export function AmountField(props: AmountFieldProps) {
           autocomplete="off"
           placeholder="0"
           value={typed}
+          readOnly={props.isReadOnly}
           data-long={typed.length > 17 ? "very" : typed.length > 9 || undefined}
           aria-invalid={error !== undefined || undefined}
           aria-describedby={`${id}-below`}
@@ -62,7 +64,7 @@ export function AmountField(props: AmountFieldProps) {
           onBlur={() => setFocused(false)}
           onInput={({ currentTarget }) => onInput(currentTarget.value)}
         />
-        {tokens.length > 1 ? (
+        {tokens.length > 1 && !props.isReadOnly ? (
           <select
             class="amount-unit"
             aria-label={messages.token}

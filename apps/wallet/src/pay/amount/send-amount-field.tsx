@@ -20,6 +20,8 @@ export interface SendAmountFieldProps {
   readonly onToken: (id: bigint) => void;
   readonly max: bigint;
   readonly error: string | undefined;
+  /** Whether the user is changing a requested amount. The field then takes the focus, and has no Max button. */
+  readonly isRequested?: boolean;
 }
 
 /** The state of the field while it shows a fiat amount. */
@@ -39,6 +41,7 @@ export function SendAmountField({
   onToken,
   max,
   error,
+  isRequested,
 }: SendAmountFieldProps) {
   const session = useSession();
   const [fiat, setFiat] = useState<FiatInput>();
@@ -89,12 +92,14 @@ export function SendAmountField({
       <AmountField
         {...field}
         onToken={onToken}
-        isFirst={typed === ""}
+        isFirst={isRequested || typed === ""}
         hint={<Available tokenId={token.id} />}
         action={
-          <Button kind="quiet" disabled={max === 0n} onClick={enterMax}>
-            <span class="amount-max">{messages.max}</span>
-          </Button>
+          !isRequested && (
+            <Button kind="quiet" disabled={max === 0n} onClick={enterMax}>
+              <span class="amount-action">{messages.max}</span>
+            </Button>
+          )
         }
         conversion={
           fiat !== undefined ? (

@@ -56,13 +56,21 @@ export function ReviewFacts({ review: { state }, pays, receives, facts = [], fai
 export interface ConfirmButtonProps {
   readonly review: ShownReview;
   readonly label: string;
+  /** The text after the hold, for an action that sends nothing. */
+  readonly busyLabel?: string;
   /** Whether a click is enough, because the funds stay in the account or another device must approve the spend. */
   readonly isClick?: boolean | undefined;
   readonly kind?: "main" | "danger";
 }
 
 /** Renders the button that confirms a review, behind the password threshold. After a failure, it repeats the review. */
-export function ConfirmButton({ review, label, isClick, kind = "main" }: ConfirmButtonProps) {
+export function ConfirmButton({
+  review,
+  label,
+  busyLabel = messages.sending,
+  isClick,
+  kind = "main",
+}: ConfirmButtonProps) {
   const { state, outflow } = review;
   const token = tokenOf(useSession().network, outflow?.tokenId ?? 0n);
   const gate = usePasswordGate(outflow?.value ?? 0n, token, review.confirm);
@@ -83,7 +91,7 @@ export function ConfirmButton({ review, label, isClick, kind = "main" }: Confirm
         </Button>
       ) : (
         <HoldButton {...shared} onConfirm={confirm}>
-          {label}
+          {shared.busy ? busyLabel : label}
         </HoldButton>
       )}
       {gate.prompt}

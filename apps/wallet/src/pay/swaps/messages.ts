@@ -40,6 +40,7 @@ export const messages = defineMessages("pay/swaps", {
   expiryHint: "Offers expire after a number of blocks, so the time depends on network activity.",
   review: "Review",
   reviewOffer: "Review offer",
+  creatingOffer: "Creating offer…",
   holdToOffer: (amount: string) => `Hold to offer ${amount}`,
   reserved: "Your funds are reserved until the offer is accepted, is canceled or expires.",
 

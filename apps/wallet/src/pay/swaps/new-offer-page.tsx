@@ -186,6 +186,7 @@ export function NewOfferPage() {
             },
           ]}
           label={messages.holdToOffer(amountText(given, giveToken))}
+          busyLabel={messages.creatingOffer}
           onSent={() => go("/pay/swap", { replace: true })}
           onClose={() => setReviewing(false)}
         >

@@ -19,3 +19,19 @@ test("reconnects and reads from the copy if clearing the storage leaves a reques
   expect(onRead).toHaveBeenCalledWith(Uint8Array.of(1));
   expect(close).toHaveBeenCalledOnce();
 });
+
+test("writes without waiting for a slow storage check", async () => {
+  const store = memoryStore();
+  await store.update(KEYRING, () => Uint8Array.of(1));
+  const mirrored = new MirroredStore(store);
+  await mirrored.mirror();
+  const slow = Promise.withResolvers<Uint8Array>();
+  const get = vi.spyOn(store, "get").mockReturnValueOnce(slow.promise);
+  const onChecked = vi.fn();
+  const check = mirrored.isCleared().finally(onChecked);
+  await vi.waitUntil(() => get.mock.calls.length > 0, { timeout: 60_000 });
+  await mirrored.update("note", () => Uint8Array.of(2));
+  expect(onChecked).not.toHaveBeenCalled();
+  slow.resolve(Uint8Array.of(1));
+  expect(await check).toBe(false);
+});

@@ -96,8 +96,12 @@ export class MirroredStore implements Store {
     });
   }
 
-  /** Checks the browser's store, and returns whether the vault exists only in memory. */
-  isCleared(): Promise<boolean> {
+  /** Waits for earlier requests, checks the browser's store, and returns whether the vault exists only in memory. */
+  async isCleared(): Promise<boolean> {
+    const copy = await this.#queue.run(async () => (this.#isCleared ? undefined : this.#copy));
+    // This check runs every few seconds, so it reads outside the queue, where it cannot delay a payment.
+    if (copy === undefined || isSameVault(identityOf(copy), await this.#readIdentity()))
+      return this.#isCleared;
     return this.#queue.run(async () => (await this.#copyIfCleared()) !== undefined);
   }
 
@@ -146,11 +150,15 @@ export class MirroredStore implements Store {
     });
   }
 
+  #readIdentity(): Promise<VaultIdentity> {
+    // Clearing the storage fails the request that is in progress, so retry once.
+    return readIdentity(this.#store).catch(() => readIdentity(this.#store));
+  }
+
   async #copyIfCleared(): Promise<Map<string, Uint8Array> | undefined> {
     if (this.#copy === undefined) return undefined;
     if (!this.#isCleared) {
-      // Clearing the storage fails the request that is in progress, so retry once.
-      const stored = await readIdentity(this.#store).catch(() => readIdentity(this.#store));
+      const stored = await this.#readIdentity();
       this.#isCleared = !isSameVault(identityOf(this.#copy), stored);
       if (this.#isCleared) this.#report();
     }

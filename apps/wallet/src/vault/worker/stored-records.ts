@@ -62,7 +62,9 @@ export function identityOf(records: StoredRecords): VaultIdentity {
 
 /** Returns the identity of the vault in `store`, which is empty if there is none. */
 export async function readIdentity(store: Store): Promise<VaultIdentity> {
-  return identity(await store.get(KEYRING), await store.get(GENERATION), await store.names(""));
+  const keyring = await store.get(KEYRING);
+  const generation = await store.get(GENERATION);
+  return identity(keyring, generation, generation === undefined ? await store.names("") : []);
 }
 
 function identity(
