@@ -48,6 +48,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
   "apps/cli/src/commands/attest/attest-tool.ts": 1,
   "apps/cli/src/commands/fog-report-server/command.ts": 1,
+  "apps/cli/src/commands/payout/run-payments.ts": 1,
   "apps/cli/src/server/client-token.ts": 1,
   "apps/cli/src/server/simulation-options.ts": 2,
   "packages/base/runtime/src/retry-after.ts": 1,

@@ -29,6 +29,11 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
         "decimal separator of the amounts (default: accept both, and reject ambiguous amounts such as 1,250)",
       ).choices(["point", "comma"]),
     )
+    .option("--address-column <heading>", "heading of the column with the addresses (default: address)")
+    .option("--amount-column <heading>", "heading of the column with the amounts (default: amount)")
+    .option("--id-column <heading>", "heading of the column with the rows' ids (default: id)")
+    .option("--token-column <heading>", "heading of the column with the tokens (default: token)")
+    .option("--name-column <heading>", "heading of the column with the recipients' names (default: name)")
     .option("--dry-run", "check the file and show the totals without sending anything")
     .option(
       "--output <file>",
@@ -42,6 +47,7 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
       examples(
         "mobilecoin payout wages.csv --from devnet-0 --run wages-2027-03 --dry-run",
         "mobilecoin payout wages.csv --network testnet --from alice --run wages-2027-03",
+        'mobilecoin payout wages.csv --from devnet-0 --run wages-2027-03 --amount-column "Net pay"',
       ),
     )
     .action(async (file: string, options: PayoutOptions) =>

@@ -12,10 +12,19 @@ const FORMATS = {
 /** The ISO 4217 codes, such as USD. */
 const CURRENCIES: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
 
-/** Returns whether a word is the symbol of a token, the code of a national currency, or neither. */
+/** Currency signs, and the names and codes of common currencies in any letter case. */
+const CURRENCY_NAMES =
+  /^(?:\p{L}{0,3}\p{Sc}|euros?|dollars?|d[oó]lar(?:es)?|pounds|sterling|pfund|libras|livres|francs|franken|francos|pesos|reais|rupees|yen|yuan|naira|shillings|kron[eo][rn]|z[lł]otys?|ro?ubles|cents|bitcoins?|btc|usd[ct]?|eur|gbp|chf|jpy|cny|cad|aud|brl|mxn|inr)$/iu;
+
+/** Returns the words and signs in a text that name a token or a currency. */
+export function findUnits(text: string): readonly string[] {
+  return [...new Set(text.normalize("NFC").match(/\p{L}+|\p{Sc}/gu))].filter(classifyWord);
+}
+
+/** Returns whether a word names a token, another currency, or neither. */
 export function classifyWord(word: string): "token" | "currency" | undefined {
   if (/^(?:mob|eusd)$/i.test(word)) return "token";
-  return CURRENCIES.has(word) ? "currency" : undefined;
+  return CURRENCIES.has(word) || CURRENCY_NAMES.test(word) ? "currency" : undefined;
 }
 
 /** Returns the id of a token that is specified by its symbol or id. @throws RowError if the token is unknown. */

@@ -9,7 +9,7 @@ const [ann, ben] = [createAddress(), createAddress()];
 const CLEAN = `id,name,address,amount\n7,Renée,${ann},1250.5\nb-2,Ben,${ben},0.125\n`;
 
 const read = (content: string | Uint8Array, options?: ListOptions) =>
-  parseList(Buffer.from(content), options);
+  parseList(Buffer.from(content), options).rows;
 const readPayments = (content: string | Uint8Array) =>
   new Map(read(content).map(({ identity, to, amount }) => [identity, { to, amount }]));
 const readOne = (amount: string, options?: ListOptions) =>
@@ -103,3 +103,49 @@ test("an explicit token takes precedence over a currency in ignored text", () =>
 test("a number in a unit column does not select a token", () => {
   expect(read(`address;amount;unit\n${ann};5;1`)[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
 });
+
+test("accepts a number after the amount only with a decimal point, and only under a heading", () => {
+  const list = `Address,Amount,Hours\n${ann},2400,160`;
+  const point = { decimalSeparator: "point" } as const;
+  expect(() => read(list)).toThrow('if it is "2400", pass --decimal-separator point');
+  expect(read(list, point)[0]?.amount.value).toBe(2400n * MOB);
+  expect(() => read(list, { decimalSeparator: "comma" })).toThrow("ambiguous");
+  for (const shifted of [`${list},`, `${list},8`, list.replace("Hours", "")])
+    expect(() => read(shifted, point)).toThrow(/ambiguous[^;]*; write it/);
+});
+
+describe("named columns", () => {
+  const list = CLEAN.replace("id,name,address,amount", "Wages, March\nEmployee ID,Wer,Recipient,Betrag");
+  const named = { addressColumn: "recipient", amountColumn: "Betrag" };
+
+  test("are suggested, but never guessed", () => {
+    const advice = expect.stringContaining('--address-column "Recipient" --amount-column "Betrag"');
+    expect(() => read(list)).toThrow(expect.objectContaining({ advice }));
+    const { rows, idOption } = parseList(Buffer.from(list), named);
+    expect([rows[0]?.id, idOption]).toEqual([undefined, '--id-column "Employee ID"']);
+    expect(() => read(list.replace(ben, ann), named)).toThrow('--id-column "Employee ID"');
+  });
+
+  test("replace the standard headings", () => {
+    const options = { ...named, idColumn: "Employee ID", nameColumn: "Address" };
+    expect(read(list.replace("Wer", "Address"), options)).toEqual(read(`\n${CLEAN}`));
+  });
+
+  test("must exist and differ", () => {
+    expect(() => read(list, { ...named, idColumn: "Staff" })).toThrow('column "Staff"; found "Employee ID"');
+    expect(() => read(list, { ...named, idColumn: "Betrag" })).toThrow("both the id and the amount");
+  });
+
+  test("keep the unit in the amount's heading", () => {
+    const readUnder = (amountColumn: string) => read(`address;${amountColumn}\n${ann};5`, { amountColumn });
+    expect(readUnder("Betrag (eUSD)")[0]?.amount.tokenId).toBe(1n);
+    expect(() => readUnder("Betrag in €")).toThrow("would be paid in MOB");
+  });
+});
+
+test.each(["All amounts in euros", "Beträge in Euro", "en dólares", "US$", "in usd", "£", "\x80"])(
+  "does not pay MOB under the Windows-1252 title %j",
+  (title) => {
+    expect(() => read(Buffer.from(`${title}\n${CLEAN}`, "latin1"))).toThrow("would be paid in MOB");
+  },
+);

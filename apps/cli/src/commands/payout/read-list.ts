@@ -6,7 +6,8 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Amount, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
 import { classifyWord, type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
-import { type Column, readTable, type Table } from "./read-table.ts";
+import { type Column, type ColumnOptions, suggestIdOption } from "./read-header.ts";
+import { readTable, type Table } from "./read-table.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
 
 const MAX_BYTES = 8 * 2 ** 20;
@@ -14,7 +15,7 @@ const MAX_BYTES = 8 * 2 ** 20;
 const MAX_ADDRESS_LENGTH = 4_000;
 const MAX_AMOUNT_LENGTH = 64;
 
-export interface ListOptions {
+export interface ListOptions extends ColumnOptions {
   readonly token?: bigint;
   readonly decimalSeparator?: DecimalSeparator;
 }
@@ -30,8 +31,14 @@ export interface PayoutRow {
   readonly identity: string;
 }
 
+export interface PayoutList {
+  readonly rows: readonly PayoutRow[];
+  /** The option that would select a column of ids, if the list has no ids but appears to have such a column. */
+  readonly idOption: string | undefined;
+}
+
 /** Reads a list from a file. Throws the same errors as `parseList`, or a CliError if the file is too large or unreadable. */
-export async function readList(path: string, options: ListOptions): Promise<readonly PayoutRow[]> {
+export async function readList(path: string, options: ListOptions): Promise<PayoutList> {
   const bytes = await buffer(createReadStream(path, { end: MAX_BYTES })).catch((cause: unknown) => {
     throw new CliError(`cannot read ${path}`, { cause, advice: "pass the path of a CSV file" });
   });
@@ -44,8 +51,9 @@ export async function readList(path: string, options: ListOptions): Promise<read
 }
 
 /** Returns the rows of a list. @throws CliError that names the invalid rows. */
-export function parseList(bytes: Uint8Array, options: ListOptions = {}): readonly PayoutRow[] {
-  const table = readTable(bytes);
+export function parseList(bytes: Uint8Array, options: ListOptions = {}): PayoutList {
+  const table = readTable(bytes, options);
+  const idOption = suggestIdOption(table);
   if (table.rows.length === 0) {
     throw new CliError("the file has no rows below its header", { advice: "add one row for each payment" });
   }
@@ -55,7 +63,7 @@ export function parseList(bytes: Uint8Array, options: ListOptions = {}): readonl
     try {
       const row = readRow(table, number, cells, options);
       const first = rows.get(row.identity);
-      if (first !== undefined) throw new RowError(describeRepeat(row, first));
+      if (first !== undefined) throw new RowError(describeRepeat(row, first, idOption));
       rows.set(row.identity, row);
     } catch (error) {
       if (!(error instanceof RowError || error instanceof SdkError)) throw error;
@@ -63,12 +71,12 @@ export function parseList(bytes: Uint8Array, options: ListOptions = {}): readonl
     }
   }
   rejectProblems(problems, "correct the file and repeat the command; this command sent nothing");
-  return [...rows.values()];
+  return { rows: [...rows.values()], idOption };
 }
 
-function describeRepeat({ id }: PayoutRow, first: PayoutRow): string {
+function describeRepeat({ id }: PayoutRow, first: PayoutRow, idOption: string | undefined): string {
   return id === undefined
-    ? `row ${first.number} has the same address and token; combine the rows, or add an id column`
+    ? `row ${first.number} has the same address and token; combine the rows, or add ${idOption ?? "an id column"}`
     : `the id ${quoteCell(id)} is already used in row ${first.number}; give each row its own id`;
 }
 
@@ -77,13 +85,14 @@ function readRow(table: Table, number: number, cells: readonly string[], options
     const index = table.columns[column];
     return index === undefined ? undefined : (cells[index] ?? "");
   };
-  requireAlignedCells(table, cells);
+  requireAlignedCells(table, cells, options);
   const to = readAddress(cell("address") ?? "");
   const amountCell = cell("amount") ?? "";
   if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
   const { number: digits, unit } = splitUnit(amountCell);
   const tokenId =
-    readRowToken([cell("token"), unit, table.unit]) ?? chooseDefaultToken(table, cells, options);
+    readRowToken([cell("token"), unit, ...(table.units.token ?? [])]) ??
+    chooseDefaultToken(table, cells, options);
   const amount = readAmount(digits, tokenId, options.decimalSeparator);
   const id = cell("id");
   const identity =
@@ -94,16 +103,24 @@ function readRow(table: Table, number: number, cells: readonly string[], options
 }
 
 /** Rejects a row whose cells may have shifted, as they do if an amount such as 1,250.50 has no quotation marks. */
-function requireAlignedCells({ separator, width, columns }: Table, cells: readonly string[]): void {
+function requireAlignedCells(
+  { separator, headings, columns }: Table,
+  cells: readonly string[],
+  { decimalSeparator }: ListOptions,
+): void {
+  const width = headings.length;
   const { amount = 0, id, token } = columns;
   const [whole = "", rest = ""] = cells.slice(amount);
-  const isNumberExpected = cells.length === width && (id === amount + 1 || token === amount + 1);
+  const fitsHeader = cells.length === width && headings[amount + 1] !== "";
+  const isNumberExpected =
+    fitsHeader && (decimalSeparator === "point" || id === amount + 1 || token === amount + 1);
   const mayBeSplit =
     /^(?:\p{L}+ ?)?\d[\d. '’]*$/u.test(whole) && /^\d+(?:\.\d+)?(?: ?(?:mob|eusd))?$/i.test(rest);
   const hasDecimals = /\.(?:\d{1,2}|\d{4,})$/.test(whole);
   if (separator === "," && mayBeSplit && !hasDecimals && !isNumberExpected) {
     throw new RowError(
       `the amount is ambiguous: it is either ${quoteCell(whole)} or ${quoteCell(`${whole},${rest}`)}; ` +
+        (fitsHeader ? `if it is ${quoteCell(whole)}, pass --decimal-separator point; otherwise, ` : "") +
         "write it without commas and with its token, such as 1250.50 MOB",
     );
   }
@@ -151,13 +168,14 @@ function chooseDefaultToken(table: Table, cells: readonly string[], { token }: L
   const used = Object.values(table.columns);
   const ignored = [
     ...table.titleUnits.map((text) => ({ place: "the title", text })),
+    ...(table.units.currency ?? []).map((text) => ({ place: "the heading of the amounts", text })),
     ...cells.flatMap((text, index) => (used.includes(index) ? [] : [{ place: `column ${index + 1}`, text }])),
   ];
   for (const { place, text } of ignored) {
     const kind = classifyWord(text);
     if (kind === "token" && readToken(text) !== tokenId) {
       throw new RowError(
-        `${place} contains ${quoteCell(text)}, which is not the default token; add a "token" column, or write the token after the amount`,
+        `${place} contains ${quoteCell(text)}, which is not the default token; add a "token" column, select one with --token-column, or write the token after the amount`,
       );
     }
     if (kind === "currency" && token === undefined) {

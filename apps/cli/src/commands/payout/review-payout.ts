@@ -67,8 +67,9 @@ export function requireAffordable(totals: readonly TokenTotal[], maxFee: string 
 /** Returns the summary that the user confirms, below the rows in `heading`. */
 export function describePlan(
   heading: readonly (readonly string[])[],
-  { rows, unlistedPayments }: PayoutPlan,
+  { rows, unlistedPayments, repeated }: PayoutPlan,
   totals: readonly TokenTotal[],
+  idOption: string | undefined,
 ): string {
   const {
     paid = [],
@@ -88,7 +89,8 @@ export function describePlan(
       ];
     }),
   ]);
-  if (unpaid.length === rows.length && unlistedPayments === 0)
+  const isNewRun = unpaid.length === rows.length && unlistedPayments === 0;
+  if (isNewRun)
     lines.push(
       "note: the wallet has found no earlier payments of this run; to resume a payout, use its original run name",
     );
@@ -98,7 +100,22 @@ export function describePlan(
     );
   if (unpaid.some(({ id }) => id === undefined))
     lines.push("note: the file has no id column, so a row with an edited address is a new payment");
+  // Adding ids to a run that has started would change the keys of its rows.
+  if (isNewRun && idOption !== undefined) lines.push(`note: to identify rows by id, add ${idOption}`);
+  if (repeated.size > 0) lines.push(...describeRepeated(repeated));
   return `${lines.join("\n")}\n`;
+}
+
+function describeRepeated(repeated: PayoutPlan["repeated"]): readonly string[] {
+  const groups = Map.groupBy(repeated, ([, { blockIndex, paidAt }]) => {
+    if (blockIndex === undefined) return "not confirmed yet";
+    return `paid on ${paidAt?.toISOString().slice(0, 10) ?? "an unknown date"}`;
+  });
+  return [
+    "warning: the same amounts were recently sent to the same recipients under another run name",
+    ...[...groups].map(([status, group]) => `  ${status}: ${describeRows(group.map(([row]) => row))}`),
+    "  this run pays them again; if you meant to resume that payout, correct --run",
+  ];
 }
 
 /** Returns a count with row ranges, such as `4 (rows 2-4, 7)`. */

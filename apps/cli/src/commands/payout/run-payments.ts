@@ -4,12 +4,17 @@ import type { Amount, OpenWallet } from "@mobilecoin-ts/sdk";
 import { type PayoutKey, type PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
 import type { PayoutRow } from "./read-list.ts";
 
+/** The age up to which another run's payment suggests a mistyped run name. Monthly wages are older than this. */
+const RECENT_MS = 14 * 24 * 60 * 60 * 1000;
+
 export type KeyedRow = PayoutRow & PayoutKey;
 
 /** A payment or a row, reduced to the fields that a memo records. */
 export interface Transfer extends Amount {
   /** The block of a paid payment. */
   readonly blockIndex?: bigint;
+  /** The time of that block, if known. */
+  readonly paidAt?: Date | undefined;
   readonly paymentIntentId: bigint;
   /** The recipient's address hash, in hex. */
   readonly recipient: string;
@@ -22,6 +27,8 @@ export class RunPayments {
   readonly #rows: ReadonlyMap<bigint, Transfer>;
   /** The payments that the ledger's memos show, by payment intent id. */
   readonly #paid = new Map<bigint, Transfer>();
+  /** The recent payments of other runs, by payment intent id. */
+  readonly #others = new Map<bigint, Transfer>();
   readonly #verified = new Set<bigint>();
 
   constructor(wallet: OpenWallet, keys: PayoutKeys, rows: readonly KeyedRow[]) {
@@ -36,15 +43,21 @@ export class RunPayments {
     wallet.watch({
       output: ({ state, output }) => {
         const memo = state === "unclaimed" ? undefined : output.memo;
-        if (memo?.kind !== "destinationWithPaymentIntentId" || !keys.includes(memo.paymentIntentId)) return;
+        if (memo?.kind !== "destinationWithPaymentIntentId") return;
         const { paymentIntentId, recipientHash, totalOutlay, fee } = memo;
         const amount = { value: totalOutlay - fee, tokenId: output.amount.tokenId };
-        this.#paid.set(paymentIntentId, {
+        const paidAt =
+          output.receivedAt === undefined ? undefined : new Date(Number(output.receivedAt) * 1000);
+        const payment = {
           ...amount,
           paymentIntentId,
           recipient: bytesToHex(recipientHash),
           blockIndex: output.blockIndex,
-        });
+          paidAt,
+        };
+        if (keys.includes(paymentIntentId)) this.#paid.set(paymentIntentId, payment);
+        else if (paidAt === undefined || Date.now() - paidAt.getTime() < RECENT_MS)
+          this.#others.set(paymentIntentId, payment);
       },
       payment: () => {},
     });
@@ -67,11 +80,7 @@ export class RunPayments {
 
   /** Returns the payments for which no row has the same id, address and amount. */
   listUnlisted(): readonly Transfer[] {
-    const open = this.#wallet.openPayments.flatMap(({ id, recipients, amount: value, tokenId }) => {
-      const paymentIntentId = readIntentId(id);
-      if (paymentIntentId === undefined || !this.#keys.includes(paymentIntentId)) return [];
-      return recipients.map((to) => ({ value, tokenId, paymentIntentId, recipient: hashAddress(to) }));
-    });
+    const open = this.#listOpen().filter(({ paymentIntentId }) => this.#keys.includes(paymentIntentId));
     return [...this.#paid.values(), ...open].filter(({ paymentIntentId, recipient, value, tokenId }) => {
       const row = this.#rows.get(paymentIntentId);
       const isListed = row?.recipient === recipient && row.value === value && row.tokenId === tokenId;
@@ -88,6 +97,31 @@ export class RunPayments {
         return payment === undefined ? [] : [[row, payment]];
       }),
     );
+  }
+
+  /** Returns the rows whose address and amount match a recent or open payment of another run, each with the latest one. */
+  findRepeated<Row extends KeyedRow>(rows: readonly Row[]): ReadonlyMap<Row, Transfer> {
+    const identify = (recipient: string, { value, tokenId }: Amount) => `${recipient} ${value} ${tokenId}`;
+    const paid = [...this.#others.values()].sort((a, b) => Number(a.blockIndex) - Number(b.blockIndex));
+    const open = this.#listOpen().filter(({ paymentIntentId }) => !this.#keys.includes(paymentIntentId));
+    const latest = new Map(
+      [...paid, ...open].map((payment) => [identify(payment.recipient, payment), payment]),
+    );
+    return new Map(
+      rows.flatMap((row) => {
+        const payment = latest.get(identify(hashAddress(row.to), row.amount));
+        return payment === undefined ? [] : [[row, payment]];
+      }),
+    );
+  }
+
+  /** Returns the open payments of all runs. */
+  #listOpen(): readonly Transfer[] {
+    return this.#wallet.openPayments.flatMap(({ id, recipients, amount: value, tokenId }) => {
+      const paymentIntentId = readIntentId(id);
+      if (paymentIntentId === undefined) return [];
+      return recipients.map((to) => ({ value, tokenId, paymentIntentId, recipient: hashAddress(to) }));
+    });
   }
 }
 

@@ -217,6 +217,21 @@ test("keeps the result of each run", async () => {
   expect([readResult(), readResult("april")]).toEqual([march, expect.stringContaining(",paid,3,")]);
 });
 
+test("warns about rows that another run has paid recently, or is paying", async () => {
+  const list = `id,address,amount\na,${ann},1\nb,${ben},2\nc,${ben},0.5`;
+  const ages = [20, 1];
+  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000) - (ages.shift() ?? 0) * 86_400);
+  ledger.fates.push("appended", "appended", "rejected");
+  await expect(payout(list)).rejects.toThrow("row 4 is not confirmed");
+  expect(await payout(list, "--dry-run")).not.toContain("another run name");
+  runName = "marhc";
+  expect(await payout(list, "--dry-run")).toMatch(
+    /another run name\n +paid on [\d-]{10}: 1 \(row 3\)\n +not confirmed yet: 1 \(row 4\)/,
+  );
+  removeWalletStores(dataDir);
+  expect(await payout(`${list}\nd,${ann},2`, "--dry-run", "--json")).toMatch(/"repeatedRows": ?\[\s*3\s*\]/);
+});
+
 test("rejects ids on a network whose ledger cannot show that they have changed", async () => {
   ledger.blockVersion = 0;
   await expect(payout(`id,address,amount\na,${ann},1`)).rejects.toThrow("block version 0 has no memos");

@@ -41,11 +41,11 @@ export async function runPayout(
   const sending = { interruptAdvice: `a payment may still complete; to finish the payout, ${RESUME}` };
 
   await withWallet(scope, { ...options, account, ...(!dryRun && { sending }) }, async (session) => {
-    const plan = await planPayout(session, run, list);
+    const plan = await planPayout(session, run, list.rows);
     const totals = await sumTotals(session, plan);
     const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?");
     const heading = Object.entries({ Network: network, From: account, Run: run });
-    terminal.err.write(describePlan(heading, plan, totals));
+    terminal.err.write(describePlan(heading, plan, totals, list.idOption));
     requireAffordable(totals, options.maxFee);
     if (
       !isConfirmed &&
@@ -60,8 +60,10 @@ export async function runPayout(
     const report = () => {
       const rows = [...results.values()];
       const { unlistedPayments } = plan;
+      const repeatedRows = [...plan.repeated.keys()].map(({ number }) => number);
       const resultFile = dryRun ? undefined : output;
-      if (options.json) printJson(terminal, { run, dryRun, resultFile, totals, unlistedPayments, rows });
+      if (options.json)
+        printJson(terminal, { run, dryRun, resultFile, totals, unlistedPayments, repeatedRows, rows });
       else printLine(terminal, dryRun ? "Dry run: nothing was sent." : describeOutcome(rows, output));
     };
     if (dryRun) return report();

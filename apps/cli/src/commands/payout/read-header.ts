@@ -1,0 +1,163 @@
+/**
+ * Maps a header's cells to the columns of a payout. Only standard headings and those that the user names are used: a
+ * guessed id column would change the idempotency keys of a run that has already started.
+ */
+import { CliError } from "../../core/cli-error.ts";
+import { classifyWord, findUnits, readToken } from "./read-amount.ts";
+import { quoteCell, RowError } from "./row-problems.ts";
+
+const COLUMNS = ["id", "address", "amount", "token", "name"] as const;
+const MAX_SHOWN_HEADINGS = 20;
+
+export type Column = (typeof COLUMNS)[number];
+
+/** The headings that the user has specified in place of the standard ones. */
+export type ColumnOptions = { readonly [Name in Column as `${Name}Column`]?: string };
+
+/** The standard headings, in lower case. An amount's heading can include its token, as in `Amount (eUSD)`. */
+const HEADINGS: Readonly<Record<Column, RegExp>> = {
+  id: /^id$/,
+  address: /^(?:(?:recipient|wallet)[ _])?address$/,
+  amount: /^amount(?:(?: in |[ _]| ?[([])(?<unit>[a-z][^()[\]]*)[)\]]?)?$/,
+  token: /^(?:token(?:[ _]?id)?|currency|asset|coin)$/,
+  name: /^name$/,
+};
+
+/** The headings for which a message suggests a column option. */
+const LIKELY_HEADINGS: Readonly<Partial<Record<Column, RegExp>>> = {
+  id: /(?:\b|_|employee|staff|user|customer)(?:id|no|ref)\b|nr\b|#|number|nummer|n[uú]m[eé]ro|reference|invoice|matr[ií]cul/,
+  address: /add?ress|recipient|payee|wallet|empfänger|destinat|direcci|endere/,
+  amount: /amount|\bpay\b|salary|betrag|summe|montant|importe|monto|valor/,
+};
+
+export interface Header {
+  readonly headings: readonly string[];
+  readonly columns: Readonly<Record<Column, number | undefined>>;
+  /** The tokens and the other currencies in the heading of the amount column. */
+  readonly units: { readonly token?: readonly string[]; readonly currency?: readonly string[] };
+}
+
+/** Returns whether a row has the address and amount columns, and every column that the user has named. */
+export function isHeader(headings: readonly string[], options: ColumnOptions): boolean {
+  return listMissing(headings, options).length === 0;
+}
+
+/** Reads a row that satisfies `isHeader`. @throws CliError if a heading is ambiguous. */
+export function readHeader(headings: readonly string[], row: number, options: ColumnOptions): Header {
+  const [id, address, amount = 0, token, name] = COLUMNS.map((column) =>
+    findColumn(headings, column, row, options),
+  );
+  const heading = headings[amount] ?? "";
+  const units =
+    options.amountColumn === undefined
+      ? { token: readUnit(heading, row) }
+      : Object.groupBy(findUnits(heading), (unit) => classifyWord(unit) ?? "currency");
+  return { headings, columns: { id, address, amount, token, name }, units };
+}
+
+/** Returns the error for a file in which none of `rows` is a header. It describes the row that most resembles one. */
+export function explainMissingHeader(rows: readonly (readonly string[])[], options: ColumnOptions): CliError {
+  const score = (cells: readonly string[]) =>
+    cells.length + COLUMNS.filter((column) => findLikely(cells, column)).length;
+  const [headings = []] = rows
+    .map((cells) => cells.filter((cell) => cell !== ""))
+    // A row of data is never shown, because it may contain a gift code or another secret.
+    .filter((cells) => cells.length > 1 && cells.every((cell) => cell.length <= 60))
+    .toSorted((a, b) => score(b) - score(a));
+  const missing = listMissing(headings, options);
+  const expected = missing.map((column) => quoteCell(options[`${column}Column`] ?? column)).join(" and ");
+  const problem = `the file has no header with the ${missing.length === 1 ? "column" : "columns"} ${expected}`;
+  if (headings.length === 0) {
+    return new CliError(problem, {
+      advice:
+        "add a header row such as id,address,amount at the top, and separate the cells with commas, semicolons or tabs",
+    });
+  }
+  const flags = missing.map((column) => formatFlag(column, findLikely(headings, column)));
+  return new CliError(
+    `${problem}; found ${headings.slice(0, MAX_SHOWN_HEADINGS).map(quoteCell).join(", ")}`,
+    {
+      advice: `specify the headings to use, for example with ${flags.join(" ")}`,
+    },
+  );
+}
+
+/** Returns the option that selects an ignored column which appears to contain ids, if the header has no id column. */
+export function suggestIdOption({ headings, columns }: Header): string | undefined {
+  if (columns.id !== undefined) return undefined;
+  const used = Object.values(columns);
+  const heading = findLikely(
+    headings.filter((_, index) => !used.includes(index)),
+    "id",
+  );
+  return heading && formatFlag("id", heading);
+}
+
+function formatFlag(column: Column, heading: string | undefined): string {
+  // The user may paste the option into a shell, which would interpret these characters.
+  return `--${column}-column ${heading === undefined || /["$`\\!]/.test(heading) ? "HEADING" : quoteCell(heading)}`;
+}
+
+function findLikely(headings: readonly string[], column: Column): string | undefined {
+  return headings.find((heading) => LIKELY_HEADINGS[column]?.test(normalize(heading)));
+}
+
+function normalize(heading: string): string {
+  return heading.normalize("NFKC").toLowerCase().trim();
+}
+
+/** Returns the columns that a heading stands for. An option takes precedence over the heading's standard meaning. */
+function listMeanings(heading: string, options: ColumnOptions): readonly Column[] {
+  const text = normalize(heading);
+  if (text === "") return [];
+  const named = COLUMNS.filter((column) => normalize(options[`${column}Column`] ?? "") === text);
+  if (named.length > 0) return named;
+  return COLUMNS.filter((column) => options[`${column}Column`] === undefined && HEADINGS[column].test(text));
+}
+
+function listMissing(headings: readonly string[], options: ColumnOptions): readonly Column[] {
+  const found = new Set(headings.flatMap((heading) => listMeanings(heading, options)));
+  const isRequired = (column: Column) =>
+    column === "address" || column === "amount" || options[`${column}Column`] !== undefined;
+  return COLUMNS.filter((column) => isRequired(column) && !found.has(column));
+}
+
+function findColumn(
+  headings: readonly string[],
+  column: Column,
+  row: number,
+  options: ColumnOptions,
+): number | undefined {
+  const matches = headings.filter((heading) => listMeanings(heading, options).includes(column));
+  const [match] = matches;
+  if (match === undefined) return undefined;
+  if (matches.length > 1) {
+    throw new CliError(
+      `row ${row}: expected one ${column} column, got ${matches.map(quoteCell).join(" and ")}`,
+      {
+        advice: `rename or delete the columns that the payout must ignore, or select one with --${column}-column`,
+      },
+    );
+  }
+  const meanings = listMeanings(match, options).filter((meaning) => meaning !== "name");
+  if (meanings.length > 1) {
+    throw new CliError(`the column ${quoteCell(match)} cannot be both the ${meanings.join(" and the ")}`, {
+      advice: "pass a different heading to each column option",
+    });
+  }
+  return headings.indexOf(match);
+}
+
+function readUnit(heading: string, row: number): readonly string[] {
+  const unit = HEADINGS.amount.exec(normalize(heading))?.groups?.unit;
+  if (unit === undefined) return [];
+  try {
+    readToken(unit);
+    return [unit];
+  } catch (error) {
+    if (!(error instanceof RowError)) throw error;
+    throw new CliError(`row ${row}: the heading of the amounts has an ${error.message}`, {
+      advice: `rename the column to "amount (MOB)" with the token to pay, or add ${formatFlag("amount", heading)}`,
+    });
+  }
+}
