@@ -67,10 +67,12 @@ export function explainMissingHeader(rows: readonly (readonly string[])[], optio
   const missing = listMissing(headings, options);
   const expected = missing.map((column) => quoteCell(options[`${column}Column`] ?? column)).join(" and ");
   const problem = `the file has no header with the ${missing.length === 1 ? "column" : "columns"} ${expected}`;
-  if (headings.length === 0) {
+  // A file without addresses may be a recovery phrase or a key file that was passed by mistake.
+  const hasAddress = rows.flat().some((cell) => /[1-9A-HJ-NP-Za-km-z]{90}/.test(cell));
+  if (headings.length === 0 || !hasAddress) {
     return new CliError(problem, {
       advice:
-        "add a header row such as id,address,amount at the top, and separate the cells with commas, semicolons or tabs",
+        "add a header row such as id,address,amount at the top, or specify its headings with --address-column and --amount-column; separate the cells with commas, semicolons or tabs",
     });
   }
   const flags = missing.map((column) => formatFlag(column, findLikely(headings, column)));

@@ -90,6 +90,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["a numbered amount column", `address,Amount 1\n${ann},1`, /no header/],
   ["two amount columns", `address,amount,Amount\n${ann},1,2`, /row 1: expected one amount column/],
   ["no header", `${ann},1`, /no header/],
+  ["a recovery phrase, without showing it", "legal,winner,thank,year", /"address" and "amount"$/],
   ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /not a text file/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
@@ -149,3 +150,7 @@ test.each(["All amounts in euros", "Beträge in Euro", "en dólares", "US$", "in
     expect(() => read(Buffer.from(`${title}\n${CLEAN}`, "latin1"))).toThrow("would be paid in MOB");
   },
 );
+
+test("does not mistake a recipient's name for a currency", () => {
+  expect(read(`First name,address,amount\nYuan,${ann},5`)).toHaveLength(1);
+});

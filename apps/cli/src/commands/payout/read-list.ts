@@ -14,6 +14,8 @@ const MAX_BYTES = 8 * 2 ** 20;
 /** Longer cells are not decoded, because Base58 takes quadratic time. */
 const MAX_ADDRESS_LENGTH = 4_000;
 const MAX_AMOUNT_LENGTH = 64;
+/** Currency names that, in a cell, are more likely to be a recipient's first or last name. */
+const PERSONAL_NAMES = /^(?:Yuan|Yen|Naira|Sterling)$/i;
 
 export interface ListOptions extends ColumnOptions {
   readonly token?: bigint;
@@ -169,7 +171,9 @@ function chooseDefaultToken(table: Table, cells: readonly string[], { token }: L
   const ignored = [
     ...table.titleUnits.map((text) => ({ place: "the title", text })),
     ...(table.units.currency ?? []).map((text) => ({ place: "the heading of the amounts", text })),
-    ...cells.flatMap((text, index) => (used.includes(index) ? [] : [{ place: `column ${index + 1}`, text }])),
+    ...cells.flatMap((text, index) =>
+      used.includes(index) || PERSONAL_NAMES.test(text) ? [] : [{ place: `column ${index + 1}`, text }],
+    ),
   ];
   for (const { place, text } of ignored) {
     const kind = classifyWord(text);
