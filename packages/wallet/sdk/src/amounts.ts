@@ -9,7 +9,7 @@ const DECIMALS: ReadonlyMap<bigint, { readonly symbol: string; readonly decimals
 
 const U64_LIMIT = 1n << 64n;
 
-function tokenFormat(tokenId: bigint): { readonly symbol: string; readonly decimals: number } {
+export function tokenFormat(tokenId: bigint): { readonly symbol: string; readonly decimals: number } {
   return DECIMALS.get(tokenId) ?? { symbol: `units of token ${tokenId}`, decimals: 0 };
 }
 

@@ -1,4 +1,7 @@
 export { isCancellationEntry } from "./history/entry.ts";
+export { openStatement, type Statement } from "./history/statement.ts";
+export { formatStatement, type toMovementJson } from "./history/statement-format.ts";
+export type { StatementRange } from "./history/statement-range.ts";
 export { requireLock } from "./payments/cancel.ts";
 export {
   type Conditions,

@@ -7,12 +7,15 @@ import { Feeds } from "./feed/feeds.ts";
 import { uncertainDepositRoutes } from "./feed/uncertain-deposit-routes.ts";
 import { webhookRoutes } from "./feed/webhooks/webhook-routes.ts";
 import { Webhooks } from "./feed/webhooks/webhooks.ts";
+import { withdrawalSource } from "./feed/withdrawal-source.ts";
 import { Guard } from "./guard/guard.ts";
 import { guardRoutes } from "./guard/guard-routes.ts";
 import { invoiceRoutes } from "./invoices/invoice-routes.ts";
 import { invoiceSource } from "./invoices/invoice-source.ts";
 import { Invoices } from "./invoices/invoices.ts";
+import { describeHttpApi } from "./openapi.ts";
 import { guardedPages, type Pages } from "./pages/guarded-routes.ts";
+import { statementRoutes } from "./pages/statement-routes.ts";
 
 export interface GuardedOptions {
   readonly engine: WalletEngine;
@@ -48,22 +51,30 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   const { engine, apiKey, depositsWebhookUrl, clock = wallClock, logger = silentLogger } = options;
   const guard = await Guard.open({ engine, clock, logger, ...(apiKey === undefined ? {} : { apiKey }) });
   const deposits = depositSource(engine);
+  const withdrawals = withdrawalSource(engine);
   const approvals = approvalSource(guard.log);
   const invoices = new Invoices(engine, clock);
   const invoiceEvents = invoiceSource(invoices);
   const feeds = new Feeds({
     guard,
-    sources: { "/deposits": deposits, "/invoices/events": invoiceEvents, "/approvals": approvals },
+    sources: {
+      "/deposits": deposits,
+      "/withdrawals": withdrawals,
+      "/invoices/events": invoiceEvents,
+      "/approvals": approvals,
+    },
     logger,
   });
   const webhooks = await Webhooks.open({
     records: engine.records,
-    sources: { deposits, invoices: invoiceEvents, approvals, accounts: accountSource(engine) },
+    sources: { deposits, withdrawals, invoices: invoiceEvents, approvals, accounts: accountSource(engine) },
     ...(depositsWebhookUrl === undefined ? {} : { accountsUrl: depositsWebhookUrl }),
     ...{ clock, logger },
   });
   const routes = {
+    "GET /openapi.json": () => JSON.stringify(describeHttpApi()),
     ...feeds.routes,
+    ...statementRoutes(engine),
     ...uncertainDepositRoutes(engine),
     ...invoiceRoutes(invoices),
     ...guardRoutes(guard),

@@ -40,6 +40,22 @@ test("names each kind of entry, and its JSON rows are those of the SDK's activit
   await wallet.pay({ to: burnAddress(), amount: MOB });
   await wallet.pay({ to: account.subaddress(CHANGE_SUBADDRESS), amount: 1n });
 
+  const csv = await run("activity", "devnet-0", "--from", "3", "--to", "3");
+  expect(
+    csv
+      .trim()
+      .split("\r\n")
+      .map((line) => line.split(",").slice(3, 11).join()),
+  ).toEqual([
+    "type,token,token_id,amount,fee,balance,subaddress_index,counterparties",
+    "opening_balance,MOB,0,,,49.9996,,",
+    "sent,MOB,0,-11,0.0004,38.9992,,devnet-1",
+    "closing_balance,MOB,0,,,38.9992,,",
+  ]);
+  expect(JSON.parse(await run("activity", "devnet-0", "--statement", "--json")).closing_balances).toEqual([
+    { value: "35997200000000", token_id: "0" },
+  ]);
+
   const lines = (await run("activity", "devnet-0")).trim().split("\n");
   expect(lines.map((line) => line.replace(/^block \d+ +(\S+Z)? */, "").replace(/ +/g, " "))).toEqual([
     "received 50 MOB from an unknown sender",

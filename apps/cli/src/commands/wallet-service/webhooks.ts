@@ -47,7 +47,7 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
     .argument("<url>", "https://… or http://…")
     .addOption(
       new Option("--topic <topic>", 'events to send; "accounts" is the full-service message format')
-        .choices(["deposits", "invoices", "approvals", "accounts"])
+        .choices(["deposits", "withdrawals", "invoices", "approvals", "accounts"])
         .default("deposits"),
     )
     .option("--allow-private", "allow a receiver on a private network or on this machine")

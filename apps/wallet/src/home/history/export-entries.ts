@@ -1,5 +1,11 @@
-import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
-import { exactDecimal, type Token } from "@mobilecoin-ts/ui/format";
+import {
+  CSV_BOM,
+  formatCsvLine,
+  formatDecimal,
+  formatTimeCells,
+  textCell,
+} from "@mobilecoin-ts/documents/spreadsheet";
+import type { Token } from "@mobilecoin-ts/ui/format";
 import type { HistoryEntry } from "../../session/session.ts";
 import { addressHashOf, splitByToken, timeOf } from "../entry-facts.ts";
 import { feeOf } from "../entry-totals.ts";
@@ -38,9 +44,6 @@ const JSON_TYPES: Readonly<Record<Exclude<HistoryEntry["category"], "incomplete"
   fee: "fee",
 };
 
-/** The byte order mark, by which spreadsheets recognize UTF-8. */
-const BOM = "\uFEFF";
-
 /**
  * Formats the history as CSV that Excel, LibreOffice and Google Sheets all read the same way. Amounts and fees are
  * numbers that sum to the balance. Spreadsheets round numbers to 15 digits, so the exact amount is also included as
@@ -50,12 +53,12 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
   const { tokenOf, numbers, labels } = options;
   const separator = numbers === "point" ? "," : ";";
   const number = (value: bigint, token: Token) =>
-    shortDecimal(value, token).replace(".", numbers === "point" ? "." : ",");
+    formatDecimal(value, token).replace(".", numbers === "point" ? "." : ",");
   const rows = entries.flatMap(splitByToken).map((entry) => {
     const token = tokenOf(entry.tokenId);
     const { change } = entry;
     return [
-      ...dateAndTime(entry),
+      ...formatTimeCells(timeOf(entry)),
       labels.categories[entry.category],
       textCell(entry.name ?? ""),
       textCell(entry.note ?? ""),
@@ -67,8 +70,7 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
       String(entry.blockIndex),
     ];
   });
-  const line = (cells: readonly string[]) => cells.map((cell) => quoted(cell, separator)).join(separator);
-  return `${BOM}${[labels.columns, ...rows].map(line).join("\r\n")}\r\n`;
+  return CSV_BOM + [labels.columns, ...rows].map((cells) => formatCsvLine(cells, separator)).join("");
 }
 
 /** Formats the history as JSON, with amounts as exact decimal strings. */
@@ -81,8 +83,8 @@ export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bi
       time: moment === undefined ? null : new Date(moment).toISOString(),
       what: entry.category === "incomplete" ? JSON_TYPES[entry.kind] : JSON_TYPES[entry.category],
       category: entry.category,
-      amount: shortDecimal(entry.change, token),
-      fee: shortDecimal(feeOf(entry), token),
+      amount: formatDecimal(entry.change, token),
+      fee: formatDecimal(feeOf(entry), token),
       token: token.symbol,
       tokenId: String(entry.tokenId),
       block: String(entry.blockIndex),
@@ -92,25 +94,4 @@ export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bi
     };
   });
   return `${JSON.stringify(records, undefined, 2)}\n`;
-}
-
-/** Formats an amount as a decimal without trailing zeros. */
-function shortDecimal(value: bigint, { decimals }: Token): string {
-  const decimal = exactDecimal(value, decimals);
-  return decimals === 0 ? decimal : decimal.replace(/\.?0+$/, "");
-}
-
-/**
- * Returns the UTC date and time, such as `2026-12-20` and `15:04:00`. All spreadsheets parse the first as a date, but
- * LibreOffice treats a combined cell as text.
- */
-function dateAndTime(entry: HistoryEntry): readonly [date: string, time: string] {
-  const moment = timeOf(entry);
-  if (moment === undefined) return ["", ""];
-  const text = new Date(moment).toISOString();
-  return [text.slice(0, 10), text.slice(11, 19)];
-}
-
-function quoted(cell: string, separator: string): string {
-  return cell.includes(separator) || cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

@@ -40,6 +40,10 @@ export interface SweepOptions
    * unpaid sweep, and if the fee changes before the amount is stored. It must not wait for another sweep.
    */
   readonly approve?: (quote: Quote) => Promise<void> | void;
+  /** @internal Limits the amount, so that an approval that was requested earlier still applies after a deposit. */
+  readonly maxAmount?: bigint | undefined;
+  /** @internal Runs before each merge and before the payment. Throw to stop the sweep. */
+  readonly check?: (() => void) | undefined;
 }
 
 export interface SweepContext extends PaymentContext {
@@ -180,7 +184,10 @@ class Sweep {
     );
     if ((await this.#findFixed()) !== undefined) return undefined;
     const { fee, txOutCount } = conditions;
-    const { amount, merges } = planSweep(values, conditions, this.#reserve);
+    const { amount: available, merges } = planSweep(values, conditions, this.#reserve);
+    const { maxAmount = available } = this.#options;
+    const isCapped = maxAmount < available;
+    const amount = isCapped ? maxAmount : available;
     const intent = amount === 0n ? this.#probe : this.#createIntent(amount);
     if ((await drafter.check(intent)).state.kind !== "new") return undefined;
     this.#core.requireVerified(tokenId);
@@ -190,7 +197,9 @@ class Sweep {
       const error = insufficientFunds(problem, { tokenId, amount, fee }, values);
       throw planner.explainShortfall(error, intent, blockCount);
     }
-    const quote = await this.#approve(createQuote({ tokenId, amount, fee, merges }));
+    const quote = await this.#approve(
+      isCapped ? await this.#quoteFixed(intent) : createQuote({ tokenId, amount, fee, merges }),
+    );
     if ((await planner.readConditions(tokenId)).fee !== fee) return undefined;
     this.#options.signal?.throwIfAborted();
     const terms = canonicalTerms(intent.terms);
@@ -225,6 +234,7 @@ class Sweep {
     const defragId = readU64le(random(8));
     for (let remaining = approved; ; ) {
       const next = await this.#findNextMerge(intent, remaining);
+      this.#options.check?.();
       if (next === undefined) return;
       try {
         const { id } = await pay(mergeIntent(this.#core, next, defragId), this.#options);

@@ -92,6 +92,11 @@ export abstract class AccountMethods {
     return this.#core.feed.watch(watcher);
   }
 
+  /** @internal Returns the synced outputs, for code that is kept out of the browser bundle. */
+  owned(): WalletCore["options"]["source"]["outputs"] {
+    return this.#core.options.source.outputs;
+  }
+
   /**
    * Yields every output that the account has received on a tracked subaddress, spent or not, oldest first. It reads a
    * paged history in parts. Use it to fill a database that `watch` then keeps current. Throws the store's errors.

@@ -61,7 +61,7 @@ export type FromWorker<T> = T extends Value
 export type PageWallet = FromWorker<
   Omit<
     OpenWallet,
-    "applyBlock" | "coverage" | "hasSyncedLock" | "receivedOutputs" | typeof Symbol.asyncDispose
+    "applyBlock" | "coverage" | "hasSyncedLock" | "owned" | "receivedOutputs" | typeof Symbol.asyncDispose
   >
 > &
   AsyncDisposable & {

@@ -5,6 +5,8 @@ const FACT_TABLES = [
   "accounts",
   "addresses",
   "payments",
+  "withdrawals",
+  "withdrawal_queue",
   "deposits",
   "audit",
   "migrated",

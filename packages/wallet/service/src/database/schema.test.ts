@@ -28,6 +28,8 @@ test("a store with schema 1 can be backed up and upgraded, and keeps its deposit
   using connection = new SqliteConnection();
   await connection.transact(function* () {
     yield* migrate("sqlite");
+    yield sql`DROP TABLE wallet_service_withdrawals`;
+    yield sql`DROP TABLE wallet_service_withdrawal_queue`;
     yield sql`DROP TABLE wallet_service_invoices`;
     yield sql`DROP TABLE wallet_service_invoice_clock`;
     yield sql`DROP INDEX wallet_service_deposits_by_invoice_seq`;
@@ -37,7 +39,7 @@ test("a store with schema 1 can be backed up and upgraded, and keeps its deposit
   });
   expect(await read(connection, collect(exportDatabase("sqlite")))).toHaveLength(1);
   await connection.transact(() => migrate("sqlite"));
-  expect(await read(connection, readVersion("sqlite"))).toBe(2);
+  expect(await read(connection, readVersion("sqlite"))).toBe(3);
   expect(await connection.read(sql`SELECT key, invoice FROM wallet_service_deposits`)).toEqual([
     { key: "a", invoice: null },
   ]);

@@ -29,6 +29,10 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
       .on(qualify("deposits"))
       .columns(["invoice", "seq"]);
   },
+  function* () {
+    yield* createTable("withdrawals", ["seq", "id"]);
+    yield* createTable("withdrawal_queue", ["seq"]);
+  },
 ];
 
 /** The indexes of the derived tables. A migration that changes them drops those tables. */

@@ -7,6 +7,7 @@ import type {
   SealedStore,
   Subaddresses,
 } from "@mobilecoin-ts/sdk";
+import type { Statement, StatementRange } from "@mobilecoin-ts/sdk/internal";
 import type { BlockCount, BlockIndex, Tx } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo, UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { AccountLists, EngineLists } from "../compat/sync-list-types.ts";
@@ -24,6 +25,7 @@ import type {
   SubmitOptions,
   SweepOrder,
   TransactionLog,
+  WithdrawalEvents,
 } from "./types/payments.ts";
 import type { AssignedAddress, AuditEntries, WalletReads } from "./types/reads.ts";
 import type { RecoveryProgress, SyncStatus } from "./types/sync.ts";
@@ -92,6 +94,9 @@ export interface WalletEngine extends EngineLists, AsyncDisposable {
   /** The addresses, outputs, transaction logs and deposits of all accounts. */
   readonly reads: WalletReads;
   readonly invoices: InvoiceBook;
+  readonly withdrawals: WithdrawalEvents;
+  /** Returns an account's statement. @throws WalletServiceError `AccountNotFound`, `NotSynced`, `InvalidArgument` */
+  statement(accountId: string, range: StatementRange): Promise<Statement>;
   /**
    * Returns a log's transaction, or undefined if it is not signed yet.
    *
@@ -193,6 +198,8 @@ export interface AccountOptions {
   readonly firstBlockIndex?: BlockIndex;
   /** Addresses below this index count as assigned. Defaults to 2. */
   readonly nextSubaddressIndex?: bigint;
+  /** Selects caller-named indices, and tracks all subaddresses below this index without assigning them. */
+  readonly subaddressIndexLimit?: bigint;
   readonly requireSpendSubaddress?: boolean;
   /** The Fog service to include in the account's addresses. */
   readonly fog?: FogOfAddresses;
@@ -263,6 +270,8 @@ export interface ServiceAccount extends AccountLists {
   readonly nextBlockIndex: BlockIndex;
   /** The index of the next address to assign. */
   readonly nextSubaddressIndex: bigint;
+  /** The number of caller-named addresses and an index above all of them, or undefined if assignment is sequential. */
+  readonly namedAddresses?: { readonly count: number; readonly indexLimit: bigint } | undefined;
   /** Whether the account is rescanning the ledger. */
   readonly isResyncing: boolean;
   /** The blocks in which the service has looked for the account's funds. */
@@ -287,11 +296,12 @@ export interface ServiceAccount extends AccountLists {
   secrets(): AccountSecrets;
 
   /**
-   * Assigns the next address.
+   * Assigns the next address, or the one at `index`. A call with an index can be repeated, in any order.
    *
-   * @throws WalletServiceError `InvalidArgument` if payments to the address might not be found.
+   * @throws WalletServiceError `InvalidArgument` if payments to the address might not be found, if the index
+   * has another comment, or if the account uses the other kind of assignment.
    */
-  assignAddress(comment?: string): Promise<AssignedAddress>;
+  assignAddress(comment?: string, index?: bigint): Promise<AssignedAddress>;
   /**
    * Tracks past and future payments to these subaddresses without assigning them. If `firstBlockIndex` is earlier than
    * the account's first block, the ledger is rescanned from there.

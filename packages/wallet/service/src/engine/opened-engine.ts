@@ -10,6 +10,7 @@ import {
   planScan,
   type Store,
 } from "@mobilecoin-ts/sdk";
+import type { Statement, StatementRange } from "@mobilecoin-ts/sdk/internal";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { EngineListMethods, type ListSource } from "../compat/sync-lists.ts";
@@ -20,7 +21,7 @@ import { BalanceChecks } from "../takeover/balance-checks.ts";
 import { migrateAccount } from "../takeover/migrate-account.ts";
 import { MigratedRows } from "../takeover/migrated-rows.ts";
 import type { AccountContext } from "./accounts/account-wallet.ts";
-import { requireNewKeys } from "./accounts/admission.ts";
+import { requireIndexLimit, requireNewKeys } from "./accounts/admission.ts";
 import { AdmittedAccounts } from "./accounts/admitted-accounts.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
@@ -56,8 +57,10 @@ import type { Tables } from "./store/tables.ts";
 import { removeRows, type Update } from "./views/account-index.ts";
 import { accountNotFound, logNotFound, Queries } from "./views/queries.ts";
 import { createReads, readCurrent } from "./views/reads.ts";
+import { openAccountStatement } from "./views/statement.ts";
 import { TableWriter } from "./views/table-writer.ts";
 import { hashTotals } from "./views/totals.ts";
+import { WithdrawalFeed } from "./withdrawals/withdrawal-feed.ts";
 
 /**
  * The number of addresses that full-service assigns to a new account: the main address and the legacy change address.
@@ -97,6 +100,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   readonly reads: WalletReads;
   readonly invoices: StoredInvoices;
   readonly audit: AuditEntries;
+  readonly withdrawals: WithdrawalFeed;
   readonly #options: OpenedEngineOptions;
   readonly #context: ManagedAccountContext;
   /** The accounts by id, in the order in which they were added. */
@@ -130,6 +134,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       readTimestamp: async (index: bigint) => (await this.ledger.blockOutputs(index)).signedAt,
     });
     const finality = new FailureFinality(horizon, findAccount, ({ accountId, idempotencyKey }) => {
+      this.withdrawals.notify(true);
       this.reads
         .findPaymentLog(accountId, idempotencyKey)
         .then((log) => {
@@ -170,7 +175,10 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       openWallet: (wallet) =>
         options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
       heights: () => this.heights,
-      onLog: (log) => this.#emit({ type: "transactionLog", log: queries.describeLog(log) }),
+      onLog: (log) => {
+        if (log.status === "succeeded" || log.status === "failed") this.withdrawals.notify();
+        this.#emit({ type: "transactionLog", log: queries.describeLog(log) });
+      },
       throttle: (id) => this.#follower.throttle(id),
       onActivity: (id) => this.#follower.activate(id),
       onFailure,
@@ -180,6 +188,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       save: (account) => this.#save(account),
     };
     this.audit = audit;
+    this.withdrawals = new WithdrawalFeed(this.#context, () => this.syncStatus);
     this.reads = createReads(this.#context, queries);
     this.invoices = new StoredInvoices({
       connection,
@@ -209,7 +218,10 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
           this.#balanceChecks.run(account),
         ]).catch(onFailure);
       },
-      emit: (event) => this.#emit(event),
+      emit: (event) => {
+        if (event.type === "blocks") this.withdrawals.wake();
+        this.#emit(event);
+      },
     });
   }
 
@@ -235,6 +247,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
         ),
       ))
         await engine.#open(record);
+      await engine.withdrawals.start();
     } catch (error) {
       // The first error is the one to report.
       await engine.close().catch(() => {});
@@ -327,6 +340,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       this.#follower.activate(id);
       await account.opened.close();
       await storeOutcomes(this.#context, this.#context.queries.logs, account.opened);
+      await this.withdrawals.publish();
       await this.#erase(id);
     });
   }
@@ -356,6 +370,10 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     if (built !== undefined) return "tx" in built ? built.tx : undefined;
     const { connection, tables } = this.#options;
     return read(connection, new MigratedRows(tables, accountId).findTransaction(idempotencyKey));
+  }
+
+  async statement(accountId: string, range: StatementRange): Promise<Statement> {
+    return openAccountStatement(this.#context, this.account(accountId), this.syncStatus, range);
   }
 
   get ledger(): LedgerReads {
@@ -403,6 +421,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     if (this.#closing.signal.aborted) return;
     this.#closing.abort();
     this.#feed.close();
+    await this.withdrawals.close();
     await this.#options.hardwareWallet.close();
     await this.#changes.run(async () => {});
     const closed = await Promise.allSettled(this.accounts.map(({ opened }) => opened.close()));
@@ -430,7 +449,8 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       const sameId = this.#accounts.get(owner.id);
       const similar = origin === "migrated" ? [] : this.#admitted.findByViewKey(owner);
       requireNewKeys(owner, sameId ? [sameId] : similar);
-      const last = (options.nextSubaddressIndex ?? FIRST_ASSIGNED) - 1n;
+      requireIndexLimit(options);
+      const last = (options.subaddressIndexLimit ?? options.nextSubaddressIndex ?? FIRST_ASSIGNED) - 1n;
       new TrackedSubaddresses(owner, this.ledger, 0n, []).add({ first: 0n, last });
       // An interrupted removal of this account may have left rows behind.
       if (!isNew) await this.#erase(owner.id);
@@ -498,7 +518,13 @@ function shuttingDown(): WalletServiceError {
 }
 
 function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boolean): AccountRecord {
-  const { name = "", firstBlockIndex = 0n, requireSpendSubaddress = false, fog } = options;
+  const {
+    name = "",
+    firstBlockIndex = 0n,
+    requireSpendSubaddress = false,
+    fog,
+    subaddressIndexLimit: limit,
+  } = options;
   const keys = importedKeys(imported, fog);
   return {
     name,
@@ -508,7 +534,8 @@ function newRecord(imported: ImportedKeys, options: AccountOptions, isNew: boole
     mainAddress: ("mainAddress" in imported && imported.mainAddress) || keys.defaultSubaddress,
     firstBlockIndex: firstBlockIndex + 0n,
     requiresSpendSubaddress: requireSpendSubaddress,
-    lookedAt: [],
+    lookedAt: limit === undefined ? [] : [{ first: 0n, last: limit - 1n }],
+    subaddressIndexLimit: limit,
     isResyncing: false,
     isRecovering: false,
     isInStep: isNew,

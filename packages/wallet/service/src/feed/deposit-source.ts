@@ -1,5 +1,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { z } from "zod";
 import type { Deposit, WalletEngine } from "../engine/engine.ts";
+import { decimalSchema, hexSchema } from "../json-rpc/values/results.ts";
+import { amountJson, toAmountJson } from "../pages/amount-json.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /** The maximum number of deposits that one message to full-service's webhook covers. */
@@ -38,8 +41,20 @@ export function accountSource(engine: WalletEngine): FeedSource {
   };
 }
 
+export const depositJson = z.object({
+  cursor: z.string(),
+  account_id: z.string(),
+  txo_id: z.string(),
+  subaddress_index: decimalSchema,
+  comment: z.string(),
+  amount: amountJson,
+  block_index: decimalSchema,
+  received_at: decimalSchema.nullable().describe("The block's timestamp in Unix seconds."),
+  public_key: hexSchema.describe("Identifies the deposit on every service."),
+});
+
 /** Returns the JSON form of a deposit. As in full-service, 64-bit integers are strings. */
-export function depositModel(deposit: Deposit) {
+export function depositModel(deposit: Deposit): z.output<typeof depositJson> {
   const { cursor, accountId, txoId, subaddressIndex, comment, amount, blockIndex, receivedAt } = deposit;
   return {
     cursor,
@@ -47,7 +62,7 @@ export function depositModel(deposit: Deposit) {
     txo_id: txoId,
     subaddress_index: String(subaddressIndex),
     comment,
-    amount: { value: String(amount.value), token_id: String(amount.tokenId) },
+    amount: toAmountJson(amount),
     block_index: String(blockIndex),
     received_at: receivedAt === undefined ? null : String(receivedAt),
     public_key: bytesToHex(deposit.publicKey),

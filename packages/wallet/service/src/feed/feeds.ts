@@ -25,7 +25,7 @@ export interface FeedsOptions {
 }
 
 export const pageQuery = z.object({ after: z.string().optional(), limit: pageLimit });
-const feedQuery = pageQuery.extend({ redeliver: z.stringbool().default(false) });
+export const feedQuery = pageQuery.extend({ redeliver: z.stringbool().default(false) });
 
 /**
  * Serves each feed at a single path over three transports: paginated JSON, server-sent events (if the request accepts

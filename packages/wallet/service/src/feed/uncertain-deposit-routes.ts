@@ -1,9 +1,12 @@
+import { z } from "zod";
 import type { UncertaintyReason, WalletEngine } from "../engine/engine.ts";
 import { type GuardedRoutes, queryOf } from "../pages/guarded-routes.ts";
-import { depositModel } from "./deposit-source.ts";
+import { depositJson, depositModel } from "./deposit-source.ts";
 import { pageQuery } from "./feeds.ts";
 
-const REASONS: Readonly<Record<UncertaintyReason, string>> = {
+export const uncertainDepositJson = depositJson.extend({ reason: z.enum(["unknown_spends", "ambiguous"]) });
+
+const REASONS: Readonly<Record<UncertaintyReason, z.output<typeof uncertainDepositJson>["reason"]>> = {
   unknownSpends: "unknown_spends",
   ambiguous: "ambiguous",
 };

@@ -35,6 +35,8 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
     reads: engine.reads,
     invoices: engine.invoices,
     audit: engine.audit,
+    withdrawals: engine.withdrawals,
+    statement: (accountId, range) => engine.statement(accountId, range),
     shutdown: engine.shutdown,
     get syncStatus() {
       return engine.syncStatus;
@@ -117,6 +119,9 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
     get nextSubaddressIndex() {
       return account.nextSubaddressIndex;
     },
+    get namedAddresses() {
+      return account.namedAddresses;
+    },
     get isResyncing() {
       return account.isResyncing;
     },
@@ -134,8 +139,27 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
       return runStored(context, built.log, async () => built);
     },
     pay: (order, options) => runOrder(context, account, order, (checked) => account.pay(checked, options)),
-    // The limits of an API key do not cover the merges of a sweep.
-    sweep: operatorOnly,
+    sweep(order, options) {
+      const { to, tokenId, idempotencyKey = generatedKey() } = order;
+      const request = { accountId: id, idempotencyKey: order.idempotencyKey };
+      return guard.run(payer, request, idempotencyKey, (authorize) =>
+        account.sweep(
+          {
+            ...order,
+            idempotencyKey,
+            isFirstRequest: order.idempotencyKey === undefined,
+            maxAmount: guard.findRequestedAmount(payer, { accountId: id, idempotencyKey }, tokenId),
+            check: payer.currentKey,
+            async approve(quote) {
+              await order.approve?.(quote);
+              const payees = [{ to, amount: { value: quote.amount, tokenId } }];
+              await authorize({ payees, fee: { value: quote.fee, tokenId }, merges: quote.merges });
+            },
+          },
+          options,
+        ),
+      );
+    },
     async register(transaction) {
       // The payees of a caller-built transaction cannot be checked, because only the builder knows who its outputs pay.
       if (transaction.origin === "caller")
@@ -195,7 +219,7 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
       await account.resync();
     },
     recover: () => account.recover(),
-    assignAddress: (comment) => account.assignAddress(comment),
+    assignAddress: (comment, index) => account.assignAddress(comment, index),
     lookAt: (...args) => account.lookAt(...args),
     addressAt: (index) => account.addressAt(index),
     balances: () => account.balances(),

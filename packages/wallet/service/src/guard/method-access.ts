@@ -17,6 +17,7 @@ const unrestricted = (scope: Scope): MethodAccess => ({ scope, needsUnrestricted
 export const METHOD_ACCESS = {
   // JSON-RPC methods. Each method has the same rule in both API versions.
   assign_address_for_account: scope("build"),
+  build_and_submit_sweep: scope("submit"),
   build_and_submit_transaction: scope("submit"),
   build_burn_transaction: scope("build"),
   build_gift_code: scope("build"),
@@ -161,7 +162,10 @@ export const METHOD_ACCESS = {
   "GET /invoices/events": scope("read"),
   "GET /invoices/openapi.json": scope("read"),
   "GET /keys": scope("manage"),
+  "GET /openapi.json": scope("read"),
+  "GET /statement": scope("read"),
   "GET /webhooks": scope("manage"),
+  "GET /withdrawals": scope("read"),
   "POST /approvals": scope("approve"),
   "POST /invoices": scope("build"),
   "POST /keys": unrestricted("manage"),

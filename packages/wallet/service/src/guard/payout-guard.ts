@@ -2,6 +2,7 @@ import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Authorize, Outflow, TransactionStatus, WalletEngine, WalletReads } from "../engine/engine.ts";
 import { WalletServiceError } from "../engine/error.ts";
 import { hasUnknownOutcome } from "../engine/payments/error-outcome.ts";
+import { keyOfMerges } from "../engine/payments/payment-ids.ts";
 import { type ApiKey, dependsOnHistory, hasPayoutRules } from "./api-key.ts";
 import { type Approval, createId } from "./approval.ts";
 import type { TrackedApproval } from "./approvals.ts";
@@ -97,6 +98,16 @@ export class PayoutGuard {
     }
   }
 
+  /** Returns the amount of a token in the latest unexpired approval request for a payment, if there is one. */
+  findRequestedAmount(payer: Payer, payment: PaymentId, tokenId: bigint): bigint | undefined {
+    const now = this.#options.clock.now();
+    const request = this.#log.approvals.findLast(
+      ({ by, payout, expiresAt }) =>
+        by === payer.id && now < expiresAt && namePayment(payout) === namePayment(payment),
+    );
+    return request?.payout.payees.find(({ amount }) => amount.tokenId === tokenId)?.amount.value;
+  }
+
   /** Records that an API key is cancelling a payment. Throws the same errors as `Payer.currentKey`. */
   async recordCancellation(payer: Payer, payment: PaymentId): Promise<void> {
     const payout = { ...payment, payees: [], fee: undefined };
@@ -143,8 +154,16 @@ export class PayoutGuard {
   /** Checks a transaction against the API key's current settings, and again if they change during the check. */
   async #authorize(call: PaymentCall, outflow: Outflow): Promise<void> {
     const { engine, offlineSpending } = this.#options;
-    const wanted = payoutOf(call.request, outflow);
-    const payout = { ...wanted, ...call.payment };
+    const { fee, merges = 0 } = outflow;
+    const multiplyFee = (count: number) => ({ ...fee, value: fee.value * BigInt(count) });
+    const wanted = payoutOf(call.request, { ...outflow, fee: multiplyFee(merges + 1) });
+    const payout = { ...wanted, ...call.payment, fee };
+    // The merges of a sweep are recorded separately, because their fees are spent even if its payment fails.
+    const { accountId, idempotencyKey = "" } = call.payment;
+    const merging =
+      merges === 0
+        ? undefined
+        : { accountId, idempotencyKey: keyOfMerges(idempotencyKey), payees: [], fee: multiplyFee(merges) };
     for (let checked: ApiKey | undefined; ; ) {
       const key = await this.#logRejection(call.payer.id, payout, call.payer.currentKey);
       if (key === checked) return;
@@ -152,9 +171,13 @@ export class PayoutGuard {
       const minimumFees = hasPayoutRules(key) ? (await engine.networkState()).minimumFees : undefined;
       await this.#decisions.run(async () => {
         if (minimumFees !== undefined)
-          await this.#logRejection(key.id, payout, () => this.#requireRules(key, payout, minimumFees));
+          await this.#logRejection(key.id, payout, () =>
+            this.#requireRules(key, payout, minimumFees, merging),
+          );
         const approval = needsApproval(key, wanted) ? await this.#requireApproval(call, wanted) : undefined;
         await this.#allow(call, approval, payout);
+        if (merging !== undefined)
+          await this.#log.add({ by: key.id, action: "payout_allowed", payout: merging });
       });
       checked = key;
     }
@@ -170,17 +193,27 @@ export class PayoutGuard {
     }
   }
 
-  async #requireRules(key: ApiKey, payout: Payout, minimumFees: ReadonlyMap<bigint, bigint>): Promise<void> {
+  async #requireRules(
+    key: ApiKey,
+    payout: Payout,
+    minimumFees: ReadonlyMap<bigint, bigint>,
+    merging: Payout | undefined,
+  ): Promise<void> {
     requireAllowedPayees(key, payout);
     requireAcceptableFee(key, payout, minimumFees);
     const spentToday = (tokenId: bigint) =>
       this.#log.usage.spentToday(key.id, tokenId, this.#options.clock.now(), payout);
+    // A retried sweep may have counted its remaining merges already.
+    const counted = merging && this.#log.usage.findOpen(key.id, merging, this.#options.clock.now());
+    const extra = (merging?.fee?.value ?? 0n) - (counted?.[0]?.value ?? 0n);
+    const { fee } = payout;
+    const total = fee && extra > 0n ? { ...payout, fee: { ...fee, value: fee.value + extra } } : payout;
     try {
-      requireWithinLimits(key, payout, spentToday);
+      requireWithinLimits(key, total, spentToday);
     } catch {
       // The totals may include failed payments. The second check reports the error if they do not.
       await this.refreshUsage(key.id);
-      requireWithinLimits(key, payout, spentToday);
+      requireWithinLimits(key, total, spentToday);
     }
   }
 

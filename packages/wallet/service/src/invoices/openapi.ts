@@ -1,20 +1,10 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import { z } from "zod";
-import { METHOD_ACCESS, type MethodName } from "../guard/method-access.ts";
-import { jsonSchemaOf } from "../json-rpc/values/json-schema.ts";
+import { describeBody, describeRoute } from "../pages/describe-route.ts";
 import { invoiceEventJson, invoiceJson, invoiceRequest } from "./invoice-json.ts";
 
-const errorJson = z.object({
-  error: z.object({
-    code: z.string(),
-    message: z.string(),
-    retryable: z.boolean(),
-    recovery: z.enum(["wait", "redeliver"]).optional(),
-  }),
-});
-
 /** Returns the OpenAPI document of the invoice routes and their webhook. */
-export function describeInvoiceApi(): object {
+export function describeInvoiceApi() {
   const invoice = z.object({ invoice: invoiceJson });
   const events = z.object({ invoice_events: z.array(invoiceEventJson), cursor: z.string().nullable() });
   return {
@@ -59,20 +49,6 @@ export function describeInvoiceApi(): object {
       },
     },
   };
-}
-
-function describeRoute(name: MethodName, result: z.ZodType) {
-  return {
-    security: [{ apiKey: [METHOD_ACCESS[name].scope] }],
-    responses: {
-      200: { description: "The request succeeded.", content: describeBody(result) },
-      default: { description: "The request failed.", content: describeBody(errorJson) },
-    },
-  };
-}
-
-function describeBody(schema: z.ZodType) {
-  return { "application/json": { schema: jsonSchemaOf(schema) } };
 }
 
 function describeQuery(name: string, type: string) {

@@ -351,6 +351,7 @@ describe("the service", () => {
 
   test("has every method exercised by these tests", () => {
     const elsewhere = [
+      "build_and_submit_sweep",
       "cancel_transaction",
       "import_view_only_account_from_hardware_wallet",
       "create_view_only_account_import_request",

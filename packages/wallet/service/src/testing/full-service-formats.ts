@@ -94,6 +94,10 @@ const transactionLog = members({
   // This service adds these fields to full-service's format.
   idempotency_key: "text",
   outcome: "text",
+  created_at: { either: ["null", "decimal"] },
+  submitted_at: { either: ["null", "decimal"] },
+  finalized_at: { either: ["null", "decimal"] },
+  failure_reason: { either: ["null", "text"] },
   doubt: { either: ["absent", { members: { had_failed_in_backup: "bool", end_block_index: "decimal" } }] },
   is_cancelled: { either: ["absent", "bool"] },
   cancels: { either: ["absent", "text"] },

@@ -1,8 +1,8 @@
 import { AccountKey, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
-import type { ServiceAccount } from "../engine.ts";
+import type { AccountOptions, ServiceAccount } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import type { AccountKeys } from "../store/account-record.ts";
-import type { AddressOwner } from "./assigned-addresses.ts";
+import { type AddressOwner, FIRST_NAMED_INDEX } from "./assigned-addresses.ts";
 
 /**
  * Returns whether a service that has no ledger would miss payments to an account. View-only accounts are not affected,
@@ -71,6 +71,38 @@ export function requireNewKeys(owner: AddressOwner, accounts: readonly AddressOw
     `these keys are already imported${how}: use the existing account, or remove it and import the keys again`,
     { data: { id: existing.id } },
   );
+}
+
+/** The exclusive upper bound of caller-named indices. A recovery derives every subaddress below it. */
+const MAX_INDEX_LIMIT = 10_000_000n;
+
+/** Checks that a caller may name this index in an account. @throws WalletServiceError `InvalidArgument` */
+export function requireNameable({ nextSubaddressIndex }: ServiceAccount, index: bigint): void {
+  requireIndex("subaddress_index", index, MAX_INDEX_LIMIT - 1n);
+  if (nextSubaddressIndex <= FIRST_NAMED_INDEX) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    "this account assigns its addresses sequentially: omit subaddress_index, or use an account that is new or was imported with subaddress_index_limit",
+  );
+}
+
+/** Checks the upper bound with which an account is imported. @throws WalletServiceError `InvalidArgument` */
+export function requireIndexLimit({ subaddressIndexLimit, nextSubaddressIndex = 0n }: AccountOptions): void {
+  if (subaddressIndexLimit === undefined) return;
+  requireIndex("subaddress_index_limit", subaddressIndexLimit, MAX_INDEX_LIMIT);
+  if (nextSubaddressIndex > FIRST_NAMED_INDEX)
+    throw new WalletServiceError(
+      "InvalidArgument",
+      "specify either next_subaddress_index or subaddress_index_limit, not both",
+    );
+}
+
+function requireIndex(name: string, index: bigint, max: bigint): void {
+  if (index < FIRST_NAMED_INDEX || index > max)
+    throw new WalletServiceError(
+      "InvalidArgument",
+      `${name} must be between ${FIRST_NAMED_INDEX} and ${max}, got ${index}`,
+    );
 }
 
 function isSameAccount(a: AccountKeys, b: AccountKeys): boolean {

@@ -3,7 +3,7 @@ import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-t
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { type Connection, type Listing, type Read, read } from "../../database/program.ts";
+import { type Connection, type Listing, type Read, read, stream } from "../../database/program.ts";
 import { BATCH_SIZE, mapEntries, Window } from "../../database/table.ts";
 import type { AssignedAddress, Page } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
@@ -14,6 +14,9 @@ import type { AddressRecord, Tables } from "../store/tables.ts";
 const FIRST_COMMENTS = ["Main", "Legacy Change"];
 const CHANGE_COMMENT = "Change";
 
+/** The lowest index that a caller can name. */
+export const FIRST_NAMED_INDEX = 2n;
+
 /** The account that owns a set of addresses. */
 export interface AddressOwner {
   readonly id: string;
@@ -21,7 +24,7 @@ export interface AddressOwner {
   readonly mainAddress: PublicAddress;
 }
 
-/** An account's assigned subaddresses, which are consecutive from index 0. A row's sequence number is its index. */
+/** An account's assigned subaddresses, which are consecutive or named by the caller. A row's sequence number is its index. */
 export class AssignedAddresses {
   readonly #owner: AddressOwner;
   readonly #connection: Connection;
@@ -30,6 +33,8 @@ export class AssignedAddresses {
   readonly #writes = new TaskQueue();
   readonly #changeKey: Uint8Array;
   #next = 0n;
+  readonly #named = new Set<bigint>();
+  #namedEnd = FIRST_NAMED_INDEX;
 
   private constructor(connection: Connection, tables: Tables, owner: AddressOwner) {
     this.#owner = owner;
@@ -40,12 +45,59 @@ export class AssignedAddresses {
     this.#changeKey = this.#spendPublicKeys(CHANGE_SUBADDRESS, 1)[0]!;
   }
 
-  static async open(connection: Connection, tables: Tables, owner: AddressOwner): Promise<AssignedAddresses> {
+  /** @param hasNamed Whether the caller names the indices from `FIRST_NAMED_INDEX` on. */
+  static async open(
+    connection: Connection,
+    tables: Tables,
+    owner: AddressOwner,
+    hasNamed = false,
+  ): Promise<AssignedAddresses> {
     const addresses = new AssignedAddresses(connection, tables, owner);
-    addresses.#next = BigInt(
-      await read(connection, tables.addresses.findEnd({ account: addresses.#account })),
-    );
+    const account = addresses.#account;
+    const before = hasNamed ? Number(FIRST_NAMED_INDEX) : undefined;
+    addresses.#next = BigInt(await read(connection, tables.addresses.findEnd({ account, before })));
+    if (before !== undefined) {
+      const indices = tables.addresses.list(
+        { account, after: before - 1 },
+        mapEntries(({ seq }) => BigInt(seq)),
+      );
+      for await (const index of stream(connection, indices)) addresses.#addNamed(index);
+    }
     return addresses;
+  }
+
+  /** The indices that the caller has named. */
+  get named(): ReadonlySet<bigint> {
+    return this.#named;
+  }
+
+  /** The index that follows the highest named one. */
+  get namedEnd(): bigint {
+    return this.#namedEnd;
+  }
+
+  has(index: bigint): boolean {
+    return index < this.#next || this.#named.has(index);
+  }
+
+  /**
+   * Assigns the address at an index unless it is assigned already, and returns it once it is stored.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the address has another comment.
+   */
+  assignAt(index: bigint, comment: string | undefined): Promise<AssignedAddress> {
+    return this.#writes.run(async () => {
+      if (!this.has(index)) {
+        await this.#store(index, [comment ?? ""]);
+        this.#addNamed(index);
+      }
+      const assigned = await read(this.#connection, this.at(index));
+      if (comment === undefined || comment === assigned.comment) return assigned;
+      throw new WalletServiceError(
+        "InvalidArgument",
+        `subaddress ${index} is already assigned with different metadata: repeat the original metadata, omit it, or use another index`,
+      );
+    });
   }
 
   /** The index of the next address to assign. */
@@ -104,7 +156,7 @@ export class AssignedAddresses {
 
   /** Returns the comments of those subaddresses that are assigned, by index. */
   *readComments(indices: readonly bigint[]): Read<ReadonlyMap<bigint, string>> {
-    const seq = [...new Set(indices)].filter((index) => index < this.#next).map(Number);
+    const seq = [...new Set(indices)].filter((index) => this.has(index)).map(Number);
     const found = yield* this.#tables.addresses.find({ account: this.#account, seq });
     return new Map(found.map(({ seq, value }) => [BigInt(seq), value.comment]));
   }
@@ -131,15 +183,25 @@ export class AssignedAddresses {
     return equalBytes(this.#changeKey, spendPublicKey);
   }
 
+  #addNamed(index: bigint): void {
+    this.#named.add(index);
+    if (index >= this.#namedEnd) this.#namedEnd = index + 1n;
+  }
+
   async #append(comments: readonly string[]): Promise<void> {
-    const entries = this.#spendPublicKeys(this.#next, comments.length).map((spendPublicKey, i) =>
-      toAddressEntry(this.#tables, this.#account, Number(this.#next) + i, {
+    if (this.#named.size > 0) throw indexRequired();
+    await this.#store(this.#next, comments);
+    this.#next += BigInt(comments.length);
+  }
+
+  async #store(first: bigint, comments: readonly string[]): Promise<void> {
+    const entries = this.#spendPublicKeys(first, comments.length).map((spendPublicKey, i) =>
+      toAddressEntry(this.#tables, this.#account, Number(first) + i, {
         comment: comments[i] ?? "",
         spendPublicKey,
       }),
     );
     await this.#connection.transact(() => this.#tables.addresses.put(entries));
-    this.#next += BigInt(entries.length);
   }
 
   #describe(subaddressIndex: bigint, comment: string): AssignedAddress {
@@ -176,4 +238,11 @@ export function findAddressRows(tables: Tables, spendPublicKey: Uint8Array) {
 
 export function toAddressEntry(tables: Tables, account: string, seq: number, value: AddressRecord) {
   return { key: tables.hash("address", value.spendPublicKey), account, seq, value };
+}
+
+export function indexRequired(): WalletServiceError {
+  return new WalletServiceError(
+    "InvalidArgument",
+    "this account uses caller-named subaddress indices, so it has no next address: call assign_address_for_account with subaddress_index",
+  );
 }

@@ -22,8 +22,8 @@ import { hashInvoiceOwner } from "../invoices/invoice-record.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { AccountWallet } from "./account-wallet.ts";
-import { requirePayable, requireVisibleToFog } from "./admission.ts";
-import { AssignedAddresses, addressOf } from "./assigned-addresses.ts";
+import { requireNameable, requirePayable, requireVisibleToFog } from "./admission.ts";
+import { AssignedAddresses, addressOf, FIRST_NAMED_INDEX, indexRequired } from "./assigned-addresses.ts";
 import { type Range, TrackedSubaddresses, withRange } from "./tracked-subaddresses.ts";
 import { accountIdOf } from "./txo-id.ts";
 
@@ -88,7 +88,12 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   ): Promise<ManagedAccount> {
     const { mainAddress } = record;
     const owner = { id: record.migratedId ?? accountIdOf(mainAddress), keys: keysOf(record), mainAddress };
-    const assigned = await AssignedAddresses.open(context.connection, context.tables, owner);
+    const assigned = await AssignedAddresses.open(
+      context.connection,
+      context.tables,
+      owner,
+      record.subaddressIndexLimit !== undefined,
+    );
     await assigned.assignBefore(nextSubaddressIndex);
     const { connection, tables } = context;
     const invoiceOwner = hashInvoiceOwner(tables, owner.keys);
@@ -98,7 +103,14 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     );
     // If an account has too many invoices to track over Fog, those that expire last take precedence.
     const indices = (await read(connection, collect(invoices))).reverse();
-    const tracked = new TrackedSubaddresses(owner, context.ledger, assigned.next, record.lookedAt, indices);
+    const tracked = new TrackedSubaddresses(
+      owner,
+      context.ledger,
+      assigned.next,
+      record.lookedAt,
+      indices,
+      assigned.named,
+    );
     const opened = await AccountWallet.open(walletOwner(record, owner, tracked), context, rescans);
     const account = new ManagedAccount(record, context, assigned, tracked, opened, invoiceOwner);
     account.#resumeRecovery();
@@ -156,6 +168,14 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   get nextSubaddressIndex(): bigint {
     return this.assigned.next;
+  }
+
+  get namedAddresses(): ServiceAccount["namedAddresses"] {
+    const limit = this.#record.subaddressIndexLimit;
+    const { named, namedEnd } = this.assigned;
+    if (limit === undefined) return undefined;
+    const coversAll = limit >= namedEnd;
+    return { count: named.size, indexLimit: coversAll ? limit : namedEnd };
   }
 
   get isResyncing(): boolean {
@@ -229,12 +249,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     };
   }
 
-  async assignAddress(comment = ""): Promise<AssignedAddress> {
+  async assignAddress(comment?: string, index?: bigint): Promise<AssignedAddress> {
     const assigned = await this.#queue.run(async () => {
-      const index = this.assigned.next;
-      requirePayable(this, index);
-      this.#tracked.add({ first: index, last: index });
-      const assigned = await this.assigned.assign(comment);
+      const assigned = await (index === undefined
+        ? this.#assignNext(comment)
+        : this.#assignAt(index, comment));
       this.#opened.lookAt(assigned.subaddressIndex);
       return assigned;
     });
@@ -285,7 +304,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   isTracked(index: bigint): boolean {
     if (this.#tracked.hasInvoice(index)) return true;
-    return index < this.assigned.next || index === CHANGE_SUBADDRESS || this.isWatched(index);
+    return this.assigned.has(index) || index === CHANGE_SUBADDRESS || this.isWatched(index);
   }
 
   isWatched(index: bigint): boolean {
@@ -345,6 +364,24 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       this.#deviceSync = undefined;
     });
     return this.#deviceSync;
+  }
+
+  #assignNext(comment = ""): Promise<AssignedAddress> {
+    if (this.namedAddresses !== undefined) throw indexRequired();
+    const index = this.assigned.next;
+    requirePayable(this, index);
+    this.#tracked.add({ first: index, last: index });
+    return this.assigned.assign(comment);
+  }
+
+  async #assignAt(index: bigint, comment: string | undefined): Promise<AssignedAddress> {
+    requireNameable(this, index);
+    requirePayable(this, index);
+    this.#tracked.addNamed(index);
+    // The record is stored first, because it determines how the rows are read after a restart.
+    if (this.assigned.named.size === 0)
+      await this.#change({ subaddressIndexLimit: this.#record.subaddressIndexLimit ?? FIRST_NAMED_INDEX });
+    return this.assigned.assignAt(index, comment);
   }
 
   async #requestKeyImages(): Promise<void> {

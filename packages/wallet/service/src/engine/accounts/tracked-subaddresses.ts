@@ -32,6 +32,8 @@ export class TrackedSubaddresses {
   readonly #isOverFog: boolean;
   readonly #limits: Limits;
   #ranges: readonly Range[] = [];
+  /** The caller-named indices that no range covers. */
+  readonly #named = new Set<bigint>();
   /** The subaddresses of invoices. They are scattered and can be numerous, so they are not merged into the ranges. */
   readonly #invoices = new Set<bigint>();
   /** Whether a stored range was left out because it exceeds the limit. */
@@ -44,6 +46,7 @@ export class TrackedSubaddresses {
     assigned: bigint,
     stored: readonly Range[],
     invoices: readonly bigint[] = [],
+    named: Iterable<bigint> = [],
   ) {
     this.#owner = owner;
     this.#isOverFog = isOverFog;
@@ -56,7 +59,13 @@ export class TrackedSubaddresses {
       if (countIndices(ranges) <= total) this.#ranges = ranges;
       else this.#hasOmissions = true;
     }
-    const room = Number(total - countIndices(this.#ranges));
+    const free = Number(total - countIndices(this.#ranges));
+    for (const index of named) {
+      if (covers(this.#ranges, index)) continue;
+      if (this.#named.size < free) this.#named.add(index);
+      else this.#hasOmissions = true;
+    }
+    const room = free - this.#named.size;
     for (const index of invoices.slice(0, room)) this.#invoices.add(index);
     if (invoices.length > room) this.#hasOmissions = true;
   }
@@ -70,6 +79,7 @@ export class TrackedSubaddresses {
   split(
     ranges: readonly Range[] = [
       ...this.#ranges,
+      ...joinIndices(this.#named),
       ...Array.from(this.#invoices, (index) => ({ first: index, last: index })),
     ],
   ): { readonly from: bigint; readonly to: bigint }[] {
@@ -85,8 +95,17 @@ export class TrackedSubaddresses {
   /** Adds a range. @throws WalletServiceError `InvalidArgument` if the service could not find payments to it. */
   add(range: Range): void {
     const ranges = withRange(this.#ranges, range);
-    this.#requireRoom(countIndices(ranges) + BigInt(this.#invoices.size));
+    const covered = [...this.#named].filter((index) => covers([range], index));
+    this.#requireRoom(countIndices(ranges) + BigInt(this.#invoices.size - covered.length));
+    for (const index of covered) this.#named.delete(index);
     this.#ranges = ranges;
+  }
+
+  /** Adds a caller-named index. Throws the same errors as `add`. */
+  addNamed(index: bigint): void {
+    const isNew = !this.#named.has(index) && !covers(this.#ranges, index);
+    this.#requireRoom(countIndices(this.#ranges) + BigInt(this.#invoices.size + Number(isNew)));
+    if (isNew) this.#named.add(index);
   }
 
   /** Returns false if the service relies on Fog view, and an address does not name the account's Fog service. */
@@ -107,7 +126,9 @@ export class TrackedSubaddresses {
     this.#invoices.add(index);
   }
 
-  #requireRoom(count: bigint): void {
+  /** @param others The number of subaddresses to track in addition to `#named`. */
+  #requireRoom(others: bigint): void {
+    const count = others + BigInt(this.#named.size);
     if (this.#isOverFog) requireVisibleToFog(this.#owner);
     const { total } = this.#limits;
     if (count > total) {
@@ -140,4 +161,19 @@ export function withRange(ranges: readonly Range[], { first, last }: Range): rea
 
 function countIndices(ranges: readonly Range[]): bigint {
   return ranges.reduce((count, { first, last }) => count + last - first + 1n, 0n);
+}
+
+function covers(ranges: readonly Range[], index: bigint): boolean {
+  return ranges.some(({ first, last }) => first <= index && index <= last);
+}
+
+/** Returns a range for each run of consecutive indices. */
+function joinIndices(indices: Iterable<bigint>): readonly Range[] {
+  const ranges: { first: bigint; last: bigint }[] = [];
+  for (const index of indices) {
+    const previous = ranges.at(-1);
+    if (previous?.last === index - 1n) previous.last = index;
+    else ranges.push({ first: index, last: index });
+  }
+  return ranges;
 }

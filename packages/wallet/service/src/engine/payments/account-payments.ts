@@ -52,6 +52,7 @@ import { findOwnOutputs, type Movement, readOutflow, type Spender } from "./outf
 import {
   generatedKey,
   isKeyOfClaim,
+  isKeyOfMerges,
   isKeyOfTransaction,
   keyOfClaim,
   keyOfTransaction,
@@ -424,7 +425,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
         "this account pays from one subaddress at a time; set spend_subaddress",
       );
     }
-    if (isKeyOfClaim(idempotencyKey) || isKeyOfTransaction(idempotencyKey)) {
+    if (isKeyOfClaim(idempotencyKey) || isKeyOfTransaction(idempotencyKey) || isKeyOfMerges(idempotencyKey)) {
       throw new WalletServiceError(
         "InvalidArgument",
         "this form of idempotency key is reserved for the service; choose another",

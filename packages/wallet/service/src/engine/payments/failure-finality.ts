@@ -59,6 +59,8 @@ export class FailureFinality {
       status: "pending",
       outcome: "unknown",
       isFailureHidden: true,
+      failureReason: undefined,
+      finalizedAt: undefined,
       ...(end !== undefined && { doubt: { hadFailedInBackup, endBlockIndex: end } }),
     };
   }

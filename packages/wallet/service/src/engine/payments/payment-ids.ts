@@ -1,5 +1,5 @@
 import { DEFAULT_SUBADDRESS, readPrintable, transferPayloadAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
 import { Point, systemRandom } from "@mobilecoin-ts/curve";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import {
@@ -16,6 +16,10 @@ import {
  */
 export function generatedKey(): string {
   return `generated-${bytesToHex(systemRandom(16))}`;
+}
+
+export function isGeneratedKey(key: string): boolean {
+  return /^generated-[0-9a-f]{32}$/.test(key);
 }
 
 /** Returns the idempotency key under which a finished transaction is registered. */
@@ -54,4 +58,13 @@ function readOnetimeKey(code: string) {
 
 export function isKeyOfClaim(key: string): boolean {
   return /^claimGift [0-9a-f]{64}$/.test(key);
+}
+
+/** Returns the key under which the merge fees of a sweep count against limits. No payment has this key. */
+export function keyOfMerges(sweepKey: string): string {
+  return `sweep-merges-${bytesToHex(blake2b256("", utf8(sweepKey)))}`;
+}
+
+export function isKeyOfMerges(key: string): boolean {
+  return /^sweep-merges-[0-9a-f]{64}$/.test(key);
 }

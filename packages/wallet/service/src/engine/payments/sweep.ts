@@ -21,13 +21,15 @@ export function requireSweepable(account: Pick<ServiceAccount, "kind" | "require
 /** Runs a sweep order with the SDK's wallet. Throws the same errors as `OpenWallet.sweep`. */
 export function runSweep(
   wallet: OpenWallet,
-  { to, tokenId, reserve, maxFee, approve }: SweepOrder,
+  { to, tokenId, reserve, maxFee, approve, maxAmount, check }: SweepOrder,
   idempotencyKey: string,
   signal: AbortSignal | undefined,
 ): Promise<Payment> {
   return wallet.sweep(to, {
     idempotencyKey,
     tokenId,
+    maxAmount,
+    check,
     ...(reserve !== undefined && { reserve }),
     ...(maxFee !== undefined && { maxFee }),
     ...(approve && { approve }),

@@ -32,6 +32,8 @@ export interface AccountRecord {
   readonly requiresSpendSubaddress: boolean;
   /** The subaddress ranges that are tracked in addition to the assigned addresses. Both bounds are inclusive. */
   readonly lookedAt: readonly { readonly first: bigint; readonly last: bigint }[];
+  /** Set if the caller names the subaddress indices. It is the upper bound of the import, and otherwise 2. */
+  readonly subaddressIndexLimit?: bigint | undefined;
   /** Whether a rescan is in progress. */
   readonly isResyncing: boolean;
   /** Whether the account has caught up with the ledger since it was added or last rescanned. */
@@ -66,6 +68,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   isRecovering: f.bool(14),
   migratedId: f.string(15, { optional: true }),
   deviceAccountIndex: f.uint32(16, { optional: true }),
+  subaddressIndexLimit: f.uint64(17, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

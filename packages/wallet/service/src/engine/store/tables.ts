@@ -28,6 +28,8 @@ export interface PaymentFacts
     | "comment"
     | "submittedBlockIndex"
     | "isSubmittedElsewhere"
+    | "submittedAt"
+    | "finalizedAt"
     | "restoresWhenOpen"
     | "restoresWhenGenerated"
   > {
@@ -43,6 +45,8 @@ const paymentFactsCodec: Codec<PaymentFacts> = message("Payment", {
   declared: f.message(5, logRecordCodec, { optional: true }),
   restoresWhenOpen: f.uint64(6, { optional: true }),
   restoresWhenGenerated: f.uint64(7, { optional: true }),
+  submittedAt: f.uint64(8, { optional: true }),
+  finalizedAt: f.uint64(9, { optional: true }),
 });
 
 export interface StoredDeposit {
@@ -54,6 +58,28 @@ export interface StoredDeposit {
 const storedDepositCodec: Codec<StoredDeposit> = message("FeedEntry", {
   record: f.message(1, depositRecordCodec),
   cursor: f.string(2),
+});
+
+export interface StoredWithdrawal {
+  /** The log as it was when the event was published. */
+  readonly log: LogRecord;
+  readonly cursor: string;
+}
+
+const storedWithdrawalCodec: Codec<StoredWithdrawal> = message("WithdrawalEvent", {
+  log: f.message(1, logRecordCodec),
+  cursor: f.string(2),
+});
+
+export interface QueuedWithdrawal extends Pick<LogRecord, "accountId" | "idempotencyKey"> {
+  /** Whether the outcome must be published again, because a reader has passed it while it was in doubt. */
+  readonly isRepeat: boolean;
+}
+
+const queuedWithdrawalCodec: Codec<QueuedWithdrawal> = message("QueuedWithdrawal", {
+  accountId: f.string(1),
+  idempotencyKey: f.string(2),
+  isRepeat: f.bool(3),
 });
 
 export interface IndexedLog {
@@ -128,6 +154,9 @@ export class Tables {
   readonly accounts: Table<AccountRecord>;
   readonly addresses: Table<AddressRecord>;
   readonly payments: Table<PaymentFacts>;
+  readonly withdrawals: Table<StoredWithdrawal>;
+  /** The payments that have ended, and whose outcome is not in `withdrawals` yet. */
+  readonly withdrawalQueue: Table<QueuedWithdrawal>;
   readonly deposits: Table<StoredDeposit>;
   readonly invoices: Table<InvoiceRecord>;
   /** At most one row. */
@@ -151,6 +180,8 @@ export class Tables {
     this.accounts = new Table("accounts", accountRecordCodec, cipher);
     this.addresses = new Table("addresses", addressRecordCodec, cipher);
     this.payments = new Table("payments", paymentFactsCodec, cipher);
+    this.withdrawals = new Table("withdrawals", storedWithdrawalCodec, cipher);
+    this.withdrawalQueue = new Table("withdrawal_queue", queuedWithdrawalCodec, cipher);
     this.deposits = new Table("deposits", storedDepositCodec, cipher);
     this.invoices = new Table("invoices", invoiceRecordCodec, cipher);
     this.invoiceClock = new Table("invoice_clock", logicalClockCodec, cipher);

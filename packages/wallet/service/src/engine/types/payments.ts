@@ -33,7 +33,7 @@ export interface ServiceOrder {
 }
 
 /** An order to pay an account's whole balance of one token to one address. Amounts are in smallest units. */
-export interface SweepOrder extends Pick<ServiceOrder, "idempotencyKey" | "comment"> {
+export interface SweepOrder extends Pick<ServiceOrder, "idempotencyKey" | "isFirstRequest" | "comment"> {
   readonly to: PublicAddress;
   readonly tokenId: bigint;
   /** The balance that remains after all fees. Defaults to 0. */
@@ -42,6 +42,10 @@ export interface SweepOrder extends Pick<ServiceOrder, "idempotencyKey" | "comme
   readonly maxFee?: bigint;
   /** Receives the amount and all remaining fees before anything is sent, and rejects the sweep by throwing. */
   readonly approve?: (quote: Quote) => Promise<void>;
+  /** @internal See the SDK's `SweepOptions`. */
+  readonly maxAmount?: bigint | undefined;
+  /** @internal See the SDK's `SweepOptions`. */
+  readonly check?: () => void;
 }
 
 /**
@@ -51,6 +55,8 @@ export interface Outflow {
   /** The amounts paid and their recipients. `to` is undefined if an amount's destination is unknown. */
   readonly payees: readonly { readonly to: PublicAddress | undefined; readonly amount: Amount }[];
   readonly fee: Amount;
+  /** The number of merges that precede the transaction in a sweep. Each one also costs `fee`. */
+  readonly merges?: number;
 }
 
 /**
@@ -146,6 +152,18 @@ export interface BuiltOutput {
 
 export type TransactionStatus = "built" | "signed" | "pending" | "succeeded" | "failed";
 
+/** The reasons why a payment can fail. See docs/wallet-service/withdrawals.md. */
+export const FAILURE_REASONS = [
+  "expired",
+  "input_spent",
+  "cancelled",
+  "discarded",
+  "output_taken",
+  "key_reused",
+  "interrupted",
+  "unknown",
+] as const;
+
 export interface TransactionLog {
   readonly id: string;
   readonly accountId: string;
@@ -181,6 +199,11 @@ export interface TransactionLog {
   readonly finalizedBlockIndex: BlockIndex | undefined;
   /** When the log was created, in milliseconds since the Unix epoch. */
   readonly createdAt: number;
+  /** When this service recorded the submission and the final status, in milliseconds since the Unix epoch. */
+  readonly submittedAt?: number | undefined;
+  readonly finalizedAt?: number | undefined;
+  /** The reason for the failure, if the status is `failed`. */
+  readonly failureReason?: (typeof FAILURE_REASONS)[number] | undefined;
   readonly comment: string;
   /**
    * Whether the transaction entered the ledger without ever being recorded as pending in this store. This can happen if
@@ -211,7 +234,8 @@ export interface LoggedOutput extends LoggedTxo {
 
 export interface LogFilter extends Page {
   readonly accountId?: string;
-  readonly status?: TransactionStatus;
+  /** `unsubmitted` selects both `built` and `signed`. */
+  readonly status?: TransactionStatus | "unsubmitted";
   /** Selects logs by idempotency key. An account has one log per key, and that log describes the latest attempt. */
   readonly idempotencyKey?: string;
   /** Inclusive bounds on `submittedBlockIndex`. */
@@ -226,3 +250,20 @@ export interface LogFilter extends Page {
 export type PaymentHold =
   | { readonly accountId?: string | undefined; readonly idempotencyKey: string }
   | { readonly publicKeys: readonly Uint8Array[] };
+
+/** The final outcome of a payment that a client requested. */
+export interface WithdrawalEvent {
+  /** Identifies the outcome. It stays the same after a restore. */
+  readonly id: string;
+  readonly cursor: string;
+  readonly log: TransactionLog;
+}
+
+export interface WithdrawalEvents {
+  /** The cursor at the end of the feed, or undefined while the feed is empty. */
+  readonly lastCursor: string | undefined;
+  /** Returns the events after a cursor. @throws WalletServiceError `UnknownCursor`, as `WalletReads.deposits` does. */
+  read(after: string | undefined, limit: number): Promise<readonly WithdrawalEvent[]>;
+  /** Resolves when there are events after a cursor. @throws the signal's reason; WalletServiceError `UnknownCursor`, `Closed` */
+  next(after: string | undefined, signal: AbortSignal): Promise<void>;
+}

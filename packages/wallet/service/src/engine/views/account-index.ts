@@ -3,6 +3,7 @@
  * waits for the changes that it has reported. They can be ahead of that state after a crash, until the wallet reports the
  * same changes again.
  */
+
 import { setImmediate } from "node:timers/promises";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
@@ -10,6 +11,7 @@ import type { Connection, Read, Write } from "../../database/program.ts";
 import type { Table } from "../../database/table.ts";
 import type { AddressOwner } from "../accounts/assigned-addresses.ts";
 import type { PaymentFacts, Tables, Totals } from "../store/tables.ts";
+import { enqueueWithdrawal, isNewOutcome } from "../withdrawals/withdrawal-queue.ts";
 import { LogIndex } from "./log-index.ts";
 import { type LogRecord, logRecordCodec } from "./log-record.ts";
 import { OutputIndex } from "./output-index.ts";
@@ -154,6 +156,8 @@ export class AccountIndex implements UpdateTarget<Update> {
       }
     }
     const log = applyFacts(described, facts);
+    if ("source" in update && isNewOutcome(this.#owner, log, before))
+      yield* enqueueWithdrawal(this.#context.tables, log);
     const number =
       facts === stored?.facts ? stored.number : yield* this.#logs.putFacts(accountId, facts, stored);
     return { log, secreted: yield* this.#logs.put(log, number, stored?.entry) };
@@ -189,21 +193,30 @@ function applyFacts(described: Description, facts: PaymentFacts): LogRecord {
     isSubmittedElsewhere,
     restoresWhenOpen,
     restoresWhenGenerated,
+    submittedAt: facts.submittedAt,
+    finalizedAt: facts.finalizedAt,
   };
 }
 
-/** Returns when a payment was submitted, given its log before and after a change at the height `blockCount`. */
+/** Returns when a payment was submitted and when it ended, given its log before and after a change at the height `blockCount`. */
 function recordSubmission(
   facts: PaymentFacts,
   earlier: LogRecord | undefined,
   { status, finalizedBlockIndex }: Pick<LogRecord, "status" | "finalizedBlockIndex">,
   blockCount: BlockCount,
-): Pick<PaymentFacts, "submittedBlockIndex" | "isSubmittedElsewhere"> {
+): Pick<PaymentFacts, "submittedBlockIndex" | "isSubmittedElsewhere" | "submittedAt" | "finalizedAt"> {
   // A retry of a failed payment counts as a new submission.
   const isRetried = earlier?.status === "failed" && status !== "failed";
   const known = isRetried ? undefined : facts.submittedBlockIndex;
   const isSubmitted = status === "pending" || status === "succeeded";
+  const now = BigInt(Date.now());
+  let { submittedAt, finalizedAt } = facts;
+  if (known === undefined) submittedAt = status === "pending" ? now : undefined;
+  if (status !== earlier?.status)
+    finalizedAt = status === "succeeded" || status === "failed" ? now : undefined;
   return {
+    submittedAt,
+    finalizedAt,
     submittedBlockIndex: known ?? (isSubmitted ? (finalizedBlockIndex ?? blockCount) : undefined),
     isSubmittedElsewhere:
       (status === "succeeded" && (known === undefined || facts.isSubmittedElsewhere)) || undefined,

@@ -55,6 +55,13 @@ export class LogIndex {
     return stored && { facts: stored.value, number: stored.seq, entry };
   }
 
+  /** Returns the comments of an account's payments, by idempotency key. */
+  *readComments(accountId: string, idempotencyKeys: readonly string[]): Read<ReadonlyMap<string, string>> {
+    const key = idempotencyKeys.map((one) => this.#hashPayment(accountId, one));
+    const found = yield* this.#tables.payments.find({ key });
+    return new Map(found.map(({ value }) => [value.idempotencyKey, value.comment]));
+  }
+
   /** Stores a payment's facts, and returns its position. `stored` is the result of `findPayment`. */
   *putFacts(accountId: string, value: PaymentFacts, stored: StoredPayment | undefined): Write<number> {
     const { payments } = this.#tables;
@@ -252,7 +259,7 @@ export class LogIndex {
   #select(accountId: string | undefined, status: string | undefined): Where {
     return {
       account: accountId === undefined ? undefined : this.#hashAccount(accountId),
-      state: status && this.#tables.hash("status", status),
+      state: status && expandStatus(status).map((one) => this.#tables.hash("status", one)),
     };
   }
 
@@ -273,6 +280,11 @@ export class LogIndex {
   #hashPayment(accountId: string, idempotencyKey: string): string {
     return this.#tables.hash("payment", accountId, idempotencyKey);
   }
+}
+
+/** Returns the statuses that a filter selects. */
+export function expandStatus(status: string): readonly string[] {
+  return status === "unsubmitted" ? ["built", "signed"] : [status];
 }
 
 function rankOf({ log, number }: IndexedLog): bigint {

@@ -4,6 +4,7 @@ import type { PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
+import { FAILURE_REASONS } from "../types/payments.ts";
 
 /** The stored form of a transaction log. */
 export interface LogRecord {
@@ -35,6 +36,11 @@ export interface LogRecord {
   readonly isCancelled?: boolean | undefined;
   readonly isCancelling?: boolean | undefined;
   readonly cancels?: string | undefined;
+  /** The journal's `VoidReason`, if the payment has failed. */
+  readonly voidReason?: string | undefined;
+  /** When this store recorded the submission and the final status, in milliseconds since the Unix epoch. */
+  readonly submittedAt?: bigint | undefined;
+  readonly finalizedAt?: bigint | undefined;
   /** The store's number of restores when the payment was last open. Undefined stands for 0. */
   readonly restoresWhenOpen?: bigint | undefined;
   /** The store's number of restores when the service generated the payment's key, if it did so after a restore. */
@@ -90,6 +96,9 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   cancels: f.string(21, { optional: true }),
   restoresWhenOpen: f.uint64(22, { optional: true }),
   restoresWhenGenerated: f.uint64(23, { optional: true }),
+  voidReason: f.string(24, { optional: true }),
+  submittedAt: f.uint64(25, { optional: true }),
+  finalizedAt: f.uint64(26, { optional: true }),
 });
 
 /** Returns whether two outputs have the same public key, recipient and amount. Their memos and Fog hints may differ. */
@@ -104,7 +113,7 @@ const FINAL_OUTCOMES: Partial<Record<string, PaymentOutcome>> = { succeeded: "pa
 /** Converts a stored log to the form that the APIs use. `FailureFinality.describe` decides whether it is final. */
 export function transactionLogOf(log: LogRecord): TransactionLog {
   const { fee, feeTokenId, createdAt, status, inputs, otherIds, isMerge, isPaidByOther, ...shown } = log;
-  const { restoresWhenOpen, restoresWhenGenerated, ...rest } = shown;
+  const { restoresWhenOpen, restoresWhenGenerated, voidReason, submittedAt, finalizedAt, ...rest } = shown;
   // Gift claims and merges pay only the account itself. Clients expect every log to have an output, so the change is
   // listed as the output.
   const [outputs, change] = log.outputs.length > 0 ? [log.outputs, log.change] : [log.change, []];
@@ -122,7 +131,16 @@ export function transactionLogOf(log: LogRecord): TransactionLog {
     isFeeUnknown: fee === 0n && isPaidByOther === true,
     values,
     createdAt: Number(createdAt),
+    submittedAt: submittedAt === undefined ? undefined : Number(submittedAt),
+    finalizedAt: finalizedAt === undefined ? undefined : Number(finalizedAt),
+    failureReason: status === "failed" ? findFailureReason(log) : undefined,
   };
+}
+
+function findFailureReason({ isCancelled, voidReason }: LogRecord): TransactionLog["failureReason"] {
+  if (isCancelled) return "cancelled";
+  const name = voidReason?.replace(/[A-Z]/g, "_$&").toLowerCase();
+  return FAILURE_REASONS.find((reason) => reason === name) ?? "unknown";
 }
 
 function toLoggedOutput(output: LogOutput): LoggedOutput {

@@ -136,6 +136,7 @@ export function describePayment(
     isCancelled: payment.isCancelled || undefined,
     isCancelling: isCancelling || undefined,
     cancels: payment.cancels,
+    voidReason: status.state === "void" ? status.reason : undefined,
   };
 }
 

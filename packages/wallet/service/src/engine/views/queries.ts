@@ -27,7 +27,7 @@ import { WalletServiceError } from "../error.ts";
 import type { FailureFinality } from "../payments/failure-finality.ts";
 import { readOutflow } from "../payments/outflow.ts";
 import type { StoredDeposit, Tables } from "../store/tables.ts";
-import { LogIndex, type UnconfirmedFailures } from "./log-index.ts";
+import { expandStatus, LogIndex, type UnconfirmedFailures } from "./log-index.ts";
 import type { LogRecord } from "./log-record.ts";
 import { findOutput } from "./output-index.ts";
 import { type AccountTxo, listReceived } from "./received-outputs.ts";
@@ -182,10 +182,16 @@ export class Queries {
     return log && this.describeLog(log);
   }
 
+  /** Returns the log that decides a key's status. After a failure, another transaction may have the same payee outputs. */
+  *findDecidingLog(accountId: string, idempotencyKey: string): Read<LogRecord | undefined> {
+    const log = (yield* this.logs.findPayment(accountId, idempotencyKey))?.entry?.value.log;
+    return log && this.describeLog(log).status === "failed" ? yield* this.logs.show(log.id) : log;
+  }
+
   *transactionLogs(filter: LogFilter = {}): Listing<TransactionLog> {
     const { accountId, idempotencyKey, status, minBlockIndex: min, maxBlockIndex: max } = filter;
     const matches = (log: TransactionLog | undefined): log is TransactionLog =>
-      log !== undefined && log.status === (status ?? log.status);
+      log !== undefined && expandStatus(status ?? log.status).includes(log.status);
     const window = new Window(filter);
     if (idempotencyKey === undefined) {
       const describe = (logs: readonly LogRecord[]) =>
@@ -203,9 +209,8 @@ export class Queries {
         ? min === undefined && max === undefined
         : (min ?? block) <= block && block <= (max ?? block);
     for (const id of accountId === undefined ? this.#context.accounts.keys() : [accountId]) {
-      let log = yield* this.findPaymentLog(id, idempotencyKey);
-      // Another transaction may have created the same payee outputs, or may still create them.
-      if (log?.status === "failed") log = { ...(yield* this.transactionLog(log.id)), idempotencyKey };
+      const record = yield* this.findDecidingLog(id, idempotencyKey);
+      const log = record && { ...this.describeLog(record), idempotencyKey };
       if (matches(log) && isInRange(log)) yield { page: window.take([log]) };
     }
   }

@@ -2,7 +2,7 @@ import { bool, mapped, optional, type Shape, struct, text, u32, withDefault } fr
 import { milliseconds, oneOf, shortText } from "../../records/shapes.ts";
 
 /** The webhook topics. `accounts` is full-service's format, which reports only which accounts have received funds. */
-export const TOPICS = ["deposits", "invoices", "approvals", "accounts"] as const;
+export const TOPICS = ["deposits", "withdrawals", "invoices", "approvals", "accounts"] as const;
 export type Topic = (typeof TOPICS)[number];
 
 /** The settings that an operator specifies when creating a webhook. */

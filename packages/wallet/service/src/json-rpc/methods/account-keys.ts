@@ -8,7 +8,17 @@ import { accountSecretsModel } from "../models/account-secrets.ts";
 import { known } from "../values/known.ts";
 import type { Parameter, ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
-import { address, bool, decimal, hex, integer, model, object, text } from "../values/results.ts";
+import {
+  address,
+  bool,
+  decimal,
+  hex,
+  integer,
+  model,
+  object,
+  omitIfUndefined,
+  text,
+} from "../values/results.ts";
 import { hasSameKeys } from "./addresses.ts";
 import { fogInfoOf, fogInfoParameter } from "./fog-info.ts";
 
@@ -27,7 +37,14 @@ const creation = {
 
 const firstBlockIndex = take.optional(take.u64);
 
-const importing = { ...creation, firstBlockIndex, nextSubaddressIndex: take.optional(take.u64) };
+const subaddressIndexLimit = take.optional(take.u64);
+
+const importing = {
+  ...creation,
+  firstBlockIndex,
+  subaddressIndexLimit,
+  nextSubaddressIndex: take.optional(take.u64),
+};
 
 const deviceAccountIndex = take.converted(
   take.count,
@@ -102,6 +119,7 @@ const importRequest = model(
       name: text,
       firstBlockIndex: decimal,
       nextSubaddressIndex: decimal,
+      subaddressIndexLimit: omitIfUndefined(decimal),
       requireSpendSubaddress: bool,
       fogEnabled: bool,
       defaultPublicAddress: address,
@@ -119,6 +137,7 @@ const importRequest = model(
         name: account.name,
         firstBlockIndex: account.firstBlockIndex,
         nextSubaddressIndex: account.nextSubaddressIndex,
+        subaddressIndexLimit: account.namedAddresses?.indexLimit,
         requireSpendSubaddress: account.requiresSpendSubaddress,
         fogEnabled: account.hasFog,
         defaultPublicAddress: account.mainAddress,
@@ -168,6 +187,7 @@ export const accountKeyMethods = [
     params: {
       ...creation,
       firstBlockIndex,
+      subaddressIndexLimit,
       ...withFog,
       accountIndex: take.optional(deviceAccountIndex),
       since: take.optional(take.code),

@@ -57,11 +57,16 @@ const detailsModel = model(
 /** Defines the methods that assign an address and read it by index, for an API version's address format. */
 export const defineAssignmentMethods = (format: typeof addressModel) => [
   method("assign_address_for_account", {
-    summary: "Assigns the next subaddress of an account, for example to a customer.",
-    params: { accountId: take.code, metadata: take.optional(take.text) },
+    summary:
+      "Assigns the next subaddress of an account, or the one at subaddress_index, which makes the call repeatable.",
+    params: {
+      accountId: take.code,
+      metadata: take.optional(take.text),
+      subaddressIndex: take.optional(take.u64),
+    },
     result: { address: format },
-    run: async ({ engine }, { accountId, metadata }) => ({
-      address: await engine.account(accountId).assignAddress(metadata),
+    run: async ({ engine }, { accountId, metadata, subaddressIndex }) => ({
+      address: await engine.account(accountId).assignAddress(metadata, subaddressIndex),
     }),
   }),
   method("get_address_for_account", {

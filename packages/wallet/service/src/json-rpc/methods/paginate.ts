@@ -8,7 +8,7 @@ export async function* listAddresses(
 ): AsyncGenerator<AssignedAddress> {
   for (const account of accountId === undefined ? engine.accounts : [engine.account(accountId)]) {
     // Every account also has a change address.
-    const count = Number(account.nextSubaddressIndex) + 1;
+    const count = Number(account.nextSubaddressIndex) + (account.namedAddresses?.count ?? 0) + 1;
     if (offset < count && limit > 0) {
       for await (const assigned of engine.reads.addresses(account.id, { offset, limit })) {
         yield assigned;

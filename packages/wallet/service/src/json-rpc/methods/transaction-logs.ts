@@ -1,4 +1,5 @@
 import type { WalletEngine } from "../../engine/engine.ts";
+import { WalletServiceError } from "../../engine/error.ts";
 import { RpcError } from "../error.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
@@ -21,19 +22,47 @@ export async function confirmationsOf(engine: WalletEngine, logId: string) {
   }));
 }
 
+const lookupParameters = {
+  transactionLogId: take.optional(take.code),
+  accountId: take.optional(take.code),
+  idempotencyKey: take.optional(take.code),
+};
+
+/** Returns the log that a request names. @throws WalletServiceError `TransactionLogNotFound`, `AccountNotFound` */
+async function readLog(
+  engine: WalletEngine,
+  { transactionLogId, accountId, idempotencyKey }: take.ValuesOf<typeof lookupParameters>,
+) {
+  if (transactionLogId !== undefined) return engine.reads.transactionLog(transactionLogId);
+  if (accountId === undefined || idempotencyKey === undefined)
+    throw new RpcError(
+      "InvalidRequest",
+      "specify transaction_log_id, or both account_id and idempotency_key",
+    );
+  const { id } = engine.account(accountId);
+  for await (const log of engine.reads.transactionLogs({ accountId: id, idempotencyKey })) return log;
+  throw new WalletServiceError(
+    "TransactionLogNotFound",
+    "no transaction log has this idempotency key, but its payment may be in progress or missing from a restored store: repeat the original request instead of using a new key",
+    { data: { id: idempotencyKey, outcome: "unknown" } },
+  );
+}
+
 export const transactionLogMethods = [
   method("get_transaction_log", {
-    summary: "Returns the log of a transaction, including its status.",
-    params: { transactionLogId: take.code },
+    summary:
+      "Returns the log of a transaction, by its id or by account_id and idempotency_key; it never pays.",
+    params: lookupParameters,
     result: { transactionLog: transactionLogModel },
-    run: async ({ engine }, { transactionLogId }) => ({
-      transactionLog: await engine.reads.transactionLog(transactionLogId),
-    }),
+    run: async ({ engine }, params) => ({ transactionLog: await readLog(engine, params) }),
   }),
   listMethod("get_transaction_logs", {
-    summary: "Lists transaction logs, newest first, optionally by account and by block of submission.",
+    summary:
+      "Lists transaction logs, newest first, optionally by account, status, idempotency key and block of submission.",
     params: {
       accountId: take.optional(take.code),
+      status: take.optional(take.oneOf("built", "pending", "succeeded", "failed")),
+      idempotencyKey: take.optional(take.code),
       minBlockIndex: take.optional(take.u64),
       maxBlockIndex: take.optional(take.u64),
       offset: take.optional(take.count),
@@ -45,7 +74,10 @@ export const transactionLogMethods = [
       item: transactionLogModel,
       identify: ({ id }) => id,
     },
-    run: ({ engine }, filter) => engine.reads.transactionLogs(known(filter)),
+    run: ({ engine }, { status, ...filter }) =>
+      engine.reads.transactionLogs(
+        known({ ...filter, status: status === "built" ? ("unsubmitted" as const) : status }),
+      ),
   }),
   method("get_confirmations", {
     summary: "Returns the confirmation numbers that prove to recipients who sent a transaction.",

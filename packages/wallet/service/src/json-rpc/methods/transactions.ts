@@ -104,6 +104,31 @@ export const transactionMethods = [
       return buildAndSubmit(order, comment);
     },
   }),
+  method("build_and_submit_sweep", {
+    summary:
+      "Merges an account's outputs and pays its balance of a token to one address; retries pay only once.",
+    params: {
+      accountId: take.code,
+      recipientPublicAddress: take.address,
+      idempotencyKey: take.code,
+      tokenId: take.withDefault(take.u64, 0n),
+      reserveValue: take.optional(take.u64),
+      maxFeeValue: take.optional(take.u64),
+      comment: take.optional(take.text),
+    },
+    result: { transactionLog: transactionLogModel },
+    async run({ engine }, params) {
+      const { recipientPublicAddress: to, tokenId, idempotencyKey, comment } = params;
+      const options = known({ comment, reserve: params.reserveValue, maxFee: params.maxFeeValue });
+      const account = settled(engine, params.accountId);
+      return {
+        transactionLog: await account.sweep(
+          { to, tokenId, idempotencyKey, ...options },
+          known({ signal: engine.shutdown }),
+        ),
+      };
+    },
+  }),
   method("submit_transaction", {
     summary: "Submits a signed transaction; repeating the call never pays twice.",
     params: submitParameters,

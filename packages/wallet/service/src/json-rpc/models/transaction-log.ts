@@ -1,5 +1,6 @@
 import { z } from "zod";
 import type { LoggedOutput, LoggedTxo, TransactionLog } from "../../engine/engine.ts";
+import { FAILURE_REASONS } from "../../engine/types/payments.ts";
 import {
   address,
   bool,
@@ -15,6 +16,7 @@ import {
   text,
 } from "../values/results.ts";
 import { amountModel } from "./amounts.ts";
+import { formatLogTimes, logTime } from "./log-times.ts";
 
 const loggedInputModel = model(
   "LoggedInput",
@@ -70,6 +72,10 @@ export const transactionLogModel = model(
     comment: text,
     idempotencyKey: text,
     outcome: outcomeModel,
+    createdAt: plain(logTime),
+    submittedAt: plain(logTime),
+    finalizedAt: plain(logTime),
+    failureReason: nullable(plain(z.enum(FAILURE_REASONS))),
     ...optionalLogFields,
   },
   (log: TransactionLog) => ({
@@ -90,6 +96,8 @@ export const transactionLogModel = model(
     comment: log.comment,
     idempotencyKey: log.idempotencyKey,
     outcome: log.outcome,
+    ...formatLogTimes(log),
+    failureReason: log.failureReason,
     doubt: log.doubt,
     isCancelled: log.isCancelled,
     cancels: log.cancels,

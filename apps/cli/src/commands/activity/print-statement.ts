@@ -1,0 +1,41 @@
+import { pipeline } from "node:stream/promises";
+import { formatStatement, openStatement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
+import { CliError } from "../../core/cli-error.ts";
+import type { CommandContext } from "../../core/command-context.ts";
+import type { WalletOptions } from "../../options/wallet-options.ts";
+import { resolveScope } from "../../wallet/wallet-scope.ts";
+import { contactsOf, withWallet } from "../../wallet/wallet-session.ts";
+
+export interface StatementOptions extends WalletOptions, StatementRange {
+  readonly statement?: boolean;
+}
+
+/** Implements `mobilecoin activity --statement`. */
+export async function printStatement(
+  context: CommandContext,
+  account: string,
+  { from, to, ...options }: StatementOptions,
+): Promise<void> {
+  const scope = await resolveScope(context, options);
+  await withWallet(scope, { account, ...options }, async ({ wallet, account: { key }, signal }) => {
+    const names = new Map(
+      scope.accounts
+        .subaddressesOf(account)
+        .list()
+        .map(({ index, name }) => [index, name]),
+    );
+    const statement = await openStatement(wallet, {
+      from,
+      to,
+      contacts: contactsOf(scope.accounts),
+      keys: key,
+      signal,
+      readComments: async (entries) => entries.map(({ subaddressIndex = -1n }) => names.get(subaddressIndex)),
+    }).catch((error: unknown) => {
+      throw error instanceof RangeError ? new CliError(error.message) : error;
+    });
+    await pipeline(formatStatement(statement, options.json ? "json" : "csv"), context.terminal.out, {
+      end: false,
+    });
+  });
+}

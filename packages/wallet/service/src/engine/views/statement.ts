@@ -1,0 +1,50 @@
+import type { HistoryEntry } from "@mobilecoin-ts/sdk";
+import { openStatement, type Statement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
+import { createTurns, type Read, read } from "../../database/program.ts";
+import type { ManagedAccount } from "../accounts/managed-account.ts";
+import type { SyncStatus } from "../engine.ts";
+import { WalletServiceError } from "../error.ts";
+import type { LogsContext } from "../payments/payment-logs.ts";
+
+/** Implements `WalletEngine.statement`. */
+export async function openAccountStatement(
+  { connection, queries }: LogsContext,
+  account: ManagedAccount,
+  { isReady }: SyncStatus,
+  range: StatementRange,
+): Promise<Statement> {
+  const { id, assigned, opened } = account;
+  if (!account.tracksAllAddresses) {
+    throw new WalletServiceError(
+      "InvalidArgument",
+      "the service does not track all of this account's addresses, so a statement could lack payments: start the service with `--ledger-db`",
+    );
+  }
+  if (!isReady || !account.isInStep || account.recovery !== undefined) {
+    throw new WalletServiceError(
+      "NotSynced",
+      "the service is still scanning, so a statement could lack payments: retry when it has caught up",
+      { retryable: true },
+    );
+  }
+  function* readComments(entries: readonly HistoryEntry[]): Read<readonly (string | undefined)[]> {
+    const addresses = yield* assigned.readComments(
+      entries.flatMap(({ subaddressIndex }) => subaddressIndex ?? []),
+    );
+    const payments = yield* queries.logs.readComments(
+      id,
+      entries.flatMap(({ paymentId }) => paymentId ?? []),
+    );
+    return entries.map(
+      ({ paymentId = "", subaddressIndex = -1n }) =>
+        payments.get(paymentId) || addresses.get(subaddressIndex),
+    );
+  }
+  return openStatement(opened.wallet, {
+    ...range,
+    readComments: (entries) => read(connection, readComments(entries)),
+    throttle: createTurns(),
+  }).catch((error: unknown) => {
+    throw error instanceof RangeError ? new WalletServiceError("InvalidArgument", error.message) : error;
+  });
+}

@@ -1,0 +1,39 @@
+import { addressesEqual } from "@mobilecoin-ts/account";
+import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
+import type { Write } from "../../database/program.ts";
+import type { AddressOwner } from "../accounts/assigned-addresses.ts";
+import { isGeneratedKey, isKeyOfClaim } from "../payments/payment-ids.ts";
+import type { Tables } from "../store/tables.ts";
+import type { LogOutput, LogRecord } from "../views/log-record.ts";
+
+/** Returns the 32 bytes that identify an outcome. A key succeeds or is cancelled once, but each submission can fail. */
+export function hashOutcome(log: LogRecord): Uint8Array {
+  const status = log.isCancelled ? "cancelled" : log.status;
+  const submission = status === "failed" ? [log.submittedBlockIndex, log.tombstoneBlockIndex] : [];
+  return blake2b256("", utf8(JSON.stringify([log.accountId, log.idempotencyKey, status, submission.join()])));
+}
+
+export function nameOutcome(log: LogRecord): string {
+  return `withdrawal_${bytesToHex(hashOutcome(log))}`;
+}
+
+/** Returns whether a change of a log ends a withdrawal. Merges, splits, claims and cancellations are not withdrawals. */
+export function isNewOutcome(owner: AddressOwner, log: LogRecord, before: LogRecord | undefined): boolean {
+  if (log.status !== "succeeded" && log.status !== "failed") return false;
+  if (log.isMerge || log.cancels !== undefined || isKeyOfClaim(log.idempotencyKey)) return false;
+  // The output pool pays the main address, with the change, under a generated key.
+  const isToMain = ({ recipient }: LogOutput) => addressesEqual(recipient, owner.mainAddress);
+  if (isGeneratedKey(log.idempotencyKey) && [...log.outputs, ...log.change].every(isToMain)) return false;
+  return before === undefined || nameOutcome(before) !== nameOutcome(log);
+}
+
+/** Puts a payment at the end of the queue of outcomes to publish. */
+export function* enqueueWithdrawal(
+  tables: Tables,
+  { accountId, idempotencyKey }: LogRecord,
+  isRepeat = false,
+): Write<void> {
+  const key = tables.hash("queued withdrawal", accountId, idempotencyKey, String(isRepeat));
+  const seq = yield* tables.withdrawalQueue.findEnd();
+  yield* tables.withdrawalQueue.put([{ key, seq, value: { accountId, idempotencyKey, isRepeat } }]);
+}
