@@ -54,6 +54,7 @@ export const SECTIONS: readonly Section[] = [
     entries: [
       ["docs/operators/wallet-service.md", "Wallet service"],
       "docs/wallet-service/deposits.md",
+      "docs/wallet-service/withdrawals.md",
       "docs/wallet-service/**/*.md",
     ],
   },

@@ -70,7 +70,20 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "wrongSweep",
     [SWEEP, "if (stored === undefined) {", "if (true) {"],
     ["../../sdk/src/payments/sweep-records.ts", "(current) => current ?? own", "() => own"],
+    [SWEEP, "maxAmount < available", "false"],
   ),
+  // A failed withdrawal has no event.
+  mutation("failure-without-event", "wrongEvent", [
+    "engine/withdrawals/withdrawal-queue.ts",
+    ' && log.status !== "failed"',
+    "",
+  ]),
+  // A statement's amounts include the fees, which it also lists separately.
+  mutation("statement-repeats-fee", "wrongStatement", [
+    "../../sdk/src/history/statement.ts",
+    "change + (fee ?? 0n)",
+    "change",
+  ]),
 
   // An API key is checked when a call arrives, but not when its withdrawal has finished waiting for change.
   mutation("revoked-key-still-pays", "limitExceeded", [

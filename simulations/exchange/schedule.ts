@@ -1,6 +1,8 @@
 /** The phases of a run: opening, a trading day with faults, drills, and closing on a healthy network. */
+
 import { pause } from "@mobilecoin-ts/runtime";
 import type { FuzzRandom } from "../fuzz/random.ts";
+import { collectStatements } from "./actors/accountant.ts";
 import { Biller, STORIES } from "./actors/biller.ts";
 import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
 import { Drills } from "./actors/drills.ts";
@@ -11,6 +13,7 @@ import { merge } from "./actors/signed-payments.ts";
 import { Sweeper } from "./actors/sweeper.ts";
 import { METHODS, Teller } from "./actors/teller.ts";
 import { prepareSweep } from "./actors/treasury.ts";
+import { WithdrawalReader } from "./actors/withdrawal-reader.ts";
 import { attempt } from "./world/api-client.ts";
 import {
   addressOf,
@@ -57,6 +60,7 @@ export class Schedule {
   readonly #random: FuzzRandom;
   readonly #teller: Teller;
   readonly #feed: FeedReader;
+  readonly #withdrawals: WithdrawalReader;
   readonly #biller: Biller;
   readonly #sweeper: Sweeper;
   readonly #durationMs: number;
@@ -69,6 +73,7 @@ export class Schedule {
     this.operator = new Operator(world, workload.customers);
     this.#teller = new Teller(world, this.operator);
     this.#feed = new FeedReader(world);
+    this.#withdrawals = new WithdrawalReader(world);
     this.#biller = new Biller(world);
     this.#sweeper = new Sweeper(world);
     this.#durationMs = Math.max(40_000, 12_000 * workload.kills, 250 * workload.withdrawals);
@@ -81,6 +86,7 @@ export class Schedule {
     const random = this.#world.newRandom();
     const routines = Promise.all([
       this.#every(1_000, closed.signal, () => this.#feed.read()),
+      this.#every(3_000, closed.signal, () => this.#withdrawals.read()),
       this.#every(5_000, closed.signal, () => this.#biller.readEvents()),
       this.#every(6_000, closed.signal, () => this.operator.syncKeyImages()),
       this.#every(2_000, traded.signal, () => this.operator.decideApprovals(random)),
@@ -119,6 +125,7 @@ export class Schedule {
     await world.clock.sleep(2_000);
     await this.#feed.read();
     await this.operator.reimport(COLD);
+    await this.#sweeper.createKey();
     const overspenders = [];
     for (const rules of RESTRICTED_KEYS) overspenders.push(await Overspender.create(world, rules));
     return overspenders;
@@ -226,6 +233,8 @@ export class Schedule {
     await world.until("the end of the feed", async () => (await this.#feed.read()) || undefined);
     await this.#feed.checkComplete();
     await this.#feed.readUncertain();
+    await this.#withdrawals.checkComplete();
+    await collectStatements(world);
     await this.#biller.close();
   }
 

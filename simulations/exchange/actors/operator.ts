@@ -3,8 +3,16 @@ import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { keyImagesFor } from "../../wallet/bare-signer.ts";
-import { ApiClient, ApiError, anything, attempt, u64 } from "../world/api-client.ts";
-import { COLD, EXCHANGE_ACCOUNTS, FIRST_CUSTOMER, HOT, type Party } from "../world/parties.ts";
+import { ApiClient, ApiError, amount, anything, attempt, u64 } from "../world/api-client.ts";
+import {
+  b58,
+  COLD,
+  EXCHANGE_ACCOUNTS,
+  FIRST_CUSTOMER,
+  HOT,
+  type Party,
+  SWEEP_ADDRESS,
+} from "../world/parties.ts";
 import type { World } from "../world/world.ts";
 import { createInvoice } from "./biller.ts";
 
@@ -16,8 +24,8 @@ const withCoverage = z.object({ coverage: z.object({ recovery: z.object({}).null
 const syncRequest = z.object({
   txo_sync_request: z.object({ txos: z.array(z.object({ subaddress: u64, tx_out_public_key: z.string() })) }),
 });
+const withAddress = z.object({ address: z.object({ public_address_b58: z.string() }) });
 const newKey = z.object({ key: z.object({ id: z.string() }), secret: z.string() });
-const amount = z.object({ value: u64, token_id: u64 });
 const pendingApprovals = z.object({
   approvals: z.array(
     z.object({
@@ -67,11 +75,11 @@ export class Operator {
           party,
           party === COLD ? coldFirstBlock : 0n,
         );
-        if (next >= this.addressCount(party)) return true;
+        if (party === COLD || next >= this.addressCount(party)) return true;
         await this.#world.api.rpc("v2", "assign_address_for_account", { account_id: id }, anything);
         return undefined;
       });
-      if (party !== COLD) await this.#addMonitor(party);
+      await (party === COLD ? this.#requestAddresses(party) : this.#addMonitor(party));
     }
     for (const bill of this.#world.records.bills) await createInvoice(this.#world, bill);
   }
@@ -142,9 +150,10 @@ export class Operator {
     }
   }
 
-  /** Approves two thirds of the payment requests that are awaiting approval, and rejects the rest. */
+  /** Approves all sweeps and two thirds of the other requests that are awaiting approval, and rejects the rest. */
   async decideApprovals(random: FuzzRandom): Promise<void> {
-    for (const request of await this.listApprovalRequests()) await this.decide(request, !random.once(3));
+    for (const request of await this.listApprovalRequests())
+      await this.decide(request, request.payout.payees[0]?.address === SWEEP_ADDRESS || !random.once(3));
   }
 
   async listApprovalRequests(): Promise<readonly ApprovalRequest[]> {
@@ -154,7 +163,7 @@ export class Operator {
   async decide({ id, payout }: ApprovalRequest, approve: boolean): Promise<void> {
     const { api, records } = this.#world;
     for (const { address, amount } of approve ? payout.payees : [])
-      records.approvals.push({ address, amount: { value: amount.value, tokenId: amount.token_id } });
+      records.approvals.push({ address, amount });
     await api.http("/approvals", { id, approve }, anything);
   }
 
@@ -169,7 +178,7 @@ export class Operator {
     const { viewPrivateKey, spendPublicKey } = party.key.viewAccountKey();
     const options = {
       first_block_index: firstBlock,
-      next_subaddress_index: BigInt(this.addressCount(party)),
+      [party === COLD ? "subaddress_index_limit" : "next_subaddress_index"]: BigInt(this.addressCount(party)),
     };
     const viewKeys = {
       view_private_key: bytesToHex(viewPrivateKey.toBytes()),
@@ -190,6 +199,21 @@ export class Operator {
         ));
     accountIds.set(party, imported.id);
     return imported;
+  }
+
+  /** Requests each customer's address by number. The newest customer is first, before those that a restore has lost. */
+  async #requestAddresses(party: Party): Promise<void> {
+    const world = this.#world;
+    for (let customer = this.addressCount(party) - 1; customer >= FIRST_CUSTOMER; customer--) {
+      const metadata = `customer ${customer}`;
+      const params = { account_id: world.accountIds.get(party), subaddress_index: customer, metadata };
+      const { address } = await world.until(`the address of ${metadata}`, () =>
+        world.api.rpc("v2", "assign_address_for_account", params, withAddress),
+      );
+      if (address.public_address_b58 !== b58(world.address(party, customer)))
+        world.report("wrongAddress", `${metadata} received another customer's address`);
+      world.count("addressRequests");
+    }
   }
 
   async #addMonitor(party: Party): Promise<void> {

@@ -1,23 +1,37 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { z } from "zod";
 import { readLedger } from "../../../testkit/bookkeeper/read-ledger.ts";
-import { ApiError, attempt } from "../world/api-client.ts";
-import { COLD, SHOP, UNIT } from "../world/parties.ts";
+import { type ApiClient, ApiError, attempt, paymentOutcome, u64 } from "../world/api-client.ts";
+import { SHOP, SWEEP_ADDRESS, UNIT } from "../world/parties.ts";
 import type { Sweep } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
 import { deposit, outputTo } from "./depositors.ts";
+import { createApiKey } from "./operator.ts";
 
 /** The number of deposits before a sweep. With the reserve, they need two merges. */
 const SALES = 32;
 const RESERVE = 50n * UNIT;
 const TILL = { party: SHOP, subaddress: 0 };
 
-/** An actor that sweeps the shop's account to cold storage. No API has a route for that, so it calls the engine. */
+const sweepLog = z
+  .object({ transaction_log: z.object({ outcome: paymentOutcome, value_map: z.object({ 0: u64 }) }) })
+  .transform((result) => result.transaction_log);
+
+/** An actor that sweeps the shop's account to cold storage. */
 export class Sweeper {
   readonly #world: World;
+  #api: ApiClient;
   #isBusy = false;
 
   constructor(world: World) {
     this.#world = world;
+    this.#api = world.api;
+  }
+
+  /** Switches to an API key whose sweeps need the operator's approval. */
+  async createKey(): Promise<void> {
+    const rules = { scopes: ["submit"], approval_above: { 0: "0" }, allowed_addresses: [SWEEP_ADDRESS] };
+    this.#api = (await createApiKey(this.#world, "sweeper", rules)).api;
   }
 
   /**
@@ -36,7 +50,6 @@ export class Sweeper {
       key: `sweep ${records.sweeps.length + 1}`,
       reserve: RESERVE,
       firstBlock: Number(network.ledger.blockCount),
-      approved: [],
     };
     records.sweeps.push(sweep);
     const { restores, crashedAt } = service;
@@ -50,7 +63,7 @@ export class Sweeper {
       onMerging();
     };
     const pay = async () => {
-      const amount = await this.#repeatUntilPaid(sweep, (quoted) => sweep.approved.push(quoted));
+      const amount = await this.#repeatUntilPaid(sweep);
       sweep.result = { amount, isAmountFixed: service.restores === restores };
     };
     await Promise.all([pay(), depositLate()]);
@@ -62,7 +75,7 @@ export class Sweeper {
   /** Repeats the latest sweep, which must not pay again even if a restore has lost its amount. */
   async replay(): Promise<void> {
     const sweep = this.#world.records.sweeps.at(-1);
-    if (sweep !== undefined) await this.#repeatUntilPaid(sweep, () => {});
+    if (sweep !== undefined) await this.#repeatUntilPaid(sweep);
   }
 
   /** Deposits the outputs that a sweep will merge, and returns their key images. */
@@ -79,26 +92,22 @@ export class Sweeper {
   }
 
   /** Returns the amount that the key has paid, or undefined if only a lost store knew it. */
-  async #repeatUntilPaid({ key, reserve }: Sweep, onQuote: (amount: bigint) => void) {
+  async #repeatUntilPaid({ key, reserve }: Sweep) {
     const world = this.#world;
+    const params = {
+      account_id: world.accountIds.get(SHOP),
+      recipient_public_address: SWEEP_ADDRESS,
+      idempotency_key: key,
+      reserve_value: reserve,
+    };
     const { amount } = await world.until(key, async () => {
-      const log = await attempt(
-        world.api.engine((engine) =>
-          engine.account(world.accountIds.get(SHOP) ?? "").sweep({
-            to: world.address(COLD, 0),
-            tokenId: 0n,
-            idempotencyKey: key,
-            reserve,
-            approve: async (quote) => onQuote(quote.amount),
-          }),
-        ),
-      );
+      const log = await attempt(this.#api.rpc("v2", "build_and_submit_sweep", params, sweepLog));
       if (log instanceof ApiError) {
         if (log.code === "IdempotencyKeyReused") return { amount: undefined };
         throw log;
       }
       if (log.outcome !== "paid") return new NotYet(`the outcome is ${log.outcome}`);
-      return { amount: log.outputs[0]?.amount.value };
+      return { amount: log.value_map[0] };
     });
     return amount;
   }

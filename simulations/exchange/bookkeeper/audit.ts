@@ -13,8 +13,10 @@ import type { Records } from "../world/records.ts";
 import type { Property, Violation } from "../world/world.ts";
 import { checkBooks } from "./check-books.ts";
 import { checkCancellations } from "./check-cancellations.ts";
+import { checkEvents } from "./check-events.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
+import { checkStatements } from "./check-statements.ts";
 import { checkSweeps } from "./check-sweeps.ts";
 
 /**
@@ -44,7 +46,9 @@ export function audit(
       label("limitExceeded", checkLimits(transactions, key, records.approvals)),
     ),
     ...label("wrongInvoice", checkInvoices(transactions, records)),
-    ...label("wrongSweep", checkSweeps(transactions, records.sweeps)),
+    ...label("wrongSweep", checkSweeps(transactions, records)),
+    ...label("wrongEvent", checkEvents(transactions, records)),
+    ...label("wrongStatement", checkStatements(transactions, records)),
     ...label("wrongPayout", checkCancellations(transactions, records)),
     ...checkBooks(transactions, records, isFinal),
   ];

@@ -1,6 +1,6 @@
 import type { Coin, Transaction } from "../../../testkit/bookkeeper/read-ledger.ts";
-import { COLD, SHOP } from "../world/parties.ts";
-import type { Sweep } from "../world/records.ts";
+import { COLD, SHOP, SWEEP_ADDRESS } from "../world/parties.ts";
+import type { Records } from "../world/records.ts";
 
 /**
  * Checks that each sweep made one payment, whose amount was fixed before its first transaction, and left its reserve.
@@ -8,7 +8,7 @@ import type { Sweep } from "../world/records.ts";
  */
 export function* checkSweeps(
   transactions: readonly Transaction[],
-  sweeps: readonly Sweep[],
+  { sweeps, approvals }: Records,
 ): Generator<string> {
   const total = (coins: readonly Coin[]) =>
     coins.reduce(
@@ -20,7 +20,7 @@ export function* checkSweeps(
       .filter(({ blockIndex }) => blockIndex < block)
       .reduce((sum, { inputs, outputs }) => sum + total(outputs) - total(inputs), 0n);
 
-  for (const [index, { key, reserve, firstBlock, approved, result }] of sweeps.entries()) {
+  for (const [index, { key, reserve, firstBlock, result }] of sweeps.entries()) {
     if (result === undefined) continue;
     const end = sweeps[index + 1]?.firstBlock ?? Number.POSITIVE_INFINITY;
     const spends = transactions.filter(
@@ -35,7 +35,8 @@ export function* checkSweeps(
       continue;
     }
     const paid = `${key} paid ${payment.value}`;
-    if (!approved.includes(payment.value)) yield `${paid}, which the operator did not approve`;
+    if (!approvals.some(({ address, amount }) => address === SWEEP_ADDRESS && amount.value === payment.value))
+      yield `${paid}, which the operator did not approve`;
     if (result.amount !== undefined && result.amount !== payment.value)
       yield `${paid}, but its log shows ${result.amount}`;
     if (result.isAmountFixed && result.amount === undefined)

@@ -1,6 +1,4 @@
 import { type Client, ConnectError, createClient } from "@connectrpc/connect";
-import { abortable, CodedError } from "@mobilecoin-ts/runtime";
-import type { WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
 import type { VirtualClock } from "../../../testkit/time/virtual-clock.ts";
@@ -24,6 +22,9 @@ export class ApiError extends Error {
 
 /** The schema for a 64-bit integer, which JSON may represent as a string or a number. */
 export const u64 = z.union([z.string(), z.number()]).transform((value) => BigInt(value));
+export const amount = z
+  .object({ value: u64, token_id: u64 })
+  .transform(({ value, token_id }) => ({ value, tokenId: token_id }));
 export const anything = z.unknown();
 export const paymentOutcome = z.enum(["paid", "unknown", "unpaid"]);
 
@@ -38,7 +39,7 @@ const failure = z.object({
   error: z.union([z.object({ data: errorFields }).transform(({ data }) => data), errorFields]),
 });
 
-type Api = "v1" | "v2" | "http" | "grpc" | "gateway" | "engine";
+type Api = "v1" | "v2" | "http" | "grpc" | "gateway";
 
 /** The simulation state that an API client needs. */
 interface ClientContext {
@@ -91,17 +92,6 @@ export class ApiClient {
       if (!text.startsWith("{")) throw mobilecoindError(text.replace(/^Failed: /, ""), headers);
       throwIfFailure(JSON.parse(text));
       return text;
-    });
-  }
-
-  /** Calls the engine in the service's process, as the operator's own program would. No API key applies. */
-  engine<T>(call: (engine: WalletEngine) => Promise<T>): Promise<T> {
-    return this.#request("engine", async ({ engine, signal }) => {
-      try {
-        return await abortable(call(engine), signal);
-      } catch (error) {
-        throw new ApiError(error instanceof CodedError ? error.code : "Failed", String(error));
-      }
     });
   }
 

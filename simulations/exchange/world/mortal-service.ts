@@ -4,7 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
 import type { Clock } from "@mobilecoin-ts/sdk";
-import { backUpWalletService, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import { backUpWalletService } from "@mobilecoin-ts/wallet-service";
 import { waitForFolder } from "../../../packages/wallet/service/src/backup/service-directory.ts";
 import type { Connection } from "../../../packages/wallet/service/src/database/program.ts";
 import { RecordStore } from "../../../packages/wallet/service/src/database/record-store.ts";
@@ -37,7 +37,6 @@ export interface Endpoints {
   readonly url: string;
   readonly gatewayUrl: string;
   readonly grpc: Transport;
-  readonly engine: WalletEngine;
   /** Aborts when the instance crashes. */
   readonly signal: AbortSignal;
 }
@@ -186,7 +185,6 @@ export class MortalService {
       url,
       gatewayUrl,
       grpc: createGrpcTransport({ baseUrl, sessionManager }),
-      engine,
       signal,
     };
   }

@@ -70,6 +70,9 @@ export const PETTY_CASH_KEY: RestrictedKey = { account: SHOP, dailyLimits: [unde
 
 export const EXCHANGE_ACCOUNTS = [HOT, COLD, SHOP, ...RESTRICTED_KEYS.map(({ account }) => account)];
 
+/** The address to which the shop's account is swept. */
+export const SWEEP_ADDRESS = b58(addressOf(COLD, 0));
+
 export function addressOf({ key }: Party, subaddress: number): PublicAddress {
   return key.subaddress(BigInt(subaddress));
 }

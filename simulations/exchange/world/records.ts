@@ -68,14 +68,31 @@ export interface Sweep {
   readonly reserve: bigint;
   /** The ledger's block count at the first call. */
   readonly firstBlock: number;
-  /** The amounts of the quotes that the operator approved. */
-  readonly approved: bigint[];
   result?: {
     /** The amount in the sweep's log, or undefined if the service reported that the key was already used. */
     readonly amount: bigint | undefined;
     /** False if a restore may have lost the amount of the first call. */
     readonly isAmountFixed: boolean;
   };
+}
+
+export interface WithdrawalEvent {
+  readonly key: string;
+  /** The block that paid the withdrawal, or undefined if it failed. */
+  readonly block: number | undefined;
+  readonly payees: readonly { readonly publicKey: string; readonly amount: Amount }[];
+  /** The ledger's block count before the event was requested. */
+  readonly blockCount: number;
+}
+
+/** An account's statement for the blocks from `first` to `last`. */
+export interface Statement {
+  readonly party: Party;
+  readonly first: number;
+  readonly last: number;
+  readonly opening: readonly Amount[];
+  readonly closing: readonly Amount[];
+  readonly movements: readonly (Amount & { readonly block: number; readonly fee: bigint | null })[];
 }
 
 /** Balances by customer and token. */
@@ -106,6 +123,9 @@ export class Records {
   /** The requested cancellations, by the payment's idempotency key. */
   readonly cancellations = new Map<string, Cancellation>();
   readonly sweeps: Sweep[] = [];
+  /** The withdrawal events, by id. */
+  readonly withdrawalEvents = new Map<string, WithdrawalEvent>();
+  readonly statements: Statement[] = [];
   /** The public keys of the outputs of the hot account's merges. */
   readonly merges = new Set<string>();
   readonly bills: Bill[] = [];

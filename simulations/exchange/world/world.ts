@@ -15,6 +15,11 @@ export type Property =
   /** A withdrawal was paid twice, or its final status contradicts the ledger. */
   | "wrongPayout"
   | "wrongBalance"
+  /** A withdrawal event is missing, is repeated without a restore, or contradicts the ledger. */
+  | "wrongEvent"
+  | "wrongStatement"
+  /** A request for a customer's address returned another address. */
+  | "wrongAddress"
   /** A sweep paid twice, took its reserve or a later deposit, or has a log that contradicts the ledger. */
   | "wrongSweep"
   /** An invoice reuses a subaddress, lacks an event, or has a state that contradicts the ledger. */

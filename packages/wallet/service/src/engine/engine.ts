@@ -236,7 +236,7 @@ export interface SourceSnapshot {
 }
 
 export interface TakenTransaction {
-  readonly log: Omit<TransactionLog, "values" | "outcome">;
+  readonly log: Omit<TransactionLog, "values" | "outcome" | "submittedAt" | "finalizedAt" | "failureReason">;
   readonly tx: Tx;
 }
 

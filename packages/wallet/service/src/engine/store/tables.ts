@@ -72,7 +72,7 @@ const storedWithdrawalCodec: Codec<StoredWithdrawal> = message("WithdrawalEvent"
 });
 
 export interface QueuedWithdrawal extends Pick<LogRecord, "accountId" | "idempotencyKey"> {
-  /** Whether the outcome must be published again, because a reader has passed it while it was in doubt. */
+  /** Whether to publish a failure even if the feed has it, because readers skip it during a retry or a doubt. */
   readonly isRepeat: boolean;
 }
 

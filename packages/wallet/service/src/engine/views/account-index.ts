@@ -157,7 +157,7 @@ export class AccountIndex implements UpdateTarget<Update> {
     }
     const log = applyFacts(described, facts);
     if ("source" in update && isNewOutcome(this.#owner, log, before))
-      yield* enqueueWithdrawal(this.#context.tables, log);
+      yield* enqueueWithdrawal(this.#context.tables, log, before !== undefined);
     const number =
       facts === stored?.facts ? stored.number : yield* this.#logs.putFacts(accountId, facts, stored);
     return { log, secreted: yield* this.#logs.put(log, number, stored?.entry) };

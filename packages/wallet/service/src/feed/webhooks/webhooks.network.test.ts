@@ -73,6 +73,7 @@ const open = async (accountsUrl?: string) => {
   const deposits = depositSource(scripted.engine);
   const sources = {
     deposits,
+    withdrawals: deposits,
     invoices: deposits,
     approvals: deposits,
     accounts: accountSource(scripted.engine),
@@ -135,7 +136,7 @@ test.each([-10, 10])("a clock step of %i days neither delays nor stops the retri
   const deposits = depositSource(scripted.engine);
   webhooks = await Webhooks.open({
     records: scripted.records,
-    sources: { deposits, invoices: deposits, approvals: deposits, accounts: deposits },
+    sources: { deposits, withdrawals: deposits, invoices: deposits, approvals: deposits, accounts: deposits },
     clock: { now: wallClock.now, sleep: clock.sleep },
   });
   await webhooks.add(settings());
