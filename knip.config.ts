@@ -97,6 +97,11 @@ const config: KnipConfig = {
       entry: ["src/react-native/{page-main,peers.react-native,testing/install-libraries}.ts"],
       project: ["src/**/*.ts"],
     },
+    "packages/wallet/service": {
+      project: ["src/**/*.ts"],
+      // The checkout server reads its files by a computed path.
+      ignoreDependencies: ["@fontsource-variable/inter"],
+    },
     "packages/base/wire": {
       entry: ["scripts/*.ts"],
       project: ["src/**/*.ts", "scripts/*.ts"],

@@ -4,7 +4,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { fakeFogHint } from "@mobilecoin-ts/transaction";
 import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
-import { assert, expect, test, vi } from "vitest";
+import { assert, expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { ManagedAccount } from "../packages/wallet/service/src/engine/accounts/managed-account.ts";
 import { accountKeyToApi } from "../packages/wallet/service/src/mobilecoind/api-messages.ts";
@@ -123,6 +123,59 @@ test("over Fog, the service tracks only the invoices whose addresses name its Fo
   await engine.removeAccount(plain.id);
   ids.push(await create(engine, (await engine.importAccount({ accountKey })).id, "with Fog"));
   await expect.poll(readCoverage, PATIENTLY).toEqual(["untracked", "complete"]);
+});
+
+test("over Fog, an invoice without funds is retired a day after it ends, until it is rechecked", async () => {
+  const { network, accountKey, open } = await setUp();
+  const DAY = 86_400;
+  let engine = await open();
+  onTestFinished(() => engine.close());
+  const { id: accountId } = await engine.importAccount({ accountKey });
+  const amount = { value: MOB, tokenId: 0n };
+  const create = (idempotencyKey: string, expiresAt: number) =>
+    engine.invoices.create({ accountId, idempotencyKey, amount, expiresAt, reference: "" }, 0);
+  const [abandoned, paid, cancelled] = [
+    await create("a", 10),
+    await create("b", 10),
+    await create("c", 9 * DAY),
+  ];
+  const settle = async () => {
+    await engine.networkState();
+    await synced(engine);
+  };
+  const read = async (now: number) => {
+    await settle();
+    await engine.invoices.updateWatches(now);
+    const found = await Promise.all([abandoned, paid, cancelled].map(({ id }) => engine.invoices.find(id)));
+    return found.map(
+      (invoice) => `${invoice?.isUnwatched ? "retired" : "watched"} ${invoice?.deposits.length}`,
+    );
+  };
+  await engine.invoices.cancel(cancelled.id, 5);
+  network.fund(paid.address, [MOB]);
+  expect(await read(DAY + 9)).toEqual(["watched 0", "watched 1", "retired 0"]);
+  expect(await read(DAY + 10)).toEqual(["retired 0", "watched 1", "retired 0"]);
+  // The clock was ahead, and has been corrected.
+  expect(await read(9)).toEqual(["watched 0", "watched 1", "retired 0"]);
+
+  await engine
+    .account(accountId)
+    .pay({ payees: [{ to: accountKey.defaultSubaddress, amount: { value: 1n, tokenId: 0n } }] });
+  const allRetired = ["retired 0", "retired 1", "retired 0"];
+  await expect.poll(() => read(2 * DAY), PATIENTLY).toEqual(allRetired);
+  network.fund(abandoned.address, [MOB]);
+  expect(await read(2 * DAY)).toEqual(allRetired);
+  await engine.close();
+  engine = await open();
+  expect(await read(2 * DAY)).toEqual(allRetired);
+  for (const { id } of [abandoned, paid]) await engine.invoices.recheck(id, 2 * DAY);
+  const rechecked = ["watched 1", "retired 1", "retired 0"];
+  expect(await read(2 * DAY)).toEqual(rechecked);
+
+  await engine.account(accountId).resync();
+  await expect.poll(() => read(2 * DAY), PATIENTLY).toEqual(rechecked);
+  const spent = await Array.fromAsync(engine.reads.txos(accountId, { status: "spent" }));
+  expect(spent).toMatchObject([{ subaddressIndex: paid.subaddressIndex }]);
 });
 
 test("a service notices that its devnet was reverted before the chain grows again", async () => {

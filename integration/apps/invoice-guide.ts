@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
 import { z } from "zod";
-import { mobilecoin, startMobilecoin, startShell } from "../../testkit/cli/mobilecoin.ts";
+import { mobilecoin, startShell } from "../../testkit/cli/mobilecoin.ts";
 
 const guide = readFileSync(new URL("../../docs/wallet-service/invoices.md", import.meta.url), "utf8");
 
@@ -10,28 +9,20 @@ const guide = readFileSync(new URL("../../docs/wallet-service/invoices.md", impo
 const GUIDE_COMMANDS = Array.from(guide.matchAll(/^```sh\n(.*?)\n```$/gms), ([, command = ""]) => command);
 
 const newAccount = z.object({
-  result: z.object({ account: z.object({ id: z.string(), first_block_index: z.string() }) }),
+  result: z.object({ account: z.object({ id: z.string() }) }),
 });
-const newInvoice = z.object({ invoice: z.object({ id: z.string(), link: z.string() }) });
+const newInvoice = z.object({
+  invoice: z.object({ id: z.string(), link: z.string(), checkout_url: z.string() }),
+});
 
-/** Follows the guide on a devnet and free ports, until it has created an invoice. `run` runs one of its later commands. */
-export async function startShop(dataDir: string, name: string) {
-  const [serve = "", createAccount = "", createInvoice = "", ...remaining] = GUIDE_COMMANDS;
-  const replacements = new Map([
-    ["local", `${readNetworkPlan(dataDir).services?.app}/network.json`],
-    ["devnet-data/nodes/node0/ledger", join(dataDir, "nodes/node0/ledger")],
-    ["shop", join(dataDir, "..", name)],
-    ["9190", "0"],
-    ["9191", "0"],
-  ]);
-  const words = serve.split(" ").map((word) => replacements.get(word) ?? word);
-  await using parts = new AsyncDisposableStack();
-  const service = parts.use(startMobilecoin(words.slice(1), { ...process.env, MC_PASSWORD: "green cup" }));
-  const [, url = ""] = await service.says(/at (http\S+)\/wallet\/v2/);
-  const [, checkoutUrl = ""] = await service.says(/at (http\S+)\/INVOICE_ID/);
-  const env: NodeJS.ProcessEnv = { ...process.env, no_proxy: "127.0.0.1" };
+/** Follows the guide on a devnet, until it has created an invoice. `run` runs one of its later commands. */
+export async function startShop(dataDir: string, shopUrl = "https://shop.example") {
+  const [createAccount = "", createInvoice = "", ...remaining] = GUIDE_COMMANDS;
+  const url = readNetworkPlan(dataDir).services?.walletService;
+  if (url === undefined) throw new Error("the devnet has no wallet service");
+  const env: NodeJS.ProcessEnv = { ...process.env, no_proxy: "localhost" };
   const run = async (command: string) => {
-    const line = command.replace("http://127.0.0.1:9190", url).replace("http://127.0.0.1:9191", checkoutUrl);
+    const line = command.replace("http://localhost:9090", url).replace("https://shop.example", shopUrl);
     const { status, out, err } = await (line.startsWith("mobilecoin ")
       ? mobilecoin(line.split(" ").slice(1))
       : startShell(line, { env }).ended);
@@ -40,9 +31,7 @@ export async function startShop(dataDir: string, name: string) {
   };
   const { account } = newAccount.parse(JSON.parse(await run(createAccount))).result;
   env.ACCOUNT_ID = account.id;
-  env.FIRST_BLOCK = account.first_block_index;
   const { invoice } = newInvoice.parse(JSON.parse(await run(createInvoice)));
   env.INVOICE_ID = invoice.id;
-  const running = parts.move();
-  return { invoice, checkoutUrl, remaining, run, [Symbol.asyncDispose]: () => running.disposeAsync() };
+  return { invoice, remaining, run };
 }

@@ -1,3 +1,4 @@
+import { httpApp, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
 import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
@@ -10,57 +11,71 @@ const chromiumPath = findChromium();
 let apps: ServedApps;
 
 beforeAll(async () => {
-  apps = await serveApps();
+  apps = await serveApps({ walletService: true });
 });
 afterAll(() => apps?.[Symbol.asyncDispose]());
 
-test("the commands of the invoice guide work", async () => {
-  await using shop = await startShop(apps.dataDir, "guide");
-  const [loadPage = "", ...others] = shop.remaining;
-  // The page has no code until the service has searched the invoice's subaddress.
-  await expect.poll(() => shop.run(loadPage)).toContain(`href="${shop.invoice.link}"`);
-  const outputs = [];
-  // The invoice is never paid, so the webhook is never called.
-  for (const command of others) outputs.push(await shop.run(command));
-  expect(outputs).toEqual([
-    expect.stringContaining('"state":"open"'),
-    expect.stringContaining('"invoice_events":[]'),
-    expect.stringMatching(/^whsec_/),
-  ]);
-});
-
 test.skipIf(chromiumPath === undefined)(
-  "the web wallet pays an invoice, and its checkout page updates",
+  "a payer goes from the checkout page through the web wallet and back to the shop",
   async () => {
-    await using shop = await startShop(apps.dataDir, "browser");
+    const app = httpApp().get("/orders/1042", (c) => sendText(c, 200, "Thank you"));
+    await using website = await startHttpServer({ host: "127.0.0.1", port: 0, app });
+    const shop = await startShop(apps.dataDir, website.url);
     await using browser = await launchChromium(chromiumPath ?? "");
-    const [checkout, page] = [await browser.newPage(), await browser.newPage()];
-    for (const one of [checkout, page]) one.setDefaultTimeout(200_000);
-    await checkout.goto(`${shop.checkoutUrl}/${shop.invoice.id}`);
-    await checkout.getByRole("heading", { name: "Waiting for payment" }).waitFor();
-    const open = checkout.getByRole("link", { name: "Open in wallet" });
-    const link = (await open.getAttribute("href")) ?? "";
+    const payer = await browser.newContext({ permissions: ["clipboard-read", "clipboard-write"] });
+    payer.setDefaultTimeout(200_000);
+    const checkout = await payer.newPage();
+    const earlier = await WalletPage.open(chromiumDriver(checkout), apps.wallet);
+    await earlier.create();
+    await earlier.getTestFunds();
 
-    await checkout.context().setOffline(true);
+    await checkout.goto(shop.invoice.checkout_url);
+    await checkout.getByRole("heading", { name: "Waiting for payment" }).waitFor();
+    expect(await checkout.getByRole("timer").textContent()).toMatch(/^[01]\d:\d\d$/);
+    await checkout.getByRole("button", { name: "Copy payment code" }).click();
+    await expect
+      .poll(() => checkout.evaluate(async () => `mob:///b58/${await navigator.clipboard.readText()}`))
+      .toBe(shop.invoice.link);
+
+    const open = checkout.getByRole("link", { name: "Pay with web wallet" });
+    await payer.setOffline(true);
     await checkout.getByText("do not pay again").waitFor();
     expect(await open.isVisible()).toBe(false);
-    await checkout.context().setOffline(false);
-    await open.waitFor();
+    await payer.setOffline(false);
 
-    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
-    await wallet.create();
-    await wallet.getTestFunds();
-    await wallet.reviewRequest(link);
+    const [page] = await Promise.all([payer.waitForEvent("page"), open.click()]);
+    const wallet = new WalletPage(chromiumDriver(page));
+    await wallet.unlock();
+    await page.getByRole("button", { name: "Review" }).click();
     await page.getByRole("button", { name: "Hold to send 2.5 MOB" }).waitFor();
     await wallet.confirm();
     await wallet.waitForStatus("confirmed");
+    await page.close();
 
     await checkout.getByRole("heading", { name: "Paid", exact: true }).waitFor();
     expect(await open.count()).toBe(0);
-    const [, readInvoice = ""] = shop.remaining;
+    await checkout.getByRole("link", { name: "Return to shop" }).click();
+    await checkout.getByText("Thank you").waitFor();
+    const [readInvoice = ""] = shop.remaining;
     expect(JSON.parse(await shop.run(readInvoice)).invoice).toMatchObject({
       state: "paid",
       received: { value: "2500000000000", token_id: "0" },
     });
   },
 );
+
+test("the commands of the invoice guide work", async () => {
+  // This test comes last, and its invoice is never paid, so the webhook is never called.
+  const shop = await startShop(apps.dataDir);
+  const [readInvoice = "", ...others] = shop.remaining;
+  await expect.poll(() => shop.run(readInvoice)).toContain('"state":"open"');
+  const outputs = [];
+  for (const command of others) outputs.push(await shop.run(command));
+  expect(outputs).toEqual([
+    expect.stringContaining('"invoice_events":['),
+    expect.stringMatching(/^whsec_/),
+    expect.stringContaining(`"invoices":[{"id":"${shop.invoice.id}"`),
+    expect.stringMatching(/"cancelled_at":"\d+"/),
+    expect.stringContaining('"is_watched":true'),
+  ]);
+});

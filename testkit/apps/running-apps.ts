@@ -15,14 +15,21 @@ export interface ServedApps extends AsyncDisposable {
 }
 
 /** Builds the web apps and starts a devnet that serves them. */
-export async function serveApps(): Promise<ServedApps> {
+export async function serveApps({ walletService = false } = {}): Promise<ServedApps> {
   // This returns immediately if the build is up to date.
   await import("../../scripts/apps/make-pages.ts");
   await using starting = new AsyncDisposableStack();
   const directory = mkdtempSync(join(tmpdir(), "apps-"));
   starting.defer(() => rmSync(directory, { recursive: true, force: true }));
   const dataDir = join(directory, "net");
-  const args = ["devnet", "--nodes", "1", "--no-wallet-service", "--data-dir", dataDir];
+  const args = [
+    "devnet",
+    "--nodes",
+    "1",
+    "--data-dir",
+    dataDir,
+    ...(walletService ? [] : ["--no-wallet-service"]),
+  ];
   const network = starting.use(startMobilecoin(args));
   await network.says(NETWORK_READY);
   const [, wallet = ""] = await network.says(/^ +wallet +(http\S+)$/m);

@@ -35,7 +35,7 @@ export type Confirm = () => Promise<void>;
 export class WalletPage {
   readonly screen: Screen;
 
-  private constructor(driver: Driver) {
+  constructor(driver: Driver) {
     this.screen = new Screen(driver);
   }
 

@@ -75,6 +75,7 @@ const serviceUrls: Shape<ServiceUrls> = struct<ServiceUrls>({
   wallet: ["wallet", optional(text)],
   explorer: ["explorer", optional(text)],
   walletService: ["walletService", optional(text)],
+  checkout: ["checkout", optional(text)],
 });
 
 const networkSchema: Shape<StoredNetwork> = struct<StoredNetwork>({

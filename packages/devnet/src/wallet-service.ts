@@ -31,6 +31,14 @@ export async function openWalletService(
   const service = await startWalletService({
     ...{ folder: walletServiceFolder(dataDir), passphrase: PASSPHRASE, scryptCostLog2: 4, network: ledger },
     port: portOf(services.walletService),
+    ...(services.checkout !== undefined && {
+      checkout: {
+        port: portOf(services.checkout),
+        publicUrl: services.checkout,
+        shopName: "Devnet shop",
+        walletUrl: services.wallet,
+      },
+    }),
     facts: {
       chainId: DEVNET_CHAIN_ID,
       peers: nodes.map((node) => `insecure-mc://${clientResponderId(node)}/`),

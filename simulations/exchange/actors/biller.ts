@@ -2,6 +2,7 @@ import { decodePrintable } from "@mobilecoin-ts/account";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { u64 } from "../world/api-client.ts";
+import { START_TIME } from "../world/mortal-service.ts";
 import { HOT, TOKENS, UNIT } from "../world/parties.ts";
 import type { Bill } from "../world/records.ts";
 import type { World } from "../world/world.ts";
@@ -10,21 +11,25 @@ import { outputTo } from "./depositors.ts";
 /** How customers pay invoices, in percent of the amount. Together, the stories reach every state. */
 export const STORIES = [
   { isOverdue: false, shares: [60n, 40n] },
-  { isOverdue: false, shares: [] },
+  { isOverdue: false, shares: [], isCancelled: true },
   { isOverdue: true, shares: [100n] },
   { isOverdue: false, shares: [99n], paysOtherToken: true },
   { isOverdue: true, shares: [50n] },
-  { isOverdue: false, shares: [100n, 1n] },
+  { isOverdue: false, shares: [100n, 1n], isCancelled: true },
 ];
 
-/** Expiries before and after every run, in Unix seconds. Blocks carry real time, and the service has simulated time. */
-const [PAST, FUTURE] = [1_000_000_000n, 4_000_000_000n];
+/**
+ * Expiries before and after every run, in Unix seconds. Blocks carry real time, and the service has simulated time. The first is
+ * recent enough for the service to watch its invoices over Fog.
+ */
+const [PAST, FUTURE] = [BigInt(START_TIME / 1000 - 60), 4_000_000_000n];
 
 const invoice = z
   .object({
     invoice: z.object({
       id: z.string(),
       state: z.string(),
+      cancelled_at: u64.nullable(),
       subaddress_index: u64,
       payment_request: z.string(),
       received: z.object({ value: u64 }),
@@ -49,12 +54,13 @@ export class Biller {
   async bill(random: FuzzRandom, number: number): Promise<void> {
     const world = this.#world;
     const { network } = world;
-    const { isOverdue, shares, paysOtherToken } = STORIES[number % STORIES.length]!;
+    const { isOverdue, shares, paysOtherToken, isCancelled } = STORIES[number % STORIES.length]!;
     const amount = { value: BigInt(20 + random.below(20)) * UNIT, tokenId: random.pick(TOKENS) };
     const bill: Bill = { key: `invoice ${number}`, amount, isOverdue };
     world.records.bills.push(bill);
     const code = decodePrintable((await createInvoice(world, bill)).payment_request);
     if (code.kind !== "paymentRequest") throw new Error(`${bill.key} has no payment request`);
+    if (isCancelled) await this.#cancel(bill);
     const { address, value, tokenId } = code.request;
     const payments = shares.map((share) => ({ value: (value * share) / 100n, tokenId }));
     if (paysOtherToken) payments.push({ value, tokenId: 1n - tokenId });
@@ -64,6 +70,15 @@ export class Biller {
       await world.clock.sleep(random.below(3_000));
     }
     world.count("invoices");
+  }
+
+  async #cancel(bill: Bill): Promise<void> {
+    const world = this.#world;
+    const cancel = () => world.api.http("/invoices/cancel", { id: bill.issued?.id }, invoice);
+    const { cancelled_at } = await world.until(`cancelling ${bill.key}`, cancel);
+    if (cancelled_at === null) world.report("wrongInvoice", `${bill.key} was not cancelled`);
+    else bill.cancelledAt = cancelled_at;
+    world.count("cancelledInvoices");
   }
 
   /** Records the ids of new events. */
@@ -88,11 +103,11 @@ export class Biller {
     await world.until("the end of the invoice events", () => this.readEvents());
     for (const bill of world.records.bills) {
       const path = `/invoices?id=${bill.issued?.id}`;
-      const { state, received } = await world.until(bill.key, async () => {
+      const { state, received, cancelled_at } = await world.until(bill.key, async () => {
         const found = await world.api.http(path, undefined, invoice);
         return found.state === "unknown" ? undefined : found;
       });
-      bill.reported = { state, received: received.value };
+      bill.reported = { state, received: received.value, cancelledAt: cancelled_at ?? undefined };
     }
   }
 }
@@ -104,6 +119,7 @@ export async function createInvoice(world: World, bill: Bill) {
     idempotency_key: bill.key,
     amount: { value: bill.amount.value, token_id: bill.amount.tokenId },
     expires_at: bill.isOverdue ? PAST : FUTURE,
+    cancelled_at: bill.cancelledAt,
   };
   const created = await world.until(bill.key, () => world.api.http("/invoices", request, invoice));
   bill.issued ??= { id: created.id, subaddress: created.subaddress_index };

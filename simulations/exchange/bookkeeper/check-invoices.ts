@@ -24,6 +24,8 @@ export function* checkInvoices(transactions: readonly Transaction[], records: Re
     const state = expectState(bill, received);
     if (reported.state !== state || reported.received !== received)
       yield `${key} is ${reported.state} with ${reported.received}, but the ledger shows ${state} with ${received}`;
+    if (reported.cancelledAt !== bill.cancelledAt)
+      yield `${key} has the cancellation time ${reported.cancelledAt}, but the biller recorded ${bill.cancelledAt}`;
     const events = coins.map(({ publicKey }) => `invoice_deposit_${publicKey}`);
     if (state === "expired") events.push(`invoice_expiry_${issued.id}`);
     for (const id of events) if (!records.invoiceEvents.has(id)) yield `${key} lacks the event ${id}`;

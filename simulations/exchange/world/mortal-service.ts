@@ -22,7 +22,7 @@ export const OPERATOR_KEY = "the operator's key";
 export const TOMBSTONE_DISTANCE = 15n;
 
 /** The time at which a run starts. It is the start of a UTC day, so that daily limits do not reset during the run. */
-const START_TIME = Date.UTC(2026, 0, 5);
+export const START_TIME = Date.UTC(2026, 0, 5);
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 /** The maximum time to wait for the servers to close, in real milliseconds. */
 const MAX_CLOSE_MS = 10_000;

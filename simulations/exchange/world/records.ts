@@ -49,8 +49,10 @@ export interface Bill {
   readonly isOverdue: boolean;
   /** The service's first response. */
   issued?: { readonly id: string; readonly subaddress: bigint };
+  /** The time that the service returned when the biller cancelled the invoice. */
+  cancelledAt?: bigint;
   /** The service's report at the end of the run. */
-  reported?: { readonly state: string; readonly received: bigint };
+  reported?: { readonly state: string; readonly received: bigint; readonly cancelledAt: bigint | undefined };
 }
 
 /** A payment that the exchange has asked to cancel, and the service's reports about it. */

@@ -17,6 +17,8 @@ interface OwnPorts {
   readonly app: string;
   /** The wallet service for exchanges and merchants, or undefined if the network has none. */
   readonly walletService: string | undefined;
+  /** The checkout pages of the wallet service's invoices. */
+  readonly checkout?: string | undefined;
 }
 
 /** The URLs of a local network's services. */
@@ -40,6 +42,7 @@ const DEFAULT_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
   fogIngest: 4200,
   app: 3100,
   walletService: 9090,
+  checkout: 9092,
 };
 
 /** The gateway URL assumed for networks created before the gateway existed. */
@@ -88,5 +91,6 @@ export async function settledUrls(
     wallet: webApps ? `${app}/wallet/` : undefined,
     explorer: webApps ? `${app}/explorer/` : undefined,
     walletService: walletService ? await settled("walletService") : undefined,
+    checkout: walletService ? await settled("checkout") : undefined,
   };
 }

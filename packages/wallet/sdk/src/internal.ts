@@ -11,3 +11,4 @@ export {
   planSplits,
 } from "./payments/plan/output-planner.ts";
 export { cancellationIdOf, canonicalLeg } from "./payments/terms.ts";
+export type { ExternalSubaddresses } from "./sync/external-subaddresses.ts";

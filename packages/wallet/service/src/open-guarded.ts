@@ -31,6 +31,8 @@ export interface GuardedOptions {
   /** The clock, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
+  /** @internal The invoices whose checkout pages are already served. */
+  readonly invoices?: Invoices;
 }
 
 /** An engine's guard, with its feeds and management routes. It can be passed directly to `startJsonRpc`. */
@@ -53,7 +55,7 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   const deposits = depositSource(engine);
   const withdrawals = withdrawalSource(engine);
   const approvals = approvalSource(guard.log);
-  const invoices = new Invoices(engine, clock);
+  const invoices = options.invoices ?? new Invoices(engine, clock);
   const invoiceEvents = invoiceSource(invoices);
   const feeds = new Feeds({
     guard,
@@ -80,9 +82,13 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
     ...guardRoutes(guard),
     ...webhookRoutes(guard, webhooks),
   };
+  const closing = new AbortController();
+  const watching = invoices.maintainWatches(logger, closing.signal);
   const close = async () => {
+    closing.abort();
     feeds.close();
     await webhooks.close();
+    await watching;
     guard[Symbol.dispose]();
   };
   return {

@@ -256,6 +256,7 @@ async function introduce(
         terminal,
         `For exchanges and merchants: a wallet service at ${walletService}/wallet/v2, with the account devnet-2`,
       );
+      printLine(terminal, `  Checkout pages of its invoices: ${services.checkout}/INVOICE_ID`);
     }
   }
   printLine(

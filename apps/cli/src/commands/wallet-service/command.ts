@@ -143,6 +143,12 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       parseWholeNumber(0, 65_535),
     )
     .option("--checkout-host <host>", "address on which --checkout-port listens", "127.0.0.1")
+    .option(
+      "--checkout-url <url>",
+      "public base URL of the checkout pages (default: the address of --checkout-port)",
+    )
+    .option("--checkout-name <name>", "shop name at the top of the checkout pages")
+    .option("--checkout-wallet-url <url>", "web wallet that the checkout pages link to")
     .addOption(allowedHostOption())
     .addOption(allowedOriginOption())
     .option("--deposits-webhook-url <url>", "URL to notify when accounts receive funds")

@@ -44,6 +44,9 @@ export interface WalletServiceOptions
   readonly listenPort: number;
   readonly checkoutHost: string;
   readonly checkoutPort?: number;
+  readonly checkoutUrl?: string;
+  readonly checkoutName?: string;
+  readonly checkoutWalletUrl?: string;
   readonly allowedHost: readonly string[];
   readonly allowedOrigin: readonly string[];
   readonly depositsWebhookUrl?: string;
@@ -149,7 +152,13 @@ async function serve(
           ...(options.outputPool && { pool: options.outputPool }),
           ...(depositsWebhookUrl && { depositsWebhookUrl }),
           ...(options.checkoutPort !== undefined && {
-            checkout: { host: options.checkoutHost, port: options.checkoutPort },
+            checkout: {
+              host: options.checkoutHost,
+              port: options.checkoutPort,
+              publicUrl: options.checkoutUrl,
+              shopName: options.checkoutName,
+              walletUrl: options.checkoutWalletUrl,
+            },
           }),
           ...(options.mobilecoind && {
             mobilecoind: options.mobilecoindListenUri,

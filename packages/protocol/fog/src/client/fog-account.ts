@@ -214,6 +214,12 @@ export class FogAccount {
     this.#search.searchFor(subaddressIndex);
   }
 
+  /** @internal Stops searching for the selected subaddresses. The outputs that were found remain. */
+  forget(isSelected: (subaddressIndex: bigint) => boolean): void {
+    for (const index of this.#paid) if (isSelected(index)) this.#paid.delete(index);
+    this.#search.forget(isSelected);
+  }
+
   /**
    * Adds outputs that Fog has no records of. Snapshots include these outputs once `sync` has determined which of them
    * are spent. Their subaddresses are recognized from now on, but Fog view is not queried for them.

@@ -39,7 +39,7 @@ const INITIAL_STATE: SearchState = {
 interface FollowedInvocation {
   readonly record: RngRecord;
   /** One RNG per subaddress, or none if the search key algorithm is not supported. */
-  readonly users: UserRng[];
+  users: UserRng[];
 }
 
 export interface TxOutSearchOptions {
@@ -113,6 +113,13 @@ export class TxOutSearch {
     for (const { record, users } of this.#invocations.values()) {
       users.push(...this.#usersOf(record, [subaddressIndex]));
     }
+  }
+
+  /** Removes the selected subaddresses from the search. */
+  forget(isSelected: (subaddressIndex: bigint) => boolean): void {
+    for (const index of this.#subaddresses) if (isSelected(index)) this.#subaddresses.delete(index);
+    for (const invocation of this.#invocations.values())
+      invocation.users = invocation.users.filter((user) => !isSelected(user.subaddressIndex));
   }
 
   /** Discards the progress that is specific to one Fog provider. Subaddresses, missed blocks and record gaps are kept. */

@@ -1,5 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { type ExternalSubaddresses, omitExternal } from "./external-subaddresses.ts";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 import { decodeBlockCount, decodeRanges, encodeRanges } from "./stored-state.ts";
 
@@ -31,8 +32,16 @@ export async function readSyncedBlockCount(records: WalletRecords): Promise<bigi
   return highest;
 }
 
-export async function loadIssued(records: WalletRecords, id: string): Promise<readonly IndexRange[]> {
-  return decodeRanges(await records.get(ISSUED_SUBADDRESSES, id));
+/** Returns the issued subaddresses, after removing the external ones from the store. */
+export async function loadIssued(
+  records: WalletRecords,
+  id: string,
+  external?: ExternalSubaddresses,
+): Promise<readonly IndexRange[]> {
+  const stored = decodeRanges(await records.get(ISSUED_SUBADDRESSES, id));
+  const own = omitExternal(stored, external);
+  if (own.length < stored.length) await records.update(ISSUED_SUBADDRESSES, id, () => encodeRanges(own));
+  return own;
 }
 
 /**

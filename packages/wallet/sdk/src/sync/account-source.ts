@@ -3,6 +3,7 @@ import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import type { LedgerHeights, ScannedBlock } from "../network/scanned-block.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
+import type { ExternalSubaddresses } from "./external-subaddresses.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
 import type { BlockOutputs } from "./read-block.ts";
@@ -43,6 +44,8 @@ export interface AccountSourceOptions {
    * session used Fog or scanned a ledger.
    */
   readonly issued?: { readonly overFog: readonly IndexRange[]; readonly overLedger: readonly IndexRange[] };
+  /** @internal */
+  readonly external?: ExternalSubaddresses | undefined;
 }
 
 /** The latest block counts reported by the services that the wallet uses. */

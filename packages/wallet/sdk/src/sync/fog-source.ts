@@ -12,6 +12,7 @@ import type {
   SyncOptions,
 } from "./account-source.ts";
 import { ChangeFinder } from "./change-finder.ts";
+import { type ExternalSubaddresses, omitExternal } from "./external-subaddresses.ts";
 import { FogOutputs } from "./fog-outputs.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { isLockOutput } from "./lock-output.ts";
@@ -61,6 +62,7 @@ export class FogSource implements AccountSource {
   readonly #currentBlockCount: FogSourceServices["currentBlockCount"];
   readonly #fog: FogAccount;
   readonly #subaddresses: SubaddressBook;
+  readonly #external: ExternalSubaddresses | undefined;
   readonly #encoder: StateEncoder;
   /**
    * The recovery scan's gap limit: how many subaddresses it checks after each one that was paid. If it is undefined,
@@ -88,7 +90,8 @@ export class FogSource implements AccountSource {
     { queryView, fogLedger, onProblem, currentBlockCount, attestLedger }: FogSourceServices,
     options: AccountSourceOptions,
   ) {
-    const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued } = options;
+    const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued, external } = options;
+    this.#external = external;
     this.#view = account.viewAccountKey();
     const known = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
     if (stored !== undefined && known.fog === undefined) throw unusableState("it was not synced over Fog");
@@ -98,7 +101,7 @@ export class FogSource implements AccountSource {
     this.#currentBlockCount = currentBlockCount;
     this.#encoder = new StateEncoder(this.#view, known);
     this.#subaddresses = new SubaddressBook(this.#view, gapLimit, [
-      ...known.subaddresses,
+      ...omitExternal(known.subaddresses, external),
       ...(issued?.overFog ?? []),
     ]);
     this.#issuedOverLedger = issued?.overLedger ?? [];
@@ -250,11 +253,19 @@ export class FogSource implements AccountSource {
     this.outputs.takeRecordGaps(this.#fog.snapshot);
     const paid = [...this.#fog.paidSubaddresses];
     this.outputs.takeUnqueried(
-      paid.filter((index) => needsSeparateQuery(index) && !this.#subaddresses.has(index)),
+      paid.filter(
+        (index) =>
+          needsSeparateQuery(index) && !this.#subaddresses.has(index) && !this.#external?.covers(index),
+      ),
     );
   }
 
   #searchForAll(): void {
+    const external = this.#external;
+    if (external !== undefined) {
+      this.#fog.forget((index) => external.covers(index) && !external.queried.has(index));
+      for (const index of external.queried.keys()) this.#fog.searchFor(index);
+    }
     for (const { from, to } of this.#subaddresses.ranges) {
       for (let index = from; index < to; index++) this.#fog.searchFor(index);
     }
@@ -280,6 +291,7 @@ export class FogSource implements AccountSource {
         `cannot track more than ${MAX_SUBADDRESSES} subaddresses in one range over Fog; use a wallet that scans the ledger`,
       );
     }
+    if (this.#external?.covers(rangeOf(subaddresses).from)) return;
     this.#subaddresses.add(subaddresses);
     this.outputs.issued.add(rangeOf(subaddresses));
   }

@@ -18,10 +18,10 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
  * @throws SdkError `SpendKeyNeeded` if the account is view-only and the network does not serve blocks.
  */
 export function openSource(network: LedgerAccess | FogAccess, options: SourceOptions): AccountSource {
-  const { account, subaddresses, gapLimit, stored, firstBlock, issued } = options;
+  const { account, subaddresses, gapLimit, stored, firstBlock, issued, external } = options;
   const isFog = "openAccount" in network;
   if (isFog && account instanceof AccountKey) return network.openAccount({ ...options, account });
-  const outputs = new WalletState(account, subaddresses, gapLimit, stored, firstBlock);
+  const outputs = new WalletState(account, subaddresses, gapLimit, stored, firstBlock, external);
   if (issued !== undefined) outputs.track([...issued.overFog, ...issued.overLedger]);
   if (!isFog) return new LedgerSource(network, outputs, account.viewPrivateKey);
   if (network.watchAccount !== undefined) return network.watchAccount(outputs);

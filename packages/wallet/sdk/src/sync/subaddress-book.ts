@@ -116,6 +116,11 @@ export class SubaddressBook {
     return added.length > 0;
   }
 
+  /** Makes `find` and `derive` cover a range, without adding it to `ranges`. */
+  recognize(range: IndexRange): void {
+    this.#underived.push(range);
+  }
+
   has(index: bigint): boolean {
     return this.#known.has(index);
   }

@@ -11,6 +11,7 @@ import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import { ChangeFinder } from "./change-finder.ts";
 import type { Coverage } from "./coverage.ts";
+import { type ExternalSubaddresses, omitExternal } from "./external-subaddresses.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { KeyImageLog, type Spending } from "./key-image-log.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
@@ -46,6 +47,7 @@ export class WalletState extends OwnedOutputs {
   readonly #view: ViewAccountKey;
   readonly #encoder: StateEncoder;
   readonly #subaddresses: SubaddressBook;
+  readonly #external: ExternalSubaddresses | undefined;
   readonly #change: ChangeFinder;
   /** The outputs for subaddresses that are not tracked yet, by spend public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
@@ -80,6 +82,8 @@ export class WalletState extends OwnedOutputs {
     gapLimit?: bigint,
     stored?: Uint8Array,
     firstBlock?: bigint,
+    /** @internal */
+    external?: ExternalSubaddresses,
   ) {
     const view = viewKeyOf(account);
     const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
@@ -99,7 +103,8 @@ export class WalletState extends OwnedOutputs {
     this.#account = account instanceof AccountKey ? account : undefined;
     this.#view = view;
     this.#encoder = new StateEncoder(view, known);
-    this.#subaddresses = new SubaddressBook(view, gapLimit, known.subaddresses);
+    this.#subaddresses = new SubaddressBook(view, gapLimit, omitExternal(known.subaddresses, external));
+    this.#external = external;
     this.#change = new ChangeFinder(view, gapLimit);
     this.#keyImages = new KeyImageLog(known.keyImages);
     this.#firstUnlogged = known.firstUnlogged ?? inferFirstUnlogged(known);
@@ -194,8 +199,14 @@ export class WalletState extends OwnedOutputs {
    * @throws RangeError if an index is not an unsigned 64-bit integer, or the range has more than ten million indexes.
    */
   lookAt(subaddresses: Subaddresses): void {
-    if (this.#subaddresses.add(subaddresses)) this.#claim();
-    this.issued.add(rangeOf(subaddresses));
+    const range = rangeOf(subaddresses);
+    if (this.#external?.covers(range.from)) {
+      this.#subaddresses.recognize(range);
+      this.#claim();
+    } else {
+      if (this.#subaddresses.add(range)) this.#claim();
+      this.issued.add(range);
+    }
   }
 
   /** @internal Tracks stored ranges, which can exceed the size limit of `lookAt`. */
@@ -205,7 +216,12 @@ export class WalletState extends OwnedOutputs {
 
   /** @internal Derives the subaddresses that `apply` needs for these outputs, without blocking the event loop. */
   async prepare({ opened }: CheckedOutputs, signal: AbortSignal | undefined): Promise<void> {
-    for (const { spendPublicKey } of opened) await this.#subaddresses.prepare(spendPublicKey, signal);
+    const keys = opened.map(({ spendPublicKey }) => spendPublicKey);
+    for (const key of keys) await this.#subaddresses.prepare(key, signal);
+    const found = await this.#external?.find(
+      keys.filter((key) => this.#subaddresses.find(key) === undefined),
+    );
+    for (const index of found ?? []) this.lookAt(index);
   }
 
   /**

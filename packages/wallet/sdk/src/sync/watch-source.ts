@@ -53,6 +53,7 @@ export class WatchSource implements AccountSource {
         for await (const batch of checkedBlocks(blocks, checker)) {
           signal?.throwIfAborted();
           for (const { block, checked } of batch) {
+            if (checked.opened.length > 0) await this.outputs.prepare(checked, signal);
             const keyImages = [...spent].flatMap(([keyImage, { spentIn }]) =>
               spentIn === block.index ? [hexToBytes(keyImage)] : [],
             );

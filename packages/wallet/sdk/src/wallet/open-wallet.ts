@@ -14,6 +14,7 @@ import { localSigner, type TransactionSigner } from "../signing/transaction-sign
 import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
+import type { ExternalSubaddresses } from "../sync/external-subaddresses.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
 import { accountKeysOf, type WalletAccount } from "./account.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
@@ -33,6 +34,8 @@ export interface OpenWalletOptions {
   readonly connect?: ConnectOptions;
   /** The subaddresses to track in addition to the default one. See `WalletOptions`. */
   readonly subaddresses?: Iterable<Subaddresses>;
+  /** @internal The subaddresses that the caller stores instead of the wallet. */
+  readonly external?: ExternalSubaddresses;
   readonly gapLimit?: bigint;
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
@@ -141,6 +144,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
   return restoreWallet({
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
     firstBlock: options.firstBlock ?? firstBlockOf(options.account),
+    external: options.external,
     rescan: options.rescan ?? options.readsAnew,
     access: connection ?? (network as FogAccess | LedgerAccess),
     tombstoneDistance: options.tombstoneDistance,

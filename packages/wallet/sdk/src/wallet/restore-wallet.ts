@@ -23,14 +23,14 @@ export interface RestoreOptions
  * wallet rebuilds it from the network.
  */
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
-  const { records, access, account } = options;
+  const { records, access, account, external } = options;
   const isOverFog = "openAccount" in access && account instanceof AccountKey;
   // Read the state even if it will be discarded, so that the next save overwrites it regardless of how many blocks it
   // covers.
   const [own, overFog, overLedger] = await Promise.all([
     records.get(ACCOUNT_STATE, recordIdOf(isOverFog)),
-    loadIssued(records, recordIdOf(true)),
-    loadIssued(records, recordIdOf(false)),
+    loadIssued(records, recordIdOf(true), external),
+    loadIssued(records, recordIdOf(false), external),
   ]);
   // Release 0.2 stored a Fog wallet's state under the empty id.
   const stored = options.rescan

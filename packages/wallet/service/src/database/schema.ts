@@ -32,6 +32,14 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
   function* () {
     yield* createTable("withdrawals", ["seq", "id"]);
     yield* createTable("withdrawal_queue", ["seq"]);
+    // The columns need the store's key, so `indexOlderInvoices` fills them in.
+    for (const name of ["address", "expiry", "funding", "watch"]) {
+      yield builder.schema
+        .alterTable(qualify("invoices"))
+        .addColumn(name, "text", (column) => column.notNull().defaultTo(""));
+    }
+    for (const index of ["address", "expiry", "funding expiry", "funding seq", "watch expiry", "watch seq"])
+      yield createIndex("invoices", index);
   },
 ];
 
@@ -73,8 +81,11 @@ function* createTable(table: TableName, indexes: readonly string[]): Write<void>
     )
     .addColumn("data", "bytea", (column) => column.notNull())
     .addPrimaryKeyConstraint(`${qualify(table)}_key`, ["key", "account"]);
-  for (const index of indexes)
-    yield builder.schema.createIndex(nameIndex(table, index)).on(qualify(table)).columns(index.split(" "));
+  for (const index of indexes) yield createIndex(table, index);
+}
+
+function createIndex(table: TableName, index: string) {
+  return builder.schema.createIndex(nameIndex(table, index)).on(qualify(table)).columns(index.split(" "));
 }
 
 function nameIndex(table: TableName, index: string): string {

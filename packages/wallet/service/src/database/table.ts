@@ -94,6 +94,18 @@ export class Table<T> {
     return rows.map((row) => this.#open(parseRow(row)));
   }
 
+  /** Returns the matching rows with the highest values of a column in a half-open range, in descending order. */
+  *takeBy(
+    column: string,
+    { from, below }: { readonly from: string; readonly below: string },
+    where: Where,
+    limit: number,
+  ): Read<FoundEntry<T>[]> {
+    const inRange = this.#select(where).where(column, ">=", from).where(column, "<", below);
+    const rows = yield inRange.selectAll().orderBy(column, "desc").limit(limit);
+    return rows.map((row) => this.#open(parseRow(row)));
+  }
+
   /** Returns the sequence number that follows the last matching row's, or 0 if there is no such row. */
   *findEnd(where: Where = {}): Read<number> {
     const [last] = yield* this.take(where, 1, "desc");

@@ -309,7 +309,7 @@ export interface ServiceAccount extends AccountLists {
    * @throws WalletServiceError `InvalidArgument` if the range is invalid, or the service cannot search it.
    */
   lookAt(subaddresses: Subaddresses, firstBlockIndex?: BlockIndex): Promise<void>;
-  /** Returns whether a subaddress is assigned, belongs to an invoice, was passed to `lookAt`, or is the change subaddress. */
+  /** Returns whether a subaddress is assigned, was passed to `lookAt`, or is the change subaddress. */
   isTracked(subaddressIndex: bigint): boolean;
   /** Returns whether a subaddress was passed to `lookAt`, as those of a monitor are. */
   isWatched(subaddressIndex: bigint): boolean;

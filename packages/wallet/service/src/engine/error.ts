@@ -65,7 +65,7 @@ export type WalletServiceErrorCode =
   | "ApprovalRefused"
   | "ApprovalNotFound"
   | "InvoiceNotFound"
-  /** An invoice with this idempotency key exists, and has other terms. */
+  /** An invoice with this idempotency key exists and has other terms, or the invoice to cancel has been paid. */
   | "InvoiceConflict"
   | "ApiKeyNotFound"
   | "WebhookNotFound";

@@ -46,6 +46,7 @@ import type {
 } from "./engine.ts";
 import { WalletServiceError } from "./error.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
+import { indexOlderInvoices } from "./invoices/invoice-index.ts";
 import { StoredInvoices } from "./invoices/stored-invoices.ts";
 import type { LedgerReads } from "./ledger-reads.ts";
 import { FailureFinality } from "./payments/failure-finality.ts";
@@ -196,6 +197,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       accounts,
       readNetworkHeight: () =>
         ["starting", "unreachable"].includes(this.syncStatus.state) ? undefined : this.heights.network,
+      isReady: () => this.syncStatus.isReady,
       hasBacklog: (account) => feed.hasBacklog([account]),
       findChainProblem: () => this.#follower.chainProblem,
     });
@@ -238,6 +240,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       const hasAccounts = (await read(connection, tables.accounts.take({}, 1, "desc"))).length > 0;
       await engine.#context.horizon.load(hasAccounts, options.tombstoneDistance);
       await engine.#balanceChecks.load();
+      await indexOlderInvoices(connection, tables, options.logger);
       await engine.invoices.load();
       for await (const record of stream(
         connection,

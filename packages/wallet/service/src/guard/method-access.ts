@@ -168,6 +168,8 @@ export const METHOD_ACCESS = {
   "GET /withdrawals": scope("read"),
   "POST /approvals": scope("approve"),
   "POST /invoices": scope("build"),
+  "POST /invoices/cancel": scope("build"),
+  "POST /invoices/recheck": scope("build"),
   "POST /keys": unrestricted("manage"),
   "POST /keys/change": unrestricted("manage"),
   "POST /keys/revoke": scope("manage"),

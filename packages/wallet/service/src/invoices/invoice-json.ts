@@ -1,10 +1,14 @@
 /** The JSON forms of invoices. The OpenAPI document is derived from these schemas. */
+
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { u64String } from "@mobilecoin-ts/service/http";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 import { z } from "zod";
+import { isLate } from "../engine/invoices/funding.ts";
+import { LIST_CURSOR } from "../engine/invoices/invoice-index.ts";
+import { pageLimit } from "../pages/guarded-routes.ts";
 import { printableAddress } from "../records/shapes.ts";
-import { encodeRequest, INVOICE_STATES, type InvoiceStatus, isLate } from "./invoice-state.ts";
+import { encodeRequest, INVOICE_STATES, type InvoiceStatus } from "./invoice-state.ts";
 
 /** The latest expiry, in the year 2106. The limit also rejects a time in milliseconds. */
 const MAX_EXPIRY = 2n ** 32n - 1n;
@@ -16,6 +20,19 @@ const text = (maxLength: number) =>
     .max(maxLength)
     .refine((value) => value.isWellFormed(), "must be valid Unicode");
 
+/** The longest relative expiry, one year. The limit also rejects an absolute time. */
+const MAX_LIFETIME = 366n * 24n * 60n * 60n;
+
+const time = u64String
+  .refine((value) => value <= MAX_EXPIRY, "must be a time in Unix seconds, not milliseconds")
+  .transform(Number);
+
+/** A URL that a page can safely link to. */
+export const webUrl = text(2_000).refine(
+  (url) => /^https?:\/\/\S+$/i.test(url) && URL.canParse(url),
+  "must be a URL that starts with http:// or https://",
+);
+
 export const invoiceRequest = z.strictObject({
   account_id: z.string(),
   idempotency_key: text(200)
@@ -25,15 +42,34 @@ export const invoiceRequest = z.strictObject({
     value: u64String.refine((value) => value > 0n, "must be above 0"),
     token_id: u64String,
   }),
-  expires_at: u64String
-    .refine((time) => time <= MAX_EXPIRY, "must be a time in Unix seconds, not milliseconds")
-    .describe("The time from which a payment is late, in Unix seconds."),
+  expires_in: u64String
+    .refine((seconds) => seconds > 0n && seconds <= MAX_LIFETIME, `must be from 1 to ${MAX_LIFETIME} seconds`)
+    .transform(Number)
+    .optional()
+    .describe("The number of seconds from the first request until a payment is late."),
+  expires_at: time
+    .optional()
+    .describe("The time from which a payment is late, in Unix seconds. Use it instead of `expires_in`."),
+  return_url: webUrl.nullish().describe("The shop's page that the checkout page links to."),
+  cancelled_at: time
+    .nullish()
+    .describe("Restores a cancellation during a recovery, even if the invoice was paid afterwards."),
   reference: text(200).default("").describe("The text that the payer sees."),
   first_block_index: u64String
     .optional()
     .describe(
       "The first block that can contain a payment to this invoice. Required if the account was imported with a first block above 0.",
     ),
+});
+
+export const invoiceId = z.strictObject({ id: z.string() });
+
+export const invoiceListQuery = z.strictObject({
+  state: z.enum(INVOICE_STATES).optional(),
+  expires_from: time.optional().describe("The earliest expiry to include, in Unix seconds."),
+  expires_before: time.optional().describe("The earliest expiry to exclude, in Unix seconds."),
+  after: z.string().regex(LIST_CURSOR, "must be the `cursor` of the previous page").optional(),
+  limit: pageLimit.refine((limit) => limit > 0, "must be above 0"),
 });
 
 const digits = z.string().regex(/^[0-9]+$/);
@@ -48,6 +84,16 @@ export const invoiceJson = z.object({
   amount,
   received: amount.describe("The sum of the counted deposits, including late ones."),
   expires_at: digits,
+  cancelled_at: digits
+    .nullable()
+    .describe("The time at which the shop cancelled the invoice. It does not affect `state`."),
+  first_block_index: digits,
+  is_watched: z.boolean().describe("Whether the service would find a new payment without a recheck."),
+  checkout_url: z
+    .string()
+    .nullable()
+    .describe("The invoice's checkout page, if the service serves those pages."),
+  return_url: z.string().nullable(),
   subaddress_index: digits,
   address: z.string(),
   payment_request: z.string(),
@@ -64,6 +110,11 @@ export const invoiceJson = z.object({
   ),
 });
 
+export const invoicePageJson = z.object({
+  invoices: z.array(invoiceJson),
+  cursor: z.string().nullable().describe("The `after` value for the next page, or null after the last page."),
+});
+
 export const invoiceEventJson = z.object({
   id: z.string().describe("The id by which receivers detect duplicates."),
   cursor: z.string(),
@@ -72,7 +123,10 @@ export const invoiceEventJson = z.object({
 });
 
 /** Returns the JSON form of an invoice. As in deposits, 64-bit integers are strings. */
-export function formatInvoice(invoice: InvoiceStatus): z.output<typeof invoiceJson> {
+export function formatInvoice(
+  invoice: InvoiceStatus,
+  checkoutUrl: string | undefined,
+): z.output<typeof invoiceJson> {
   const { value, tokenId } = invoice.amount;
   const code = encodeRequest(invoice);
   return {
@@ -84,6 +138,11 @@ export function formatInvoice(invoice: InvoiceStatus): z.output<typeof invoiceJs
     amount: { value: String(value), token_id: String(tokenId) },
     received: { value: String(invoice.received), token_id: String(tokenId) },
     expires_at: String(invoice.expiresAt),
+    cancelled_at: invoice.cancelledAt?.toString() ?? null,
+    first_block_index: String(invoice.firstBlockIndex),
+    is_watched: invoice.coverage !== "untracked" && !invoice.isUnwatched,
+    checkout_url: checkoutUrl === undefined ? null : `${checkoutUrl}/${invoice.id}`,
+    return_url: invoice.returnUrl ?? null,
     subaddress_index: String(invoice.subaddressIndex),
     address: printableAddress(invoice.address),
     payment_request: code,

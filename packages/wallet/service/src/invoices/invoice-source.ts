@@ -48,7 +48,7 @@ export function invoiceSource(invoices: Invoices): FeedSource {
       items.push({
         id,
         cursor,
-        json: JSON.stringify({ id, cursor, cause, invoice: formatInvoice(invoice) }),
+        json: JSON.stringify({ id, cursor, cause, invoice: formatInvoice(invoice, invoices.checkoutUrl) }),
       });
     };
     for (let isAtEnd = false; !isAtEnd && items.length < limit; ) {
@@ -64,7 +64,7 @@ export function invoiceSource(invoices: Invoices): FeedSource {
     }
     for (let isAtEnd = false; !isAtEnd && items.length < limit; ) {
       const wanted = Math.min(PAGE, limit - items.length);
-      const page = await engine.invoices.listByExpiry(expiry, invoices.now, wanted);
+      const page = await engine.invoices.listByExpiry(expiry, invoices.now, wanted, "short");
       isAtEnd = page.length < wanted;
       for (const { position, invoice } of page) {
         const status = deriveStatus(invoice, times);

@@ -1,6 +1,9 @@
 /** An invoice has no stored state. Its state is a function of its terms, its deposits and the time. */
+
 import { encodePrintable } from "@mobilecoin-ts/account";
 import type { Invoice } from "../engine/engine.ts";
+import { measureFunding } from "../engine/invoices/funding.ts";
+import { findEndTime } from "../engine/invoices/invoice-record.ts";
 
 export const INVOICE_STATES = [
   "open",
@@ -29,26 +32,17 @@ export interface Times {
 
 /** Returns an invoice with its state. */
 export function deriveStatus(invoice: Invoice, { now, syncedAt }: Times): InvoiceStatus {
-  const { amount, expiresAt } = invoice;
-  let [received, onTime] = [0n, 0n];
-  for (const deposit of invoice.deposits) {
-    if (deposit.amount.tokenId !== amount.tokenId) continue;
-    received += deposit.amount.value;
-    if (!isLate(deposit, invoice)) onTime += deposit.amount.value;
-  }
+  const { expiresAt } = invoice;
+  const { funding, received } = measureFunding(invoice, invoice.deposits);
   const decide = (): InvoiceState => {
-    if (onTime >= amount.value) return received > amount.value ? "overpaid" : "paid";
-    if (received >= amount.value) return "paid_late";
+    if (funding !== "short") return funding;
     if (invoice.coverage !== "complete") return "unknown";
+    // The invoice was retired while the clock was ahead.
+    if (invoice.isUnwatched && now < findEndTime(invoice)) return "unknown";
     if (now >= expiresAt) return syncedAt >= expiresAt ? "expired" : "unknown";
     return received > 0n ? "partly_paid" : "open";
   };
   return { ...invoice, state: decide(), received };
-}
-
-/** Returns whether a deposit's block was signed at or after the expiry. A block without a timestamp is not late. */
-export function isLate({ receivedAt }: Invoice["deposits"][number], { expiresAt }: Invoice): boolean {
-  return receivedAt !== undefined && receivedAt >= expiresAt;
 }
 
 /**

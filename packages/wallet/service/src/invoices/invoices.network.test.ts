@@ -1,12 +1,21 @@
 import { AccountKey, decodePrintable } from "@mobilecoin-ts/account";
 import { httpApp, readText, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { z } from "zod";
-import { deriveInvoice } from "../engine/invoices/invoice-record.ts";
+import { deriveInvoice, invoiceRecordCodec } from "../engine/invoices/invoice-record.ts";
+import { synced } from "../testing/test-engine.ts";
 import { EXPIRY, SHOP, TestShop } from "../testing/test-shop.ts";
-import { invoiceEventJson } from "./invoice-json.ts";
+import { invoiceEventJson, invoicePageJson } from "./invoice-json.ts";
+import { INVOICE_STATES } from "./invoice-state.ts";
 
 const eventPage = z.object({ invoice_events: z.array(invoiceEventJson), cursor: z.string().nullable() });
+
+/** Returns the idempotency keys on each page of a list. */
+async function listKeys(shop: TestShop, query: string, after = ""): Promise<string[][]> {
+  const { invoices, cursor } = invoicePageJson.parse((await shop.call(`/invoices?${query}${after}`)).body);
+  const rest = cursor === null ? [] : await listKeys(shop, query, `&after=${cursor}`);
+  return [invoices.map(({ idempotency_key }) => idempotency_key), ...rest];
+}
 
 test("the state follows the deposits, their block times and the service's clock", async () => {
   await using shop = await TestShop.open();
@@ -27,6 +36,10 @@ test("the state follows the deposits, their block times and the service's clock"
   shop.now = EXPIRY;
   for (const [i, { late }] of cases.entries()) await shop.pay(invoices[i]!, late);
   await expect.poll(readStates).toEqual(cases.map(({ state }) => state));
+  for (const state of INVOICE_STATES) {
+    const keys = cases.flatMap((one, i) => (one.state === state ? `order ${i}` : []));
+    expect((await listKeys(shop, `state=${state}`)).flat().sort()).toEqual(keys);
+  }
   expect(await shop.get(invoices[0]!.id)).toMatchObject({
     received: { value: "0" },
     deposits: [{ amount: { value: "100", token_id: "1" }, is_counted: false, is_late: false }],
@@ -116,7 +129,9 @@ test("a restored service never reuses a subaddress, and a repeated request recov
   expect(new Set([kept, lost, unpaid, fresh].map(({ address }) => address)).size).toBe(4);
   await shop.create("lost");
   const readBoth = async () => [await shop.get(kept.id), await shop.get(lost.id)];
-  await expect.poll(readBoth).toEqual(before);
+  // The restored service listens on another port.
+  const recovered = before.map((one) => ({ ...one, checkout_url: `${shop.served.checkoutUrl}/${one.id}` }));
+  await expect.poll(readBoth).toEqual(recovered);
 
   await shop.engine.removeAccount(shop.accountId);
   expect(await readBoth()).toEqual(before);
@@ -132,4 +147,71 @@ test("ids and subaddresses depend on the account and the idempotency key, and ne
   expect(derived).toEqual({ id: "13157bebe5617dc451db1951b39646d6", subaddressIndex: 5618814066186404600n });
   expect(deriveInvoice({ keys: SHOP.viewAccountKey(), mainAddress }, "order-1")).toEqual(derived);
   expect(deriveInvoice({ keys: AccountKey.random(), mainAddress }, "order-1").id).not.toBe(derived.id);
+});
+
+test("lists invoices by expiry and state, in pages", async () => {
+  await using shop = await TestShop.open();
+  for (const [key, seconds] of Object.entries({ c: 10, a: 30, e: -20, b: 20, d: -10 })) {
+    const invoice = await shop.create(key, { expires_at: `${shop.now + seconds}` });
+    if (key === "b") await shop.pay(invoice, [1n]);
+  }
+  expect(await listKeys(shop, "limit=2")).toEqual([["a", "b"], ["c", "d"], ["e"]]);
+  await expect.poll(() => listKeys(shop, "state=open&limit=1")).toEqual([["a"], ["c"]]);
+  expect(await listKeys(shop, `expires_from=${shop.now - 10}&expires_before=${shop.now + 20}`)).toEqual([
+    ["c", "d"],
+  ]);
+  for (const query of ["status=open", "state=cancelled", "after=1", "limit=0"])
+    expect((await shop.call(`/invoices?${query}`)).status).toBe(400);
+});
+
+test("a relative expiry can be retried, and a cancellation survives a payment and a recovery", async () => {
+  await using shop = await TestShop.open();
+  const withoutInvoice = await shop.backUp();
+  const relative = { expires_at: undefined, expires_in: "900" };
+  const invoice = await shop.create("a", relative);
+  const { id } = invoice;
+  const beforeCancelling = await shop.backUp();
+  shop.now += 5;
+  expect(await shop.create("a", relative)).toMatchObject({
+    id,
+    expires_at: `${EXPIRY}`,
+    cancelled_at: null,
+    checkout_url: `${shop.served.checkoutUrl}/${id}`,
+  });
+  expect((await shop.call("/invoices", { ...shop.terms("a"), ...relative, expires_in: "60" })).status).toBe(
+    409,
+  );
+
+  const cancelled_at = `${shop.now}`;
+  await shop.call("/invoices/cancel", { id });
+  shop.now += 5;
+  await shop.pay(invoice, [100n]);
+  const result = { state: "paid", cancelled_at };
+  expect((await shop.call("/invoices/cancel", { id })).body.invoice).toMatchObject(result);
+  expect((await shop.call("/invoices/events")).body.invoice_events).toMatchObject([{ invoice: result }]);
+
+  for (const backup of [withoutInvoice, beforeCancelling]) {
+    await shop.restore(backup);
+    await shop.create("a");
+    await expect.poll(() => shop.get(id)).toMatchObject({ state: "paid" });
+    expect((await shop.call("/invoices/cancel", { id })).status).toBe(409);
+    await shop.create("a", { cancelled_at, first_block_index: invoice.first_block_index });
+    expect(await shop.create("a", relative)).toMatchObject(result);
+  }
+});
+
+test("a restart and its first events read no old invoice, and later payments are still found", async () => {
+  await using shop = await TestShop.open();
+  const invoices = await Promise.all(["a", "b", "c"].map((key) => shop.create(key)));
+  for (const invoice of invoices) await shop.pay(invoice, [100n]);
+  const { cursor } = (await shop.call("/invoices/events")).body;
+  shop.now = EXPIRY + 1_000_000;
+  using decode = vi.spyOn(invoiceRecordCodec, "decode");
+  await shop.restart();
+  await synced(shop.engine, shop.ledger);
+  expect((await shop.call(`/invoices/events?after=${cursor}`)).body.invoice_events).toEqual([]);
+  expect(decode).not.toHaveBeenCalled();
+  await shop.engine.invoices.updateWatches(shop.now);
+  await shop.pay(invoices[0]!, [1n]);
+  expect(await shop.get(invoices[0]!.id)).toMatchObject({ state: "overpaid", is_watched: true });
 });

@@ -1,8 +1,10 @@
+import { wallClock } from "@mobilecoin-ts/runtime";
 import { type ListenAddress, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { HttpServer } from "@mobilecoin-ts/service/http";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { WalletEngine } from "../engine/engine.ts";
-import { type CheckoutAddress, startCheckout } from "../invoices/checkout/start-checkout.ts";
+import { type CheckoutSettings, startCheckout } from "../invoices/checkout/start-checkout.ts";
+import { Invoices } from "../invoices/invoices.ts";
 import type { ServiceServerOptions } from "../json-rpc/server/service-server.ts";
 import type { NetworkFacts } from "../json-rpc/service-facts.ts";
 import { startJsonRpc } from "../json-rpc/start-json-rpc.ts";
@@ -24,8 +26,8 @@ export interface ServeOptions
   readonly mobilecoind?: ServiceUri | ListenAddress;
   /** The address at which to serve mobilecoind's JSON gateway. Default: not served. */
   readonly mobilecoindJson?: Pick<ServiceServerOptions, "host" | "port">;
-  /** The address at which to serve the checkout pages of invoices, without an API key. Default: not served. */
-  readonly checkout?: CheckoutAddress;
+  /** The settings for the checkout pages of invoices, which need no API key. Default: not served. */
+  readonly checkout?: CheckoutSettings;
   readonly metrics?: MetricsRegistry;
   /** Returns the reason why the ledger cannot be synced, if there is one. `/health` then responds with 503. */
   readonly syncStall?: (() => HealthProblem | undefined) | undefined;
@@ -56,15 +58,23 @@ export async function serveEngine(
   const { metrics = new MetricsRegistry(), logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
   parts.defer(observeEngine(engine, metrics, logger));
-  const guarded = parts.use(await openGuarded({ ...options, engine, logger }));
-  const { guard, upgrades } = guarded;
-  const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
-  const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger, options.syncStall) };
   const servers: Pick<HttpServer, "close">[] = [];
   const keep = <T extends Pick<HttpServer, "close"> & AsyncDisposable>(server: T): T => {
     servers.push(server);
     return parts.use(server);
   };
+  // Webhooks start with the guard, and their events contain the URLs of checkout pages.
+  const invoices = new Invoices(engine, options.clock ?? wallClock);
+  if (options.checkout !== undefined) {
+    const checkout = keep(
+      await startCheckout(invoices, { ...options.checkout, chainId: facts.chainId ?? "", logger }),
+    );
+    invoices.checkoutUrl = options.checkout.publicUrl?.replace(/\/+$/, "") ?? checkout.url;
+  }
+  const guarded = parts.use(await openGuarded({ ...options, engine, logger, invoices }));
+  const { guard, upgrades } = guarded;
+  const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
+  const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger, options.syncStall) };
   const { url } = keep(
     await startJsonRpc({ ...shared, ...known({ host, port }), network: facts, metrics, pages, upgrades }),
   );
@@ -87,11 +97,6 @@ export async function serveEngine(
       mobilecoindJsonUrl = keep(server).url;
     }
   }
-  const checkout =
-    options.checkout &&
-    keep(
-      await startCheckout(guarded.invoices, { ...options.checkout, chainId: facts.chainId ?? "", logger }),
-    );
   // Streams are ended first, because the servers would wait for them.
   parts.defer(() => guarded.close());
   const running = parts.move();
@@ -101,7 +106,7 @@ export async function serveEngine(
     url,
     mobilecoindUri,
     mobilecoindJsonUrl,
-    checkoutUrl: checkout?.url,
+    checkoutUrl: invoices.checkoutUrl,
     close,
     disconnect,
     [Symbol.asyncDispose]: close,

@@ -17,6 +17,7 @@ export const SHOP = AccountKey.fromRootEntropy(new Uint8Array(32).fill(9));
 export const EXPIRY = 1_800_000_000;
 
 const API_KEY = "the shop's key";
+const CHECKOUT = { port: 0, shopName: "Tea & <Cake>", walletUrl: "https://wallet.invalid/app/" };
 
 /** A wallet service on SQLite and an in-memory ledger, with one account and a clock that the test sets. */
 export class TestShop implements AsyncDisposable {
@@ -140,7 +141,7 @@ export class TestShop implements AsyncDisposable {
       sleep: (ms: number, signal?: AbortSignal) => wallClock.sleep(Math.min(ms, 20), signal),
     };
     this.served = this.#parts.use(
-      await serveEngine(this.engine, { port: 0, checkout: { port: 0 }, apiKey: API_KEY, clock }),
+      await serveEngine(this.engine, { port: 0, checkout: CHECKOUT, apiKey: API_KEY, clock }),
     );
   }
 }

@@ -68,6 +68,11 @@ export class AccountTxos {
     return found;
   }
 
+  /** Returns whether a subaddress has an output that is not known to be spent. */
+  hasFunds(subaddressIndex: bigint): boolean {
+    return this.#bySubaddress.has(subaddressIndex);
+  }
+
   statusOf(txo: OwnTxo): TxoStatus {
     const state = stateOf(txo);
     const isReserved =

@@ -9,6 +9,7 @@ import {
   SdkError,
   type Subaddresses,
 } from "@mobilecoin-ts/sdk";
+import type { ExternalSubaddresses } from "@mobilecoin-ts/sdk/internal";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { txoSyncResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { collect, read, stream } from "../../database/program.ts";
@@ -49,7 +50,8 @@ export interface AccountContext extends RebuildContext {
     options: Pick<
       OpenWalletOptions,
       "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses" | "throttle"
-    >,
+    > &
+      Pick<WalletOwner, "external">,
   ) => Promise<OpenWallet>;
   readonly records: EngineRecords;
   readonly finality: FailureFinality;
@@ -76,6 +78,9 @@ export interface WalletOwner {
   /** Whether the account may have received funds before `firstBlock`. */
   readonly hasUnscannedPast: boolean;
   readonly subaddresses: readonly Subaddresses[];
+  readonly external: ExternalSubaddresses;
+  /** Called as the last step of opening the wallet. */
+  readonly onOpen: (opened: AccountWallet) => Promise<void>;
 }
 
 /** An account as the tables and the deposit feed see it. */
@@ -94,6 +99,8 @@ export class AccountWallet {
   readonly index: AccountIndex;
   readonly deposits: AccountDeposits;
   readonly payments: PaymentIndexer;
+  /** Whether the wallet opened without a synced state, or after the service had used another source of outputs. */
+  readonly isFirstSync: boolean;
   readonly #context: AccountContext;
   /** The logs that were pending when the account was opened. The first complete sync clears them. */
   #inherited: LogRecord[] = [];
@@ -119,6 +126,7 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.#context = context;
+    this.isFirstSync = wallet.blockCount === 0n || totals.outputSource === "";
     this.deposits = new AccountDeposits(owner, ["fogOnly", "recovered"].includes(wallet.coverage.kind));
     this.index = new AccountIndex(
       owner,
@@ -184,6 +192,7 @@ export class AccountWallet {
       account: walletAccountOf(keys, owner.mainAddress),
       firstBlock,
       subaddresses,
+      external: owner.external,
       rescan,
       throttle: () => context.throttle(owner.id),
       ...(usesDevice && {
@@ -201,6 +210,7 @@ export class AccountWallet {
         await wallet.save();
       }
       await opened.#startIndexing(outputSource);
+      await owner.onOpen(opened);
       return opened;
     } catch (error) {
       // The first error is the one to report.

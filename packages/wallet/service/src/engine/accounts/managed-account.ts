@@ -5,8 +5,6 @@ import type { Coverage, Subaddresses } from "@mobilecoin-ts/sdk";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { decryptMemo, validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import { type SyncedTxo, txoSyncResponseFile, type UnsyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import { collect, read } from "../../database/program.ts";
-import { mapEntries } from "../../database/table.ts";
 import { MigratedRows } from "../../takeover/migrated-rows.ts";
 import type {
   AccountSecrets,
@@ -18,7 +16,8 @@ import type {
   Txo,
 } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import { hashInvoiceOwner } from "../invoices/invoice-record.ts";
+import { AccountInvoices } from "../invoices/account-invoices.ts";
+import { findEndTime } from "../invoices/invoice-record.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../store/account-record.ts";
 import { AccountWallet } from "./account-wallet.ts";
@@ -43,8 +42,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   readonly keys: AccountKeys;
   readonly mainAddress: PublicAddress;
   readonly assigned: AssignedAddresses;
-  /** The `hashInvoiceOwner` value of the account's keys. */
-  readonly invoiceOwner: string;
+  readonly invoices: AccountInvoices;
   readonly #tracked: TrackedSubaddresses;
   readonly #context: ManagedAccountContext;
   readonly #queue = new TaskQueue();
@@ -60,13 +58,13 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     assigned: AssignedAddresses,
     tracked: TrackedSubaddresses,
     opened: AccountWallet,
-    invoiceOwner: string,
+    invoices: AccountInvoices,
   ) {
     super(context);
     this.#record = record;
     this.#context = context;
     this.assigned = assigned;
-    this.invoiceOwner = invoiceOwner;
+    this.invoices = invoices;
     this.#tracked = tracked;
     this.#opened = opened;
     this.id = opened.owner.id;
@@ -95,24 +93,17 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       record.subaddressIndexLimit !== undefined,
     );
     await assigned.assignBefore(nextSubaddressIndex);
-    const { connection, tables } = context;
-    const invoiceOwner = hashInvoiceOwner(tables, owner.keys);
-    const invoices = tables.invoices.list(
-      { account: invoiceOwner },
-      mapEntries(({ value }) => value.subaddressIndex),
-    );
-    // If an account has too many invoices to track over Fog, those that expire last take precedence.
-    const indices = (await read(connection, collect(invoices))).reverse();
     const tracked = new TrackedSubaddresses(
       owner,
       context.ledger,
       assigned.next,
       record.lookedAt,
-      indices,
       assigned.named,
     );
-    const opened = await AccountWallet.open(walletOwner(record, owner, tracked), context, rescans);
-    const account = new ManagedAccount(record, context, assigned, tracked, opened, invoiceOwner);
+    const invoices = new AccountInvoices(context, owner.keys, tracked);
+    await invoices.load();
+    const opened = await AccountWallet.open(walletOwner(record, owner, invoices), context, rescans);
+    const account = new ManagedAccount(record, context, assigned, tracked, opened, invoices);
     account.#resumeRecovery();
     return account;
   }
@@ -262,14 +253,13 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   /**
-   * Stores an invoice with `store`, and tracks past and future payments to its subaddress. Does nothing if the subaddress
-   * is already tracked for that invoice.
+   * Stores an invoice with `store`, and tracks past and future payments to its subaddress.
    *
    * @throws WalletServiceError `InvalidArgument` if those payments could not be found or spent.
    */
-  async trackInvoice(index: bigint, store: () => Promise<void>): Promise<void> {
+  async trackInvoice(invoice: InvoiceRecord, store: () => Promise<void>): Promise<void> {
+    const index = invoice.subaddressIndex;
     await this.#queue.run(async () => {
-      if (this.#tracked.hasInvoice(index)) return;
       requirePayable(this, index);
       if (this.requiresSpendSubaddress) {
         throw new WalletServiceError(
@@ -277,17 +267,25 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
           "this account requires a spend subaddress, which must be an assigned address, so it could not spend an invoice's funds: call `set_require_spend_subaddress` to remove the requirement, or use another account",
         );
       }
-      await this.#tracked.addInvoice(index, store);
+      if (invoice.amount.tokenId >> 32n > 0n && this.#context.ledger.isOverFog && this.kind === "viewOnly") {
+        throw new WalletServiceError(
+          "InvalidArgument",
+          "over Fog, a view-only account finds payments to invoices only for token ids below 2^32: start the service with `--ledger-db`",
+        );
+      }
+      await this.#tracked.addInvoice([index, findEndTime(invoice)], store);
       this.#opened.lookAt(index);
     });
     await this.#context.writer.flush();
   }
 
-  /** Returns whether the service finds the payments to one of this account's invoices. */
-  findsPaymentsTo({ subaddressIndex, address, firstBlockIndex }: InvoiceRecord): boolean {
+  /** Returns whether the service finds the payments to one of this account's invoices, or did until it was retired. */
+  findsPaymentsTo({ subaddressIndex, address, firstBlockIndex, isRetired }: InvoiceRecord): boolean {
     // The account was imported again, and skipped blocks in which the invoice could be paid.
     if (this.firstBlockIndex > firstBlockIndex) return false;
-    return this.#tracked.hasInvoice(subaddressIndex) && this.#tracked.isVisible(address);
+    return (
+      (isRetired === true || this.invoices.isWatched(subaddressIndex)) && this.#tracked.isVisible(address)
+    );
   }
 
   async lookAt(subaddresses: Subaddresses, firstBlockIndex = this.firstBlockIndex): Promise<void> {
@@ -303,7 +301,6 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   isTracked(index: bigint): boolean {
-    if (this.#tracked.hasInvoice(index)) return true;
     return this.assigned.has(index) || index === CHANGE_SUBADDRESS || this.isWatched(index);
   }
 
@@ -405,7 +402,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     // A rescan discards the outputs that a recovery scan found, so the recovery scan must run again.
     const isRecovering = this.#record.isRecovering || this.coverage.kind === "recovered";
     await this.#change({ ...changes, isRecovering, isResyncing: true, isInStep: false });
-    const owner = walletOwner(this.#record, this, this.#tracked);
+    const owner = walletOwner(this.#record, this, this.invoices);
     this.#opened = await AccountWallet.open(owner, this.#context, true);
     this.#resumeRecovery();
   }
@@ -418,13 +415,15 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 function walletOwner(
   { firstBlockIndex, isImported, isManagedByHardwareWallet, deviceAccountIndex = 0 }: AccountRecord,
   { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
-  tracked: TrackedSubaddresses,
+  invoices: AccountInvoices,
 ) {
   return {
     ...{ id, keys, mainAddress, isManagedByHardwareWallet, firstBlock: firstBlockIndex },
     deviceAccountIndex,
     hasUnscannedPast: isImported && firstBlockIndex > 0n,
-    subaddresses: tracked.split(),
+    subaddresses: invoices.tracked.split(),
+    external: invoices,
+    onOpen: (opened: AccountWallet) => invoices.completeHistory(opened),
   };
 }
 

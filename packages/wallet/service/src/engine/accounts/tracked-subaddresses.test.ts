@@ -11,10 +11,11 @@ const owner = {
 const INVOICE = 2n ** 62n;
 
 test("invoices and addresses share the limit over Fog, and a rejected invoice is not stored", async () => {
-  const tracked = new TrackedSubaddresses(owner, { isOverFog: true }, 9_998n, [], [INVOICE]);
+  const tracked = new TrackedSubaddresses(owner, { isOverFog: true }, 9_998n, []);
+  tracked.loadInvoices([[INVOICE, 0]]);
   const store = vi.fn(async () => {});
-  await tracked.addInvoice(INVOICE + 5n, store);
-  await expect(tracked.addInvoice(INVOICE + 9n, store)).rejects.toThrow(
+  await tracked.addInvoice([INVOICE + 5n, 0], store);
+  await expect(tracked.addInvoice([INVOICE + 9n, 0], store)).rejects.toThrow(
     "at most 10000 subaddresses over Fog",
   );
   expect(() => tracked.add({ first: 9_998n, last: 9_998n })).toThrow("at most 10000");
@@ -23,7 +24,11 @@ test("invoices and addresses share the limit over Fog, and a rejected invoice is
 });
 
 test("an account with too many stored invoices for Fog opens as incomplete", () => {
-  const tracked = new TrackedSubaddresses(owner, { isOverFog: true }, 9_999n, [], [INVOICE, INVOICE + 5n]);
-  expect([tracked.hasInvoice(INVOICE), tracked.hasInvoice(INVOICE + 5n)]).toEqual([true, false]);
+  const tracked = new TrackedSubaddresses(owner, { isOverFog: true }, 9_999n, []);
+  tracked.loadInvoices([
+    [INVOICE, 0],
+    [INVOICE + 5n, 0],
+  ]);
+  expect([...tracked.invoices.keys()]).toEqual([INVOICE]);
   expect(tracked.isComplete).toBe(false);
 });

@@ -3,8 +3,10 @@
  * an earlier release. Such an account always opens, and reports that it is incomplete. A request that would exceed the
  * limit is rejected before anything is stored.
  */
+
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { WalletServiceError } from "../error.ts";
+import type { InvoiceWatch } from "../invoices/invoice-index.ts";
 import type { LedgerReads } from "../ledger-reads.ts";
 import type { AccountRecord } from "../store/account-record.ts";
 import { isInvisibleToFog, requireVisibleToFog } from "./admission.ts";
@@ -34,8 +36,9 @@ export class TrackedSubaddresses {
   #ranges: readonly Range[] = [];
   /** The caller-named indices that no range covers. */
   readonly #named = new Set<bigint>();
-  /** The subaddresses of invoices. They are scattered and can be numerous, so they are not merged into the ranges. */
-  readonly #invoices = new Set<bigint>();
+  /** The invoices that Fog view is queried for, with their end times. A block scan looks invoices up in the store instead. */
+  readonly invoices = new Map<bigint, number>();
+  #omitsInvoices = false;
   /** Whether a stored range was left out because it exceeds the limit. */
   #hasOmissions = false;
 
@@ -45,7 +48,6 @@ export class TrackedSubaddresses {
     { isOverFog = false }: Pick<LedgerReads, "isOverFog">,
     assigned: bigint,
     stored: readonly Range[],
-    invoices: readonly bigint[] = [],
     named: Iterable<bigint> = [],
   ) {
     this.#owner = owner;
@@ -65,23 +67,25 @@ export class TrackedSubaddresses {
       if (this.#named.size < free) this.#named.add(index);
       else this.#hasOmissions = true;
     }
-    const room = free - this.#named.size;
-    for (const index of invoices.slice(0, room)) this.#invoices.add(index);
-    if (invoices.length > room) this.#hasOmissions = true;
+  }
+
+  get queriesFogView(): boolean {
+    return this.#limits === FOG_VIEW_LIMITS;
+  }
+
+  /** The number of subaddresses that can be added. It is negative during a search for all past invoices. */
+  get room(): number {
+    return Number(this.#limits.total - countIndices(this.#ranges)) - this.#named.size - this.invoices.size;
   }
 
   /** Whether the service finds the payments to all of the account's stored subaddresses. */
   get isComplete(): boolean {
-    return !this.#hasOmissions && !(this.#isOverFog && isInvisibleToFog(this.#owner));
+    return !this.#hasOmissions && !this.#omitsInvoices && !(this.#isOverFog && isInvisibleToFog(this.#owner));
   }
 
   /** Returns ranges in the SDK's form, each within its size limit. Defaults to all tracked ranges. */
   split(
-    ranges: readonly Range[] = [
-      ...this.#ranges,
-      ...joinIndices(this.#named),
-      ...Array.from(this.#invoices, (index) => ({ first: index, last: index })),
-    ],
+    ranges: readonly Range[] = [...this.#ranges, ...joinIndices(this.#named)],
   ): { readonly from: bigint; readonly to: bigint }[] {
     const size = this.#limits.range;
     const parts = [];
@@ -96,7 +100,7 @@ export class TrackedSubaddresses {
   add(range: Range): void {
     const ranges = withRange(this.#ranges, range);
     const covered = [...this.#named].filter((index) => covers([range], index));
-    this.#requireRoom(countIndices(ranges) + BigInt(this.#invoices.size - covered.length));
+    this.#requireRoom(countIndices(ranges) + BigInt(this.invoices.size - covered.length));
     for (const index of covered) this.#named.delete(index);
     this.#ranges = ranges;
   }
@@ -104,7 +108,7 @@ export class TrackedSubaddresses {
   /** Adds a caller-named index. Throws the same errors as `add`. */
   addNamed(index: bigint): void {
     const isNew = !this.#named.has(index) && !covers(this.#ranges, index);
-    this.#requireRoom(countIndices(this.#ranges) + BigInt(this.#invoices.size + Number(isNew)));
+    this.#requireRoom(countIndices(this.#ranges) + BigInt(this.invoices.size + Number(isNew)));
     if (isNew) this.#named.add(index);
   }
 
@@ -115,15 +119,22 @@ export class TrackedSubaddresses {
     return fogReportUrl !== "" && fogReportUrl === own.fogReportUrl && fogReportId === own.fogReportId;
   }
 
-  hasInvoice(index: bigint): boolean {
-    return this.#invoices.has(index);
+  isInRanges(index: bigint): boolean {
+    return covers(this.#ranges, index);
+  }
+
+  /** Adds the first `limit` of the stored invoices. */
+  loadInvoices(stored: readonly InvoiceWatch[], limit = this.room): void {
+    for (const watch of stored.slice(0, limit)) this.invoices.set(...watch);
+    this.#omitsInvoices = stored.length > limit;
   }
 
   /** Adds an invoice's subaddress once `store` has stored it. Throws the same errors as `add`. */
-  async addInvoice(index: bigint, store: () => Promise<void>): Promise<void> {
-    this.#requireRoom(countIndices(this.#ranges) + BigInt(this.#invoices.size + 1));
+  async addInvoice([index, endsAt]: InvoiceWatch, store: () => Promise<void>): Promise<void> {
+    if (!this.invoices.has(index))
+      this.#requireRoom(countIndices(this.#ranges) + BigInt(this.invoices.size + 1));
     await store();
-    this.#invoices.add(index);
+    if (this.queriesFogView) this.invoices.set(index, endsAt);
   }
 
   /** @param others The number of subaddresses to track in addition to `#named`. */

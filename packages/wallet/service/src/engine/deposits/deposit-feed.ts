@@ -5,6 +5,7 @@ import { type Read, read, type Write } from "../../database/program.ts";
 import type { AccountWallet, OpenedAccount } from "../accounts/account-wallet.ts";
 import type { DepositCursor } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
+import { InvoiceIndex } from "../invoices/invoice-index.ts";
 import { hashInvoice, hashInvoiceOwner, isInvoiceIndex } from "../invoices/invoice-record.ts";
 import type { StoredDeposit } from "../store/tables.ts";
 import type { IndexContext } from "../views/account-index.ts";
@@ -151,6 +152,7 @@ export class DepositFeed {
     const verdicts = new Map<Arrival, Verdict>();
     const records: DepositRecord[] = [];
     const invoices = new Map<DepositRecord, string>();
+    const paidInvoices: { readonly owner: string; readonly index: bigint }[] = [];
     const decided: Arrival[] = [];
     for (const arrival of arrivals) {
       const { opened, txo } = arrival;
@@ -166,14 +168,23 @@ export class DepositFeed {
         const record = depositRecordOf(opened.owner.id, txo, classifier.isOwnTransfer(txo));
         records.push(record);
         const index = txo.subaddressIndex;
-        if (isInvoiceIndex(index))
-          invoices.set(record, hashInvoice(tables, hashInvoiceOwner(tables, opened.owner.keys), index));
+        if (isInvoiceIndex(index)) {
+          const owner = hashInvoiceOwner(tables, opened.owner.keys);
+          invoices.set(record, hashInvoice(tables, owner, index));
+          paidInvoices.push({ owner, index });
+        }
       }
       if (verdict === "deposit" || verdict === "internal") decided.push(arrival);
     }
     for (const [account, own] of Map.groupBy(decided, ({ opened }) => opened.index.key))
       yield* tables.unclassified.remove(account, own.map(hash));
-    return { verdicts, added: yield* this.#order.append(records, invoices) };
+    const added = yield* this.#order.append(records, invoices);
+    for (const [owner, paid] of Map.groupBy(paidInvoices, ({ owner }) => owner))
+      yield* new InvoiceIndex(tables).update(
+        owner,
+        paid.map(({ index }) => index),
+      );
+    return { verdicts, added };
   }
 
   #wake(): void {

@@ -5,18 +5,20 @@
  * past a position that is in use, the offset grows by the difference, and the invoices that have not expired move ahead.
  * A position from another branch of the store's history may have passed invoices that its store did not have.
  */
+
 import { randomInt } from "node:crypto";
 import { type Connection, collect, read, type Write } from "../../database/program.ts";
-import { type FoundEntry, mapEntries } from "../../database/table.ts";
-import type { ExpiryPosition, InvoiceRecord } from "../engine.ts";
+import { mapEntries, type Where } from "../../database/table.ts";
+import type { ExpiryPosition } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
 import type { Tables } from "../store/tables.ts";
+import { InvoiceIndex, type InvoiceRow } from "./invoice-index.ts";
 import type { LogicalClock } from "./invoice-record.ts";
 
 /** A row's sequence number is its logical time times this number, plus its position among the rows with that time. */
 const POSITIONS_PER_SECOND = 1_000_000;
 
-type InvoiceRow = Pick<FoundEntry<InvoiceRecord>, "key" | "account" | "value">;
+type UnplacedRow = Omit<InvoiceRow, "seq">;
 
 /** The order of the stored invoices. Calls must not overlap. Each `now` is the service's clock, in Unix seconds. */
 export class ExpiryOrder {
@@ -43,7 +45,7 @@ export class ExpiryOrder {
   }
 
   /** Stores an invoice, unless it is already stored. If it has expired, it is ordered by the current time. */
-  async insert(row: InvoiceRow, now: number): Promise<void> {
+  async insert(row: UnplacedRow, now: number): Promise<void> {
     await this.#correctClock(now);
     const { offset } = this.#clock;
     if (row.value.expiresAt <= now) await this.#raiseHorizon(now + offset);
@@ -55,11 +57,11 @@ export class ExpiryOrder {
   }
 
   /**
-   * Returns the next rows that are due, with their positions.
+   * Returns the next matching rows that are due, with their positions.
    *
    * @throws WalletServiceError `UnknownCursor` if resuming from the position could skip a row.
    */
-  async take(position: ExpiryPosition, now: number, limit: number) {
+  async take(position: ExpiryPosition, now: number, limit: number, where: Where) {
     await this.#correctClock(now);
     const { seq: end, offset, branch } = this.findEnd(now);
     // A restore can lose a part of the offset. The rows then have positions that are earlier by that much.
@@ -70,7 +72,10 @@ export class ExpiryOrder {
       if (passed.length > 0)
         throw cannotResume("it is from a store that may have lacked some of these invoices");
     }
-    const rows = await read(this.#connection, this.#tables.invoices.take({ after, before: end + 1 }, limit));
+    const rows = await read(
+      this.#connection,
+      this.#tables.invoices.take({ ...where, after, before: end + 1 }, limit),
+    );
     await this.#raiseHorizon(Math.floor((rows.at(-1)?.seq ?? after) / POSITIONS_PER_SECOND));
     return rows.map((row) => ({ row, position: { seq: row.seq, offset, branch } }));
   }
@@ -94,7 +99,7 @@ export class ExpiryOrder {
   }
 
   /** Stores the clock, and places the rows in `moved` according to it. */
-  async #save(clock: LogicalClock, moved: readonly InvoiceRow[] = [], now = 0): Promise<void> {
+  async #save(clock: LogicalClock, moved: readonly UnplacedRow[] = [], now = 0): Promise<void> {
     const tables = this.#tables;
     await this.#connection.transact(function* () {
       for (const row of moved) yield* place(tables, row, now, clock.offset);
@@ -118,14 +123,12 @@ function toLastPosition(time: number): number {
 
 function* place(
   tables: Tables,
-  { key, account, value }: InvoiceRow,
+  { key, account, value }: UnplacedRow,
   now: number,
   offset: number,
 ): Write<void> {
   const due = Math.max(value.expiresAt, now + 1) + offset;
   const [after, before] = [toLastPosition(due - 1), toLastPosition(due) + 1];
   const seq = Math.max(after + 1, yield* tables.invoices.findEnd({ after, before }));
-  yield* tables.invoices.put([
-    { key, account, seq, hashes: { id: tables.hash("invoice id", value.id) }, value },
-  ]);
+  yield* new InvoiceIndex(tables).put([{ key, account, seq, value }]);
 }

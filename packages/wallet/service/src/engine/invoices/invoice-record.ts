@@ -51,6 +51,11 @@ export function hashInvoice(tables: Hasher, owner: string, subaddressIndex: bigi
   return tables.hash("invoice", owner, subaddressIndex);
 }
 
+/** Returns the time at which an invoice expires or was cancelled, in Unix seconds. */
+export function findEndTime({ expiresAt, cancelledAt = expiresAt }: InvoiceRecord): number {
+  return Math.min(expiresAt, cancelledAt);
+}
+
 type StoredInvoice = Omit<InvoiceRecord, "amount" | "expiresAt"> &
   Record<"value" | "tokenId" | "expiresAt", bigint>;
 
@@ -66,6 +71,10 @@ export const invoiceRecordCodec: Codec<InvoiceRecord> = mapped(
     expiresAt: f.uint64(8),
     reference: f.string(9),
     firstBlockIndex: f.uint64(10),
+    expiresIn: f.uint32(11, { optional: true }),
+    returnUrl: f.string(12, { optional: true }),
+    cancelledAt: f.uint32(13, { optional: true }),
+    isRetired: f.bool(14, { optional: true }),
   }),
   ({ value, tokenId, expiresAt, ...rest }) => ({
     ...rest,

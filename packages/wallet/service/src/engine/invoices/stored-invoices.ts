@@ -1,7 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { type Connection, collect, type Read, read } from "../../database/program.ts";
-import { type FoundEntry, mapEntries } from "../../database/table.ts";
+import { type Connection, type Read, read } from "../../database/program.ts";
 import type { AccountWallet } from "../accounts/account-wallet.ts";
 import type { ManagedAccount } from "../accounts/managed-account.ts";
 import type {
@@ -17,7 +16,11 @@ import type { ChainProblem } from "../ledger/chain-guard.ts";
 import type { Tables } from "../store/tables.ts";
 import { accountNotFound } from "../views/queries.ts";
 import { ExpiryOrder } from "./expiry-order.ts";
-import { deriveInvoice, hashInvoice, isInvoiceIndex } from "./invoice-record.ts";
+import { measureFunding } from "./funding.ts";
+import type { Funding, InvoiceFilter } from "./invoice-filter.ts";
+import { InvoiceIndex, type InvoiceRow } from "./invoice-index.ts";
+import { deriveInvoice, findEndTime, isInvoiceIndex } from "./invoice-record.ts";
+import { findFirstBlock, requireSameTerms } from "./invoice-terms.ts";
 
 const RECOVERY_ADVICE =
   "to recover an invoice, import its account with the original Fog settings, or without any if it had none";
@@ -26,6 +29,8 @@ interface InvoiceContext {
   readonly connection: Connection;
   readonly tables: Tables;
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
+  /** Returns whether the service is synced with the network. */
+  readonly isReady: () => boolean;
   /** Returns whether any of an account's outputs may be waiting to be appended to the deposit feed. */
   readonly hasBacklog: (account: ManagedAccount) => boolean;
   /** Returns the network's block count, or undefined if the network is not responding. */
@@ -38,15 +43,16 @@ interface InvoiceContext {
 interface Searches {
   /** The number of lookups whose deposits are in the feed, or undefined until the wallet has first caught up. */
   published?: number | undefined;
-  /** The number of lookups that each new invoice waits for, by id, in the order of creation. */
-  readonly pending: Map<string, number>;
+  /** The number of lookups that each new invoice waits for, by subaddress index, in the order of creation. */
+  readonly pending: Map<bigint, number>;
 }
 
 /** Stores the terms of invoices, and joins them with the deposit feed. */
 export class StoredInvoices implements InvoiceBook {
   readonly #context: InvoiceContext;
   readonly #order: ExpiryOrder;
-  /** Serializes the calls to `#order`. */
+  readonly #index: InvoiceIndex;
+  /** Serializes the calls to `#order`, and all changes to records. */
   readonly #queue = new TaskQueue();
   readonly #searches = new WeakMap<AccountWallet, Searches>();
   /** The id of the invoice that is being stored, and is not tracked yet. */
@@ -54,6 +60,7 @@ export class StoredInvoices implements InvoiceBook {
 
   constructor(context: InvoiceContext) {
     this.#context = context;
+    this.#index = new InvoiceIndex(context.tables);
     this.#order = new ExpiryOrder(context.connection, context.tables);
   }
 
@@ -63,45 +70,67 @@ export class StoredInvoices implements InvoiceBook {
 
   create(terms: InvoiceTerms, now: number): Promise<Invoice> {
     return this.#queue.run(async () => {
-      const { connection, tables, accounts, readNetworkHeight } = this.#context;
+      const { connection, accounts, readNetworkHeight } = this.#context;
       const account = accounts.get(terms.accountId) ?? accountNotFound(terms.accountId, RECOVERY_ADVICE);
+      const { owner } = account.invoices;
       const { id, subaddressIndex } = deriveInvoice(account, terms.idempotencyKey);
-      const rowId = { key: tables.hash("invoice index", subaddressIndex), account: account.invoiceOwner };
-      const [stored] = await read(connection, tables.invoices.find(rowId));
-      if (stored !== undefined) {
-        const existing = await read(connection, this.#join(stored));
-        requireSameTerms(existing, terms);
-        if (existing.coverage !== "untracked") return existing;
-      }
-      const value = stored?.value ?? {
+      const [stored] = await read(connection, this.#index.findByIndices(owner, [subaddressIndex]));
+      if (stored !== undefined) return this.#repeat(stored, terms, now);
+      const value = {
         ...terms,
         id,
         subaddressIndex,
         address: account.addressAt(subaddressIndex),
         firstBlockIndex: findFirstBlock(account, terms, readNetworkHeight()),
       };
-      const row = { ...rowId, value };
-      this.#creating = value.id;
-      try {
-        await account.trackInvoice(subaddressIndex, () => this.#order.insert(row, now));
-        this.#updateSearches(account).pending.set(value.id, account.opened.lookups.started);
-      } finally {
-        this.#creating = undefined;
-      }
+      const row = { key: this.#index.hashIndex(subaddressIndex), account: owner, value };
+      await this.#track(account, value, now, () => this.#order.insert(row, now));
       return read(connection, this.#join(row));
     });
   }
 
   async find(id: string): Promise<Invoice | undefined> {
-    const { connection, tables } = this.#context;
-    const [row] = await read(connection, tables.invoices.find({ id: tables.hash("invoice id", id) }));
+    const { connection } = this.#context;
+    const row = await read(connection, this.#index.findById(id));
     return row && read(connection, this.#join(row));
+  }
+
+  async list(filter: InvoiceFilter, limit: number) {
+    const { connection } = this.#context;
+    const found = [];
+    for (const row of await read(connection, this.#index.take(filter, limit)))
+      found.push({
+        cursor: this.#index.formatCursor(row.value),
+        invoice: await read(connection, this.#join(row)),
+      });
+    return found;
+  }
+
+  cancel(id: string, now: number): Promise<Invoice | undefined> {
+    return this.#change(id, (row) => this.#cancel(row, now, { requiresUnpaid: true }));
+  }
+
+  recheck(id: string, now: number): Promise<Invoice | undefined> {
+    return this.#change(id, (row) => this.#watch(row, now));
+  }
+
+  async updateWatches(now: number): Promise<void> {
+    const { accounts, connection } = this.#context;
+    for (const account of accounts.values()) {
+      const { owner, tracked } = account.invoices;
+      if (!tracked.queriesFogView) continue;
+      await this.#queue.run(async () => {
+        await this.#retire(account, now);
+        const reopened = await read(connection, this.#index.findReopened(owner, now));
+        for (const row of reopened) if (tracked.room > 0) await this.#watch(row, now);
+      });
+    }
   }
 
   async findByDeposit(deposit: Pick<Deposit, "publicKey" | "subaddressIndex">): Promise<Invoice | undefined> {
     if (!isInvoiceIndex(deposit.subaddressIndex)) return undefined;
     const { connection, tables } = this.#context;
-    const key = tables.hash("invoice index", deposit.subaddressIndex);
+    const key = this.#index.hashIndex(deposit.subaddressIndex);
     for (const row of await read(connection, tables.invoices.find({ key }))) {
       const invoice = await read(connection, this.#join(row));
       // Another account may have received the deposit at the same index.
@@ -110,11 +139,12 @@ export class StoredInvoices implements InvoiceBook {
     return undefined;
   }
 
-  async listByExpiry(after: ExpiryPosition, now: number, limit: number) {
+  async listByExpiry(after: ExpiryPosition, now: number, limit: number, funding?: Funding) {
     const { connection, findChainProblem } = this.#context;
     if (findChainProblem() !== undefined) return [];
+    const where = this.#index.selectFunding(funding);
     const found = [];
-    for (const { position, row } of await this.#queue.run(() => this.#order.take(after, now, limit)))
+    for (const { position, row } of await this.#queue.run(() => this.#order.take(after, now, limit, where)))
       found.push({ position, invoice: await read(connection, this.#join(row)) });
     return found;
   }
@@ -123,14 +153,98 @@ export class StoredInvoices implements InvoiceBook {
     return this.#order.findEnd(now);
   }
 
+  /** Handles a request for an invoice that exists. It restores a cancellation, and tracking if that has stopped. */
+  async #repeat(stored: InvoiceRow, terms: InvoiceTerms, now: number): Promise<Invoice> {
+    const { connection } = this.#context;
+    const existing = await read(connection, this.#join(stored));
+    requireSameTerms(existing, terms);
+    if (existing.coverage === "untracked") await this.#watch(stored, now);
+    if (terms.cancelledAt !== undefined)
+      await this.#cancel(stored, terms.cancelledAt, { requiresUnpaid: false });
+    return (await this.find(existing.id)) ?? existing;
+  }
+
+  #change(id: string, apply: (row: InvoiceRow) => Promise<void>): Promise<Invoice | undefined> {
+    return this.#queue.run(async () => {
+      const row = await read(this.#context.connection, this.#index.findById(id));
+      if (row !== undefined) await apply(row);
+      return this.find(id);
+    });
+  }
+
+  async #cancel(
+    row: InvoiceRow,
+    cancelledAt: number,
+    { requiresUnpaid }: { readonly requiresUnpaid: boolean },
+  ): Promise<void> {
+    const { account: owner, value } = row;
+    if (value.cancelledAt !== undefined) return;
+    const index = this.#index;
+    const isCancelled = await this.#context.connection.transact(function* () {
+      const { funding } = measureFunding(value, yield* index.readDeposits(row));
+      if (requiresUnpaid && funding !== "short") return false;
+      yield* index.update(owner, [value.subaddressIndex], { cancelledAt });
+      return true;
+    });
+    if (!isCancelled) {
+      throw new WalletServiceError(
+        "InvoiceConflict",
+        "cannot cancel this invoice, because it has been paid: deliver the order, or refund the payer",
+      );
+    }
+    const watches = this.#findAccount(row)?.invoices.tracked.invoices;
+    if (watches?.has(value.subaddressIndex))
+      watches.set(value.subaddressIndex, findEndTime({ ...value, cancelledAt }));
+  }
+
+  /** Resumes the queries for a stored invoice, if they have stopped and its account exists. */
+  async #watch(row: InvoiceRow, now: number): Promise<void> {
+    const account = this.#findAccount(row);
+    const { subaddressIndex } = row.value;
+    if (account === undefined || account.invoices.isWatched(subaddressIndex)) return;
+    const update = () => this.#index.update(row.account, [subaddressIndex], { isRetired: false });
+    await this.#track(account, row.value, now, () => this.#context.connection.transact(update));
+  }
+
+  /** Stores an invoice with `store`, and starts the search for its payments. */
+  async #track(
+    account: ManagedAccount,
+    invoice: InvoiceRecord,
+    now: number,
+    store: () => Promise<void>,
+  ): Promise<void> {
+    if (account.invoices.tracked.room <= 0) await this.#retire(account, now);
+    this.#creating = invoice.id;
+    try {
+      await account.trackInvoice(invoice, store);
+      this.#updateSearches(account).pending.set(invoice.subaddressIndex, account.opened.lookups.started);
+    } finally {
+      this.#creating = undefined;
+    }
+  }
+
+  async #retire(account: ManagedAccount, now: number): Promise<void> {
+    const { published, pending } = this.#updateSearches(account);
+    // A service that is behind may not have found the payments that were made in time.
+    if (published === undefined || !this.#context.isReady()) return;
+    await account.invoices.retire(account.opened, now, (index) => pending.has(index));
+  }
+
+  #findAccount({ account: owner, value }: Pick<InvoiceRow, "account" | "value">): ManagedAccount | undefined {
+    const { accounts } = this.#context;
+    return (
+      accounts.get(value.accountId) ?? [...accounts.values()].find(({ invoices }) => invoices.owner === owner)
+    );
+  }
+
   #updateSearches(account: ManagedAccount): Searches {
     const { opened } = account;
     const searches: Searches = this.#searches.get(opened) ?? { pending: new Map() };
     this.#searches.set(opened, searches);
     if (!this.#context.hasBacklog(account)) searches.published = opened.lookups.finished;
-    for (const [id, lookups] of searches.pending) {
+    for (const [index, lookups] of searches.pending) {
       if (lookups > (searches.published ?? -1)) break;
-      searches.pending.delete(id);
+      searches.pending.delete(index);
     }
     return searches;
   }
@@ -139,71 +253,19 @@ export class StoredInvoices implements InvoiceBook {
     if (this.#creating === invoice.id) return "searching";
     if (account === undefined || !account.findsPaymentsTo(invoice)) return "untracked";
     const { published, pending } = this.#updateSearches(account);
-    return published === undefined || pending.has(invoice.id) ? "searching" : "complete";
+    return published === undefined || pending.has(invoice.subaddressIndex) ? "searching" : "complete";
   }
 
-  *#join({ account: owner, value }: Pick<FoundEntry<InvoiceRecord>, "account" | "value">): Read<Invoice> {
-    const { tables, accounts, findChainProblem } = this.#context;
-    const account =
-      accounts.get(value.accountId) ??
-      [...accounts.values()].find(({ invoiceOwner }) => invoiceOwner === owner);
+  *#join(row: Pick<InvoiceRow, "account" | "value">): Read<Invoice> {
+    const { value } = row;
+    const account = this.#findAccount(row);
     // This is checked first, so that a search that finishes during the read does not vouch for it.
     const coverage = this.#findCoverage(account, value);
+    const isUnwatched = account?.invoices.isWatched(value.subaddressIndex) === false;
     // Without its deposits, a paid invoice would appear unpaid, and its checkout page would request a second payment.
-    const problem = findChainProblem();
+    const problem = this.#context.findChainProblem();
     if (problem !== undefined) throw problem;
-    const deposits = yield* collect(
-      tables.deposits.list(
-        { invoice: hashInvoice(tables, owner, value.subaddressIndex) },
-        mapEntries((entry) => {
-          const { publicKey, value, tokenId, blockIndex, receivedAt } = entry.value.record;
-          return { publicKey, amount: { value, tokenId }, blockIndex, receivedAt };
-        }),
-      ),
-    );
-    return { ...value, accountId: account?.id ?? value.accountId, coverage, deposits };
+    const deposits = yield* this.#index.readDeposits(row);
+    return { ...value, accountId: account?.id ?? value.accountId, coverage, isUnwatched, deposits };
   }
-}
-
-/**
- * Returns the first block that can pay an invoice. A request may repeat one whose record was lost, so only its
- * `firstBlockIndex` can rule out a payment in the blocks that an imported account skips.
- *
- * @throws WalletServiceError `InvalidArgument` if a payment could be missed.
- */
-function findFirstBlock(account: ManagedAccount, terms: InvoiceTerms, height: bigint | undefined): bigint {
-  const { firstBlockIndex: start } = account;
-  const { firstBlockIndex: requested = 0n } = terms;
-  const invalid = (message: string) => new WalletServiceError("InvalidArgument", message);
-  if (height !== undefined && start > height) {
-    throw invalid(
-      `the account starts at block ${start}, but the network has ${height} blocks, so it would miss the invoice's payments: import it from an earlier block`,
-    );
-  }
-  if (height !== undefined && requested > height) {
-    throw invalid(
-      `\`first_block_index\` is ${requested}, but the network has ${height} blocks: use the account's first block, ${start}`,
-    );
-  }
-  if (requested >= start) return requested;
-  if (account.record.isImported) {
-    throw invalid(
-      `the account was imported from block ${start}, but this invoice may have been paid from block ${requested}: to recover an invoice, remove the account and import it from block ${requested}; for a new order only, set \`first_block_index\` to ${start} in the request`,
-    );
-  }
-  return start;
-}
-
-function requireSameTerms(existing: Invoice, terms: InvoiceTerms): void {
-  const differences = Object.entries({
-    account_id: existing.accountId !== terms.accountId,
-    amount: existing.amount.value !== terms.amount.value || existing.amount.tokenId !== terms.amount.tokenId,
-    expires_at: existing.expiresAt !== terms.expiresAt,
-    reference: existing.reference !== terms.reference,
-  }).flatMap(([name, differs]) => (differs ? [name] : []));
-  if (differences.length === 0) return;
-  throw new WalletServiceError(
-    "InvoiceConflict",
-    `an invoice with this idempotency key exists, and differs in ${differences.join(", ")}: repeat the original request unchanged, or use a new key`,
-  );
 }

@@ -1,5 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount } from "@mobilecoin-ts/transaction";
+import type { Funding, InvoiceFilter } from "../invoices/invoice-filter.ts";
 import type { Deposit } from "./deposits.ts";
 
 export interface InvoiceTerms {
@@ -13,9 +14,15 @@ export interface InvoiceTerms {
   readonly reference: string;
   /** The first block that can contain a payment to the invoice. Defaults to 0. */
   readonly firstBlockIndex?: bigint | undefined;
+  /** The lifetime in seconds from which `expiresAt` was computed. A repeated request is compared by this value instead. */
+  readonly expiresIn?: number | undefined;
+  /** The shop's page that the checkout page links to. */
+  readonly returnUrl?: string | undefined;
+  /** The time at which the shop cancelled the invoice, in Unix seconds. A request sets it only to recover an invoice. */
+  readonly cancelledAt?: number | undefined;
 }
 
-/** The stored facts about an invoice. They never change. */
+/** The stored facts about an invoice. Only `cancelledAt` and `isRetired` change. */
 export interface InvoiceRecord extends InvoiceTerms {
   /** 32 hex digits that cannot be guessed without the account's view key. */
   readonly id: string;
@@ -23,6 +30,8 @@ export interface InvoiceRecord extends InvoiceTerms {
   readonly address: PublicAddress;
   /** The first block of the request or of the account, whichever is later. */
   readonly firstBlockIndex: bigint;
+  /** Whether the service has stopped querying Fog view for the invoice. A block scan ignores this. */
+  readonly isRetired?: boolean | undefined;
 }
 
 export interface Invoice extends InvoiceRecord {
@@ -31,6 +40,8 @@ export interface Invoice extends InvoiceRecord {
    * and `untracked` if the service does not receive the invoice's payments, for example because its account was removed.
    */
   readonly coverage: "complete" | "searching" | "untracked";
+  /** Whether `deposits` is complete only up to the time at which the invoice was retired. */
+  readonly isUnwatched?: boolean;
   /** The deposits to the invoice's subaddress in any token, in feed order. */
   readonly deposits: readonly Pick<Deposit, "publicKey" | "amount" | "blockIndex" | "receivedAt">[];
 }
@@ -73,7 +84,28 @@ export interface InvoiceBook {
     after: ExpiryPosition,
     now: number,
     limit: number,
+    /** @internal Selects the invoices by how much they have received. */
+    funding?: Funding,
   ): Promise<readonly { readonly position: ExpiryPosition; readonly invoice: Invoice }[]>;
   /** Returns the position of `listByExpiry` that follows all invoices that have expired by `now`. */
   findExpiryEnd(now: number): ExpiryPosition;
+  /** Returns the matching invoices, latest expiry first, each with the value of `after` that continues the list. */
+  list(
+    filter: InvoiceFilter,
+    limit: number,
+  ): Promise<readonly { readonly cursor: string; readonly invoice: Invoice }[]>;
+  /**
+   * Cancels an invoice, unless it is already cancelled. Returns undefined if it does not exist.
+   *
+   * @throws WalletServiceError `InvoiceConflict` if it has been paid in full.
+   */
+  cancel(id: string, now: number): Promise<Invoice | undefined>;
+  /**
+   * Searches for the payments to an invoice that is not watched. Returns undefined if it does not exist.
+   *
+   * @throws WalletServiceError `InvalidArgument` if its account cannot track another subaddress.
+   */
+  recheck(id: string, now: number): Promise<Invoice | undefined>;
+  /** Stops querying Fog view for the invoices that ended a day ago and have no unspent funds. */
+  updateWatches(now: number): Promise<void>;
 }

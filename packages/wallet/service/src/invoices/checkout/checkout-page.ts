@@ -2,8 +2,10 @@ import { formatAmount } from "@mobilecoin-ts/sdk";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 import { html, raw } from "hono/html";
 import { encodeQR } from "qr";
+import { printableAddress } from "../../records/shapes.ts";
 import { encodeRequest, type InvoiceState, type InvoiceStatus } from "../invoice-state.ts";
 import { SCRIPT, STYLE } from "./checkout-assets.ts";
+import { LANGUAGES, type Language, MESSAGES } from "./checkout-messages.ts";
 
 type Html = ReturnType<typeof html>;
 
@@ -11,36 +13,24 @@ type Html = ReturnType<typeof html>;
  * An invoice's state for the payer. While the service may not have found all payments, it is `syncing` before the expiry,
  * and `checking` afterwards.
  */
-export type CheckoutState = Exclude<InvoiceState, "unknown"> | "syncing" | "checking";
+export type CheckoutState = Exclude<InvoiceState, "unknown"> | "syncing" | "checking" | "cancelled";
 
-const MESSAGES: Record<
-  CheckoutState,
-  readonly [tone: "" | "success" | "warning", title: string, detail: string]
-> = {
-  open: ["", "Waiting for payment", "Scan the code or open it in a MobileCoin wallet."],
-  partly_paid: ["warning", "Partly paid", "The code now requests the remaining amount."],
-  syncing: ["warning", "Checking for payments", "The code will appear here if a payment is still needed."],
-  checking: ["warning", "Checking for payments", "The time to pay has ended. Do not send a payment now."],
-  paid: ["success", "Paid", "Your payment is confirmed. You can close this page."],
-  overpaid: [
-    "success",
-    "Overpaid",
-    "The invoice is paid. Contact the seller about a refund of the extra amount.",
-  ],
-  expired: [
-    "warning",
-    "Expired",
-    "Do not pay this invoice. If you have already sent funds, contact the seller.",
-  ],
-  paid_late: ["warning", "Paid late", "Your payment arrived after the invoice expired. Contact the seller."],
-};
+export type Notice = "missing" | "unavailable";
 
-const NOTICES = {
-  missing: ["Invoice not found", "Check the link, or contact the seller."],
-  unavailable: ["Invoice unavailable", "This page will update when the seller can check for payments again."],
-} as const;
+/** The parts of a page that do not depend on its invoice. */
+export interface PageContext {
+  readonly language: Language;
+  readonly chainId: string;
+  readonly shopName?: string | undefined;
+  readonly walletUrl?: string | undefined;
+  /** The service's time, in Unix seconds. The countdown does not rely on the payer's clock. */
+  readonly now: number;
+}
 
-export type Notice = keyof typeof NOTICES;
+const TONES: Partial<Record<CheckoutState, string>> = { open: "", paid: "success", overpaid: "success" };
+
+/** The interval at which a page reloads if JavaScript is disabled, in seconds. */
+const RELOAD_INTERVAL = 30;
 
 /** The number of characters above which an amount is set in smaller type, so that it fits on a phone. */
 const LONG_AMOUNT = 12;
@@ -51,69 +41,119 @@ export function describeRevision(invoice: InvoiceStatus, state: CheckoutState): 
 }
 
 /** Returns an invoice's page. The `html` tag escapes every value. It shows nothing about the invoice's account. */
-export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, chainId: string): Html {
-  const { amount, received, reference, deposits } = invoice;
-  const [tone, title, detail] = MESSAGES[state];
-  const format = (value: bigint) => formatAmount({ value, tokenId: amount.tokenId });
-  const [, figure = "", unit] = /^([\d .]+) (.+)$/.exec(format(amount.value)) ?? [];
+export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, context: PageContext): Html {
+  const { language, chainId, shopName } = context;
+  const { amount, received, reference, deposits, returnUrl } = invoice;
+  const text = MESSAGES[language];
+  const { title, detail } = text.states[state];
+  const { figure, unit } = describeAmount(invoice, amount.value, language);
+  const renderAmount = (name: string, value: bigint) =>
+    html`<dt>${name}</dt><dd>${describeAmount(invoice, value, language).figure} ${unit}</dd>`;
   const isPayable = state === "open" || state === "partly_paid";
-  const remaining = amount.value - received;
-  const expiry = new Date(invoice.expiresAt * 1000);
+  const isPaid = state === "paid" || state === "overpaid";
+  const hasOtherToken = deposits.some((deposit) => deposit.amount.tokenId !== amount.tokenId);
   const content = html`
     <header>
-      ${chainId !== "main" && chainId !== "" && html`<p class="network">Network: <bdi>${chainId}</bdi></p>`}
-      <p>Invoice</p>
+      ${chainId !== "main" && chainId !== "" && html`<p class="network">${text.network} <bdi>${chainId}</bdi></p>`}
+      <p class="shop"><bdi>${shopName ?? text.invoice}</bdi></p>
       <h1 class="${figure.length > LONG_AMOUNT ? "long" : ""}">${figure} <small>${unit}</small></h1>
       <bdi>${reference}</bdi>
     </header>
-    <div id="status" role="status"><h2 class="${tone}">${title}</h2><p>${detail}</p></div>
-    <p id="offline" role="alert" hidden>The payment status cannot be loaded. If you have already paid, do not pay again. The page will keep retrying.</p>
+    <div id="status" role="status"><h2 class="${TONES[state] ?? "warning"}">${title}</h2><p>${detail}</p></div>
+    <p id="offline" role="alert" hidden>${text.offline} ${text.doNotRepeat}</p>
     <div id="details">
-      ${
-        deposits.some((deposit) => deposit.amount.tokenId !== amount.tokenId) &&
-        html`<p class="warning">A payment in another token was received, and does not count toward this invoice. Contact the seller.</p>`
-      }
+      ${hasOtherToken && html`<p class="warning">${text.otherToken}</p>`}
       <dl>
-        ${received > 0n && html`<dt>Received</dt><dd>${format(received)}</dd>`}
-        ${state === "partly_paid" && html`<dt>Remaining</dt><dd>${format(remaining)}</dd>`}
-        ${
-          tone !== "success" &&
-          html`<dt>${isPayable || state === "syncing" ? "Pay before" : "Expired on"}</dt><dd><time datetime="${expiry.toISOString()}">${expiry.toUTCString()}</time></dd>`
-        }
+        ${received > 0n && renderAmount(text.received, received)}
+        ${state === "partly_paid" && renderAmount(text.remaining, amount.value - received)}
+        ${!isPaid && state !== "cancelled" && renderExpiry(invoice, context)}
       </dl>
-      ${isPayable && renderRequest(encodeRequest(invoice, remaining))}
+      ${isPayable && renderRequest(invoice, context)}
+      ${returnUrl !== undefined && html`<a class="${isPaid ? "button main" : "back"}" href="${returnUrl}">${text.back}</a>`}
     </div>`;
-  return renderDocument(`Invoice for ${format(amount.value)}`, describeRevision(invoice, state), content);
+  return renderDocument(
+    `${shopName ?? text.invoice} · ${figure} ${unit}`,
+    describeRevision(invoice, state),
+    content,
+    language,
+  );
 }
 
 /** Returns the page that replaces an invoice. Its revision is the name of the notice. */
-export function renderNotice(notice: Notice): Html {
-  const [title, detail] = NOTICES[notice];
-  const content = html`<h2>${title}</h2><p class="note">${detail} If you have already paid, do not pay again.</p>`;
-  return renderDocument(title, notice, content);
+export function renderNotice(notice: Notice, { language, shopName }: PageContext): Html {
+  const text = MESSAGES[language];
+  const { title, detail } = text.states[notice];
+  const content = html`
+    ${shopName !== undefined && html`<p class="shop"><bdi>${shopName}</bdi></p>`}
+    <h1 class="long">${title}</h1><p class="note">${detail} ${text.doNotRepeat}</p>`;
+  return renderDocument(title, notice, content, language);
 }
 
-function renderRequest(code: string): Html {
+/** Returns an amount of an invoice's token, both as a plain decimal number and in a language's format. */
+function describeAmount({ amount: { tokenId } }: InvoiceStatus, value: bigint, language: Language) {
+  const [, grouped = "", unit] = /^([\d .]+) (.+)$/.exec(formatAmount({ value, tokenId })) ?? [];
+  // Digits are grouped by spaces in every language, because a point or a comma could be read as a decimal separator.
+  const figure = language === "en" ? grouped : grouped.replace(".", ",");
+  return { plain: grouped.replaceAll(" ", ""), figure, unit };
+}
+
+function renderExpiry({ expiresAt }: InvoiceStatus, { language, now }: PageContext): Html {
+  const text = MESSAGES[language];
+  const expiry = new Date(expiresAt * 1000);
+  const inUtc = expiry.toLocaleString(language, { dateStyle: "medium", timeStyle: "short", timeZone: "UTC" });
+  const time = html`<time datetime="${expiry.toISOString()}">${inUtc} UTC</time>`;
+  if (now >= expiresAt) return html`<dt>${text.expiredOn}</dt><dd>${time}</dd>`;
+  return html`<dt>${text.payBefore}</dt><dd>${time}</dd>
+    <dt class="scripted">${text.timeLeft}</dt><dd class="scripted"><span id="countdown" role="timer" data-seconds="${expiresAt - now}"></span></dd>`;
+}
+
+function renderRequest(invoice: InvoiceStatus, { language, walletUrl }: PageContext): Html {
+  const text = MESSAGES[language];
+  const remaining = invoice.amount.value - invoice.received;
+  const code = encodeRequest(invoice, remaining);
   const link = formatMobUri(code);
   // The data is effectively random, so a fixed mask works as well as the best one and is much faster.
   const qr = encodeQR(link, "svg", { ecc: "low", border: 4, mask: 0 });
+  const renderField = (id: "amount" | "address" | "code", value: string) => html`<div class="field">
+    <span class="note" id="${id}-name">${text[id]}</span>
+    <button class="scripted" data-copy="${id}" data-done="${text.copied}" aria-describedby="${id}-name" aria-live="polite">${text.copy}</button>
+    <code id="${id}">${value}</code>
+  </div>`;
+  // The code is in the fragment, so the web wallet's server does not receive it. This page stays open to show the result.
+  const webLink = walletUrl && new URL(`#/pay?code=${code}`, walletUrl);
   return html`<div class="request">
-    <div class="qr" role="img" aria-label="QR code of the payment request">${raw(qr)}</div>
-    <a class="open" href="${link}">Open in wallet</a>
-    <details><summary>Show the code to paste into a wallet</summary><code>${code}</code></details>
+    <div class="qr" role="img" aria-label="${text.qrCode}">${raw(qr)}</div>
+    ${webLink && html`<a class="button main" href="${webLink.href}" target="_blank">${text.openWebWallet}</a>`}
+    <a class="button app ${webLink ? "" : "main"}" href="${link}">${text.openApp}</a>
+    <button class="button scripted" data-copy="code" data-done="${text.copied}" aria-live="polite">${text.copyCode}</button>
+    <details>
+      <summary>${text.details}</summary>
+      ${renderField("amount", describeAmount(invoice, remaining, language).plain)}
+      ${renderField("address", printableAddress(invoice.address))}
+      ${renderField("code", code)}
+      <a class="back desktop" href="${link}">${text.openApp}</a>
+    </details>
   </div>`;
 }
 
-function renderDocument(title: string, revision: string, content: Html): Html {
+function renderDocument(title: string, revision: string, content: Html, language: Language): Html {
+  const choices = LANGUAGES.map(
+    (one) =>
+      html`<a href="?lang=${one}" lang="${one}" aria-current="${String(one === language)}">${MESSAGES[one].name}</a>`,
+  );
   return html`<!doctype html>
-<html lang="en">
+<html lang="${language}">
   <head>
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1">
     <meta name="robots" content="noindex">
+    <noscript><meta http-equiv="refresh" content="${RELOAD_INTERVAL}"></noscript>
     <title>${title}</title>
     <style>${raw(STYLE)}</style>
   </head>
-  <body data-revision="${revision}"><main>${content}</main><script>${raw(SCRIPT)}</script></body>
+  <body data-revision="${revision}">
+    <main>${content}<nav aria-label="${MESSAGES[language].language}">${choices}</nav></main>
+    <script>${raw(SCRIPT)}</script>
+  </body>
 </html>`;
 }

@@ -22,9 +22,33 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   expect(await load(`${invoice.id}/revision`)).toBe("paid 2");
   expect(await readRequest(invoice.id)).toBeUndefined();
 
+  const cancelled = await shop.create("cancelled");
+  await shop.call("/invoices/cancel", { id: cancelled.id });
+  expect(await load(`${cancelled.id}/revision`)).toBe("cancelled 0");
+  expect(await readRequest(cancelled.id)).toBeUndefined();
+
   const unpaid = await shop.create("unpaid");
   shop.now = EXPIRY;
   expect(await readRequest(unpaid.id)).toBeUndefined();
+});
+
+test("the page names the shop, links to it and to the web wallet, and uses the payer's language", async () => {
+  await using shop = await TestShop.open();
+  for (const return_url of ["javascript:alert(1)", "//shop.invalid", "https://", "data:text/html,a"])
+    expect((await shop.call("/invoices", { ...shop.terms("a"), return_url })).status).toBe(400);
+  const invoice = await shop.create("a", { return_url: 'https://shop.invalid/?a="&b' });
+  await synced(shop.engine, shop.ledger);
+  const load = async (query: string, languages: string) =>
+    (await fetch(invoice.checkout_url + query, { headers: { "accept-language": languages } })).text();
+  const page = await load("", "nl, en;q=0.5, pt-BR;q=0.8");
+  expect(page).toContain("Aguardando pagamento");
+  expect(page).toContain("Tea &amp; &lt;Cake&gt;");
+  expect(page).toContain('href="https://shop.invalid/?a=&quot;&amp;b"');
+  expect(page).toContain(`href="https://wallet.invalid/app/#/pay?code=${invoice.payment_request}"`);
+  expect(await load("?lang=de", "fr")).toContain('<html lang="de">');
+  expect(await load("?lang=constructor", "*")).toContain('<html lang="en">');
+  const font = await fetch(`${shop.served.checkoutUrl}/${/url\((.+?)\)/.exec(page)?.[1]}`);
+  expect(await font.text()).toMatch(/^wOF2/);
 });
 
 test.for([

@@ -1,0 +1,172 @@
+/**
+ * The rows of invoices. Every index column is a function of an invoice's record and its deposits, and is rewritten in the
+ * transaction that changes either. No query therefore needs to read the invoices that it does not return.
+ */
+import type { Logger } from "@mobilecoin-ts/service";
+import {
+  type Connection,
+  collect,
+  type Listing,
+  type Read,
+  read,
+  type Write,
+} from "../../database/program.ts";
+import { BATCH_SIZE, type FoundEntry, mapEntries, type Where } from "../../database/table.ts";
+import { Progress } from "../progress.ts";
+import type { Tables } from "../store/tables.ts";
+import type { Invoice, InvoiceRecord } from "../types/invoices.ts";
+import { measureFunding } from "./funding.ts";
+import type { Funding, InvoiceFilter } from "./invoice-filter.ts";
+import { findEndTime, hashInvoice } from "./invoice-record.ts";
+
+/** A stored invoice. Its `account` is a `hashInvoiceOwner` value. */
+export type InvoiceRow = Omit<FoundEntry<InvoiceRecord>, "row">;
+
+/** The subaddress index of an invoice, and the time at which it ends. */
+export type InvoiceWatch = readonly [index: bigint, endsAt: number];
+
+/** A value of the `expiry` column: ten digits of Unix seconds, and a hexadecimal suffix that makes it unique. */
+export const LIST_CURSOR = /^\d{10}[\da-f]{16}$/;
+const END_OF_TIME = 9_999_999_999;
+
+export class InvoiceIndex {
+  readonly #tables: Tables;
+
+  constructor(tables: Tables) {
+    this.#tables = tables;
+  }
+
+  /** Returns the key of the rows that have this subaddress index. */
+  hashIndex(subaddressIndex: bigint): string {
+    return this.#tables.hash("invoice index", subaddressIndex);
+  }
+
+  selectFunding(funding: Funding | undefined): Where {
+    return { funding: funding && this.#hashFunding(funding) };
+  }
+
+  *findById(id: string): Read<InvoiceRow | undefined> {
+    const [row] = yield* this.#tables.invoices.find({ id: this.#tables.hash("invoice id", id) });
+    return row;
+  }
+
+  *findByIndices(owner: string, indices: readonly bigint[]): Read<readonly InvoiceRow[]> {
+    // A condition on the owner could make the database read all of its invoices.
+    const rows = yield* this.#tables.invoices.find({ key: indices.map((index) => this.hashIndex(index)) });
+    return rows.filter(({ account }) => account === owner);
+  }
+
+  /** Returns the subaddress indices of the owner's invoices that have these spend public keys. */
+  *findIndices(owner: string, spendPublicKeys: readonly Uint8Array[]): Read<readonly bigint[]> {
+    const address = spendPublicKeys.map((key) => this.#hashAddress(owner, key));
+    return (yield* this.#tables.invoices.find({ address })).map(({ value }) => value.subaddressIndex);
+  }
+
+  /** Lists an owner's invoices, latest expiry first. */
+  listWatches(owner: string, which: "all" | "watched"): Listing<InvoiceWatch> {
+    return this.#tables.invoices.list(
+      which === "all" ? { account: owner } : { watch: this.#hashWatch(owner, "watched") },
+      mapEntries(({ value }): InvoiceWatch => [value.subaddressIndex, findEndTime(value)]),
+      undefined,
+      "desc",
+    );
+  }
+
+  /** Returns a batch of the invoices that were retired while the clock was ahead, and are open again. */
+  findReopened(owner: string, now: number): Read<readonly InvoiceRow[]> {
+    const range = { from: formatTime(now + 1), below: formatTime(END_OF_TIME) };
+    return this.#tables.invoices.takeBy(
+      "expiry",
+      range,
+      { watch: this.#hashWatch(owner, "expired") },
+      BATCH_SIZE,
+    );
+  }
+
+  /** Returns the matching rows, latest expiry first. */
+  take(
+    { funding, expiresFrom = 0, expiresBefore = END_OF_TIME, after }: InvoiceFilter,
+    limit: number,
+  ): Read<readonly InvoiceRow[]> {
+    const end = formatTime(expiresBefore);
+    const range = { from: formatTime(expiresFrom), below: after !== undefined && after < end ? after : end };
+    return this.#tables.invoices.takeBy("expiry", range, this.selectFunding(funding), limit);
+  }
+
+  formatCursor({ id, expiresAt }: InvoiceRecord): string {
+    const suffix = Buffer.from(this.#tables.hash("invoice order", id), "base64url").toString("hex", 0, 8);
+    return formatTime(expiresAt) + suffix;
+  }
+
+  /** Returns an invoice's deposits in feed order. */
+  readDeposits({ account, value }: Pick<InvoiceRow, "account" | "value">): Read<Invoice["deposits"]> {
+    return collect(
+      this.#tables.deposits.list(
+        { invoice: hashInvoice(this.#tables, account, value.subaddressIndex) },
+        mapEntries((entry) => {
+          const { publicKey, value, tokenId, blockIndex, receivedAt } = entry.value.record;
+          return { publicKey, amount: { value, tokenId }, blockIndex, receivedAt };
+        }),
+      ),
+    );
+  }
+
+  *put(rows: readonly InvoiceRow[]): Write<void> {
+    const entries = [];
+    for (const { key, account, seq, value } of rows) {
+      const { funding } = measureFunding(value, yield* this.readDeposits({ account, value }));
+      const ending = value.cancelledAt === undefined ? "expired" : "cancelled";
+      const hashes = {
+        id: this.#tables.hash("invoice id", value.id),
+        address: this.#hashAddress(account, value.address.spendPublicKey),
+        expiry: this.formatCursor(value),
+        funding: this.#hashFunding(funding),
+        watch: this.#hashWatch(account, value.isRetired ? ending : "watched"),
+      };
+      entries.push({ key, account, seq, hashes, value });
+    }
+    yield* this.#tables.invoices.put(entries);
+  }
+
+  /** Applies changes to an owner's invoices, and updates their index columns. */
+  *update(
+    owner: string,
+    indices: readonly bigint[],
+    changes: Pick<InvoiceRecord, "cancelledAt" | "isRetired"> = {},
+  ): Write<void> {
+    const rows = yield* this.findByIndices(owner, indices);
+    yield* this.put(rows.map((row) => ({ ...row, value: { ...row.value, ...changes } })));
+  }
+
+  #hashAddress(owner: string, spendPublicKey: Uint8Array): string {
+    return this.#tables.hash("invoice address", owner, spendPublicKey);
+  }
+
+  #hashFunding(funding: Funding): string {
+    return this.#tables.hash("invoice funding", funding);
+  }
+
+  /** @param status Either `watched`, or the way in which a retired invoice ended. */
+  #hashWatch(owner: string, status: "watched" | "expired" | "cancelled"): string {
+    return this.#tables.hash("invoice watch", owner, status);
+  }
+}
+
+/** Fills in the index columns of the invoices that release 0.4 stored. It resumes after an interruption. */
+export async function indexOlderInvoices(
+  connection: Connection,
+  tables: Tables,
+  logger: Logger,
+): Promise<void> {
+  const progress = new Progress(logger, "indexing invoices");
+  for (;;) {
+    const rows = await read(connection, tables.invoices.take({ funding: "" }, BATCH_SIZE));
+    if (rows.length === 0) return;
+    await connection.transact(() => new InvoiceIndex(tables).put(rows));
+    progress.add(rows.length);
+  }
+}
+
+function formatTime(seconds: number): string {
+  return String(seconds).padStart(10, "0");
+}
