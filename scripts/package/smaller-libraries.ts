@@ -4,10 +4,24 @@ import { Visitor } from "rolldown/utils";
 
 const WORDLIST = /[/\\]@scure[/\\]bip39[/\\]wordlists[/\\]english\.js$/;
 const CURVE_25519 = /[/\\]@noble[/\\]curves[/\\]ed25519\.js$/;
+const DESCRIPTOR = /[/\\]wkt[/\\]gen[/\\]google[/\\]protobuf[/\\]descriptor_pb\.js$/;
+
+/** The messages of `descriptor.proto` that only compilers and code generators read, as long as every schema is proto3. */
+const COMPILER_MESSAGES =
+  "FileOptions|ExtensionRangeOptions|Declaration|EditionDefault|FeatureSupport|UninterpretedOption|NamePart|FeatureSetDefaults|FeatureSetEditionDefault|SourceCodeInfo|Location|GeneratedCodeInfo|Annotation";
 
 /** Returns the plugins that reduce the size of libraries in browser bundles, without changing their results. */
 export function shrinkLibraries(): Plugin[] {
-  return [compactWordlist(), dropX25519Tables()];
+  return [compactWordlist(), dropX25519Tables(), dropCompilerFields()];
+}
+
+/** Returns a plugin that omits the fields of `COMPILER_MESSAGES`. The protobuf runtime then skips them as unknown fields. */
+function dropCompilerFields(): Plugin {
+  const fields = new RegExp(`("name": "(?:${COMPILER_MESSAGES})", "field": \\[)[^\\]]*`, "g");
+  return {
+    name: "compiler-fields",
+    transform: { filter: { id: DESCRIPTOR }, handler: (source) => source.replace(fields, "$1") },
+  };
 }
 
 /**
