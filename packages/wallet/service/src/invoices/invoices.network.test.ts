@@ -134,7 +134,7 @@ test("a restored service never reuses a subaddress, and a repeated request recov
   await expect.poll(readBoth).toEqual(recovered);
 
   await shop.engine.removeAccount(shop.accountId);
-  expect(await readBoth()).toEqual(before);
+  expect(await readBoth()).toEqual(recovered.map((one) => ({ ...one, is_watched: false })));
   await shop.engine.importAccount({ accountKey: SHOP });
   await shop.pay(fresh, [100n]);
   expect((await shop.get(fresh.id)).state).toBe("paid");

@@ -35,7 +35,7 @@ button { background: none; border: 0; color: var(--green); cursor: pointer; font
 .main { background: var(--green); border-color: var(--green); color: var(--ground); }
 .back { color: var(--green); display: inline-block; justify-self: start; padding: 11px 0; }
 .field { display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; padding-bottom: 8px; }
-nav { display: flex; flex-wrap: wrap; gap: 0 16px; font-size: 13px; padding-top: 4px; }
+nav { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 4px; font-size: 13px; padding-top: 4px; }
 nav a { padding: 12px 0; text-decoration: none; }
 nav [aria-current=true] { color: var(--ink); font-weight: 600; }
 body:not(.live) .scripted, .desktop { display: none; }

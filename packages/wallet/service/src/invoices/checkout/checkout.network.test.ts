@@ -47,7 +47,9 @@ test("the page names the shop, links to it and to the web wallet, and uses the p
   expect(page).toContain(`href="https://wallet.invalid/app/#/pay?code=${invoice.payment_request}"`);
   expect(await load("?lang=de", "fr")).toContain('<html lang="de">');
   expect(await load("?lang=constructor", "*")).toContain('<html lang="en">');
-  const font = await fetch(`${shop.served.checkoutUrl}/${/url\((.+?)\)/.exec(page)?.[1]}`);
+  const font = await fetch(`${shop.served.checkoutUrl}/${/url\((.+?)\)/.exec(page)?.[1]}`, {
+    headers: { origin: "https://shop.invalid" },
+  });
   expect(await font.text()).toMatch(/^wOF2/);
 });
 

@@ -93,7 +93,8 @@ export async function startCheckout(invoices: Invoices, options: CheckoutOptions
     return sendPage(c, 200, renderCheckout(found.invoice, found.state, readContext(c)));
   });
   app.get("*", (c) => sendNotice(c, "missing"));
-  return startHttpServer({ host, port, app, logger, acceptsAnyHost: () => true });
+  // Browsers send an origin when they fetch a font. Another site learns nothing without an invoice's id.
+  return startHttpServer({ host, port, app, logger, allowedOrigins: ["*"], acceptsAnyHost: () => true });
 }
 
 function requireUrl(name: string, schema: z.ZodType<string>, url: string | undefined): void {
