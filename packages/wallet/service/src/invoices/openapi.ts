@@ -1,7 +1,7 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import { z } from "zod";
-import { describeBody, describeRoute } from "../pages/describe-route.ts";
-import { invoiceEventJson, invoiceJson, invoiceRequest } from "./invoice-json.ts";
+import { describeBody, describeParameters, describeRoute } from "../pages/describe-route.ts";
+import { invoiceEventJson, invoiceId, invoiceJson, invoiceListQuery, invoicePageJson, invoiceRequest } from "./invoice-json.ts";
 
 /** Returns the OpenAPI document of the invoice routes and their webhook. */
 export function describeInvoiceApi() {
@@ -21,9 +21,25 @@ export function describeInvoiceApi() {
         },
         get: {
           operationId: "getInvoice",
-          summary: "Returns an invoice with its current state.",
-          parameters: [{ ...describeQuery("id", "string"), required: true }],
-          ...describeRoute("GET /invoices", invoice),
+          summary: "Returns the invoice that has `id`, or else a page of invoices, latest expiry first.",
+          parameters: [describeQuery("id", "string"), ...describeParameters(invoiceListQuery)],
+          ...describeRoute("GET /invoices", z.union([invoice, invoicePageJson])),
+        },
+      },
+      "/invoices/cancel": {
+        post: {
+          operationId: "cancelInvoice",
+          summary: "Cancels an invoice that has not been paid in full. Later payments are still recorded.",
+          requestBody: { required: true, content: describeBody(invoiceId) },
+          ...describeRoute("POST /invoices/cancel", invoice),
+        },
+      },
+      "/invoices/recheck": {
+        post: {
+          operationId: "recheckInvoice",
+          summary: "Searches for the payments to an invoice that is no longer watched.",
+          requestBody: { required: true, content: describeBody(invoiceId) },
+          ...describeRoute("POST /invoices/recheck", invoice),
         },
       },
       "/invoices/events": {
