@@ -32,3 +32,9 @@ test("an account with too many stored invoices for Fog opens as incomplete", () 
   expect([...tracked.invoices.keys()]).toEqual([INVOICE]);
   expect(tracked.isComplete).toBe(false);
 });
+
+test("caller-named indices count against the limit over Fog by their number, and can be repeated", () => {
+  const tracked = new TrackedSubaddresses(owner, { isOverFog: true }, 9_999n, []);
+  for (const index of [9_999_999n, 9_999_999n, 5n]) tracked.addNamed(index);
+  expect(() => tracked.addNamed(20_000n)).toThrow("at most 10000 subaddresses over Fog");
+});
