@@ -46,7 +46,7 @@ test.skipIf(chromiumPath === undefined)(
     const [page] = await Promise.all([payer.waitForEvent("page"), open.click()]);
     const wallet = new WalletPage(chromiumDriver(page));
     await wallet.unlock();
-    await page.getByRole("button", { name: "Review" }).click();
+    await wallet.submitForReview();
     await page.getByRole("button", { name: "Hold to send 2.5 MOB" }).waitFor();
     await wallet.confirm();
     await wallet.waitForStatus("confirmed");
