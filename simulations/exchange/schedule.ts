@@ -185,9 +185,10 @@ export class Schedule {
     const background: Promise<void>[] = [];
     await this.#spread(this.#workload.kills, 1, async (random, i) => {
       const recovery = RECOVERIES[i % RECOVERIES.length]!;
+      let sweep: Promise<void> | undefined;
       if (SWEEP_CRASHES.includes(i % 16)) {
         const merging = Promise.withResolvers<void>();
-        const sweep = this.#sweeper.sweep(merging.resolve);
+        sweep = this.#sweeper.sweep(merging.resolve);
         background.push(sweep);
         await Promise.race([merging.promise, sweep]);
       }
@@ -212,6 +213,8 @@ export class Schedule {
       backups.push(await service.backUp());
       // Prevent an unhandled rejection if a task fails before it is awaited below.
       for (const task of background) task.catch(() => {});
+      // A later restore would allow the sweep to change its amount, which would hide that bug.
+      await sweep;
     });
     await Promise.all(background);
   }
