@@ -5,6 +5,7 @@ import { PassThrough } from "node:stream";
 import { AccountKey, burnAddress, CHANGE_SUBADDRESS, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { type HistoryEntry, openWallet } from "@mobilecoin-ts/sdk";
+import { openStatement } from "@mobilecoin-ts/sdk/internal";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { expect, onTestFinished, test } from "vitest";
 import { runWords } from "../../program.ts";
@@ -40,6 +41,13 @@ test("names each kind of entry, and its JSON rows are those of the SDK's activit
   await wallet.pay({ to: burnAddress(), amount: MOB });
   await wallet.pay({ to: account.subaddress(CHANGE_SUBADDRESS), amount: 1n });
 
+  await payee.sync();
+  const { pages } = await openStatement(payee, { readComments: async () => [] });
+  expect((await Array.fromAsync(pages)).flat().at(-1)).toMatchObject({
+    entry: { kind: "giftReceived", fee: { value: 400_000_000n } },
+    amount: 2n * MOB - 400_000_000n,
+    fee: undefined,
+  });
   const csv = await run("activity", "devnet-0", "--from", "3", "--to", "3");
   expect(
     csv

@@ -122,7 +122,9 @@ async function* listMovements(
       const changes = new Map(entry.balanceChanges.map(({ tokenId, value }) => [tokenId, value]));
       if (entry.fee !== undefined && !changes.has(entry.fee.tokenId)) changes.set(entry.fee.tokenId, 0n);
       return Array.from(changes, ([tokenId, change]) => {
-        const fee = entry.fee?.tokenId === tokenId ? entry.fee.value : undefined;
+        // The fee of a claim comes out of the gift, and a store that was restored or rebuilt may not know it.
+        const isFromGift = entry.kind === "giftReceived" && change >= 0n;
+        const fee = entry.fee?.tokenId === tokenId && !isFromGift ? entry.fee.value : undefined;
         const balance = (running.get(tokenId) ?? 0n) + change;
         running.set(tokenId, balance);
         return { entry, tokenId, amount: change + (fee ?? 0n), fee, balance, comment: comments[i] ?? "" };
