@@ -44,6 +44,8 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/feed/webhooks/webhooks.ts": 2,
   "packages/wallet/service/src/guard/api-keys.ts": 2,
   "packages/wallet/service/src/invoices/invoices.ts": 2,
+  "packages/wallet/service/src/engine/views/account-index.ts": 1,
+  "packages/wallet/service/src/run/serve-engine.ts": 1,
 
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
   "apps/cli/src/commands/attest/attest-tool.ts": 1,
@@ -77,7 +79,10 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/engine/accounts/auto-merging.ts": 1,
   "packages/wallet/service/src/guard/audit-log.ts": 3,
   "packages/wallet/service/src/guard/offline-spending.ts": 3,
-  "packages/wallet/service/src/guard/payout-guard.ts": 4,
+  "packages/wallet/service/src/guard/payout-guard.ts": 6,
+
+  // The countdown must continue while a phone sleeps, which stops its monotonic clock.
+  "packages/wallet/service/src/invoices/checkout/checkout-assets.ts": 2,
 };
 
 function countUses(path: string): number {

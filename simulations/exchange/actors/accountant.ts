@@ -7,14 +7,12 @@ const statement = z.object({
   opening_balances: z.array(amount),
   closing_balances: z.array(amount),
   movements: z.array(
-    z
-      .object({ block_index: u64, token_id: u64, amount: u64, fee: u64.nullable() })
-      .transform((row) => ({
-        block: Number(row.block_index),
-        tokenId: row.token_id,
-        value: row.amount,
-        fee: row.fee,
-      })),
+    z.object({ block_index: u64, token_id: u64, amount: u64, fee: u64.nullable() }).transform((row) => ({
+      block: Number(row.block_index),
+      tokenId: row.token_id,
+      value: row.amount,
+      fee: row.fee,
+    })),
   ),
 });
 

@@ -1,10 +1,5 @@
-import {
-  CSV_BOM,
-  formatCsvLine,
-  formatDecimal,
-  formatTimeCells,
-  textCell,
-} from "@mobilecoin-ts/documents/spreadsheet";
+import { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "@mobilecoin-ts/documents/internal";
+import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import type { Token } from "@mobilecoin-ts/ui/format";
 import type { HistoryEntry } from "../../session/session.ts";
 import { addressHashOf, splitByToken, timeOf } from "../entry-facts.ts";

@@ -1,12 +1,7 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import {
-  CSV_BOM,
-  formatCsvLine,
-  formatDecimal,
-  formatTimeCells,
-  textCell,
-} from "@mobilecoin-ts/documents/spreadsheet";
+import { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "@mobilecoin-ts/documents/internal";
+import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import { tokenFormat } from "../amounts.ts";
 import { isCancellationEntry } from "./entry.ts";
 import type { Movement, Statement } from "./statement.ts";

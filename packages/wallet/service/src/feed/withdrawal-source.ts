@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { z } from "zod";
 import type { WalletEngine, WithdrawalEvent } from "../engine/engine.ts";
-import { FAILURE_REASONS } from "../engine/types/payments.ts";
+import { FAILURE_REASONS } from "../engine/payments/failure-reasons.ts";
 import { formatLogTimes, logTime } from "../json-rpc/models/log-times.ts";
 import { decimalSchema, hexSchema } from "../json-rpc/values/results.ts";
 import { amountJson, toAmountJson } from "../pages/amount-json.ts";

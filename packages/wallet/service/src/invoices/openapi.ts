@@ -1,7 +1,14 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import { z } from "zod";
 import { describeBody, describeParameters, describeRoute } from "../pages/describe-route.ts";
-import { invoiceEventJson, invoiceId, invoiceJson, invoiceListQuery, invoicePageJson, invoiceRequest } from "./invoice-json.ts";
+import {
+  invoiceEventJson,
+  invoiceId,
+  invoiceJson,
+  invoiceListQuery,
+  invoicePageJson,
+  invoiceRequest,
+} from "./invoice-json.ts";
 
 /** Returns the OpenAPI document of the invoice routes and their webhook. */
 export function describeInvoiceApi() {

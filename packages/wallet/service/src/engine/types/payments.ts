@@ -2,6 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { PaymentOutcome, Quote } from "@mobilecoin-ts/sdk";
 import type { Amount, BlockIndex, Tx, TxOut } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import type { FAILURE_REASONS } from "../payments/failure-reasons.ts";
 import type { Page } from "./page.ts";
 import type { Txo } from "./txos.ts";
 
@@ -151,18 +152,6 @@ export interface BuiltOutput {
 }
 
 export type TransactionStatus = "built" | "signed" | "pending" | "succeeded" | "failed";
-
-/** The reasons why a payment can fail. See docs/wallet-service/withdrawals.md. */
-export const FAILURE_REASONS = [
-  "expired",
-  "input_spent",
-  "cancelled",
-  "discarded",
-  "output_taken",
-  "key_reused",
-  "interrupted",
-  "unknown",
-] as const;
 
 export interface TransactionLog {
   readonly id: string;

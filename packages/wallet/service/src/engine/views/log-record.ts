@@ -4,7 +4,7 @@ import type { PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
-import { FAILURE_REASONS } from "../types/payments.ts";
+import { FAILURE_REASONS } from "../payments/failure-reasons.ts";
 
 /** The stored form of a transaction log. */
 export interface LogRecord {

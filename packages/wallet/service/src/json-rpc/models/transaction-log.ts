@@ -1,6 +1,6 @@
 import { z } from "zod";
 import type { LoggedOutput, LoggedTxo, TransactionLog } from "../../engine/engine.ts";
-import { FAILURE_REASONS } from "../../engine/types/payments.ts";
+import { FAILURE_REASONS } from "../../engine/payments/failure-reasons.ts";
 import {
   address,
   bool,

@@ -1,0 +1,1 @@
+export { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "./csv.ts";
