@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { WebSocket } from "ws";
 import { withdrawalJson } from "./feed/withdrawal-source.ts";
 import { statementJson } from "./pages/statement-routes.ts";
@@ -94,6 +94,26 @@ test("withdrawal events report final outcomes, and never a failure that a lost r
   await expect.poll(() => addBlocks(30).then(() => readEvents(after))).toMatchObject([{ id: before[0]?.id }]);
 });
 
+test("a failed attempt keeps its event id if a restore loses its submission and it is then cancelled", async () => {
+  await using shop = await TestShop.open();
+  const { rpc, pay, readEvents, addBlocks } = await setUp(shop);
+  await shop.pay({ subaddress_index: "0" }, [9n * MOB]);
+  const { tx_proposal } = await pay("refunded", { tombstone_block: "5" }, "build_transaction");
+  const backup = await shop.backUp();
+  const dropping = vi.spyOn(shop.ledger, "propose").mockResolvedValue({ accepted: true, blockCount: 3n });
+  expect(await rpc("submit_transaction", { tx_proposal })).toMatchObject({
+    transaction_log: { status: "pending" },
+  });
+  await addBlocks(3);
+  await expect.poll(() => readEvents()).toHaveLength(1);
+  const [expired] = await readEvents();
+  dropping.mockRestore();
+  await shop.restore(backup);
+  await addBlocks(1);
+  await rpc("cancel_transaction", { idempotency_key: "refunded" });
+  await expect.poll(() => readEvents()).toMatchObject([{ id: expired?.id, failure_reason: "cancelled" }]);
+});
+
 test("a statement adds up for dates and blocks, and keeps comments as text", async () => {
   await using shop = await TestShop.open();
   const { rpc, pay, readEvents, headers } = await setUp(shop);
@@ -128,6 +148,23 @@ test("a statement adds up for dates and blocks, and keeps comments as text", asy
     name: "account_id",
     required: true,
   });
+});
+
+test("a statement takes its dates from the watcher if the ledger has no timestamps", async () => {
+  await using shop = await TestShop.open();
+  shop.ledger.readTime = () => undefined;
+  for (const value of [1n, 2n, 4n]) await shop.pay({ subaddress_index: "0" }, [value]);
+  const read = async () =>
+    (await shop.call(`/statement?account_id=${shop.accountId}&from=1970-01-03&to=1970-01-03`)).body;
+  await expect.poll(async () => (await read()).error.message).toContain("--watcher-db");
+  const signed = { signer: new Uint8Array(32), signature: new Uint8Array(64) };
+  shop.watcher = {
+    signatures: (index) => [
+      { sourceUrl: "", archiveFilename: "", signature: { ...signed, signedAt: index * 86_400n } },
+    ],
+  };
+  await shop.restart();
+  await expect.poll(read).toMatchObject({ movements: [{ amount: "2", balance: "3", time: "172800" }] });
 });
 
 test("caller-named addresses can be repeated in any order, and are recovered with an upper bound", async () => {

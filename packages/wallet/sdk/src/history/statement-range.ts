@@ -8,6 +8,9 @@ export interface StatementRange {
   readonly to?: string | undefined;
 }
 
+/** Returns a block's timestamp in Unix seconds, if it is known. */
+export type FindTime = (blockIndex: bigint) => bigint | undefined;
+
 const DAY_SECONDS = 86_400n;
 
 /**
@@ -18,10 +21,11 @@ const DAY_SECONDS = 86_400n;
 export async function resolveRange(
   outputs: OwnedOutputs,
   { from = "0", to }: StatementRange,
+  findTime: FindTime | undefined,
 ): Promise<{ start: bigint; end: bigint }> {
   const blockCount: bigint = outputs.blockCount;
   const resolve = async ({ isDate, value }: Bound, offset: bigint) => {
-    if (isDate) return findBlockAt(outputs, value + offset * DAY_SECONDS, blockCount);
+    if (isDate) return findBlockAt(outputs, value + offset * DAY_SECONDS, blockCount, findTime);
     if (value + offset <= blockCount) return value + offset;
     throw new RangeError(
       `block ${value} is not synced, because the account has scanned ${blockCount} blocks: specify an earlier block, or retry later`,
@@ -52,17 +56,23 @@ function parseBound(text: string): Bound {
 }
 
 /** Returns the index that follows the account's last block before a time, which is in Unix seconds. */
-async function findBlockAt(outputs: OwnedOutputs, time: bigint, blockCount: bigint): Promise<bigint> {
+async function findBlockAt(
+  outputs: OwnedOutputs,
+  time: bigint,
+  blockCount: bigint,
+  findTime: FindTime | undefined,
+): Promise<bigint> {
   let [low, high] = [0n, blockCount];
   while (low < high) {
     const middle = (low + high) / 2n;
     const [block] = await outputs.readBlocks({ from: middle, to: high, limit: 1, oldestFirst: true });
+    const signedAt = block && (block.time ?? findTime?.(block.blockIndex));
     // The origin block is never signed, and precedes every date.
-    if (block !== undefined && block.time === undefined && block.blockIndex > 0n)
+    if (block !== undefined && signedAt === undefined && block.blockIndex > 0n)
       throw new RangeError(
-        `block ${block.blockIndex} has no timestamp: specify block indices instead of dates`,
+        `block ${block.blockIndex} has no timestamp: specify block indices instead of dates. A ledger that is synced from archives has no timestamps, so for dates, run the wallet service with --watcher-db and wait until its watcher has reached that block`,
       );
-    if (block !== undefined && (block.time ?? 0n) < time) low = block.blockIndex + 1n;
+    if (block !== undefined && (signedAt ?? 0n) < time) low = block.blockIndex + 1n;
     else high = middle;
   }
   return low;

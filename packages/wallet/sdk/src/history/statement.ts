@@ -5,7 +5,7 @@
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
-import { resolveRange, type StatementRange } from "./statement-range.ts";
+import { type FindTime, resolveRange, type StatementRange } from "./statement-range.ts";
 
 const PAGE_SIZE = 500;
 
@@ -46,6 +46,8 @@ interface StatementWallet {
 interface StatementOptions extends StatementRange, Pick<HistoryOptions, "contacts" | "keys" | "signal"> {
   /** Returns the comment of each entry. */
   readonly readComments: (entries: readonly HistoryEntry[]) => Promise<readonly (string | undefined)[]>;
+  /** Supplies the timestamps that the wallet did not receive with its blocks. */
+  readonly findTime?: FindTime;
   /** Runs between reads, so that a server can handle other requests. */
   readonly throttle?: () => Promise<void>;
 }
@@ -57,7 +59,7 @@ interface StatementOptions extends StatementRange, Pick<HistoryOptions, "contact
  */
 export async function openStatement(wallet: StatementWallet, options: StatementOptions): Promise<Statement> {
   const outputs = wallet.owned();
-  const { start, end } = await resolveRange(outputs, options);
+  const { start, end } = await resolveRange(outputs, options, options.findTime);
   const unverified = outputs.unverified.find(
     ({ blockIndex, amount }) => blockIndex < end && amount.value > 0n,
   );
@@ -113,12 +115,13 @@ async function* listEntries(
 async function* listMovements(
   pages: AsyncIterable<readonly HistoryEntry[]>,
   balances: readonly TokenBalances[],
-  { readComments, throttle }: StatementOptions,
+  { readComments, findTime, throttle }: StatementOptions,
 ): AsyncGenerator<readonly Movement[]> {
   const running = new Map(balances.map(({ tokenId, opening }) => [tokenId, opening]));
   for await (const entries of pages) {
     const comments = await readComments(entries);
-    yield entries.flatMap((entry, i) => {
+    yield entries.flatMap((stored, i) => {
+      const entry = { ...stored, time: stored.time ?? findTime?.(stored.blockIndex) };
       const changes = new Map(entry.balanceChanges.map(({ tokenId, value }) => [tokenId, value]));
       if (entry.fee !== undefined && !changes.has(entry.fee.tokenId)) changes.set(entry.fee.tokenId, 0n);
       return Array.from(changes, ([tokenId, change]) => {

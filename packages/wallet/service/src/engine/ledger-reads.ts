@@ -49,6 +49,8 @@ export interface LedgerBlock extends BlockOutputs {
 
 /** Read-only queries of the ledger. If the queries go through Fog, the Fog servers can see what is requested. */
 export interface LedgerReads {
+  /** @internal Returns the earliest time at which the watcher's sources signed a block, in Unix seconds. */
+  findWatchedTime?(index: BlockIndex): bigint | undefined;
   /** Whether the service uses Fog instead of a ledger. Every method except `block` works over Fog. */
   readonly isOverFog?: boolean;
   /**

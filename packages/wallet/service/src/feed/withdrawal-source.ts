@@ -9,7 +9,9 @@ import { printableAddress } from "../records/shapes.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 export const withdrawalJson = z.object({
-  id: z.string().describe("Identifies the event. It stays the same after a restore."),
+  id: z
+    .string()
+    .describe("Identifies a withdrawal's success or one failed attempt. It stays the same after a restore."),
   cursor: z.string(),
   account_id: z.string(),
   idempotency_key: z.string(),

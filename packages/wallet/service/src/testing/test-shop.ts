@@ -6,6 +6,7 @@ import { wallClock } from "@mobilecoin-ts/runtime";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { backUpWalletService, restoreWalletService } from "../backup/maintenance.ts";
 import type { SyncStatus, WalletEngine } from "../engine/engine.ts";
+import type { SignatureSource } from "../engine/ledger-reads.ts";
 import { invoiceJson } from "../invoices/invoice-json.ts";
 import { openDirectory } from "../run/open-directory.ts";
 import { type ServedEngine, serveEngine } from "../run/serve-engine.ts";
@@ -24,6 +25,8 @@ export class TestShop implements AsyncDisposable {
   readonly ledger = new MemoryLedger();
   /** The time of the service and of new blocks, in Unix seconds. */
   now = EXPIRY - 900;
+  /** The watcher database that the next start uses. */
+  watcher: SignatureSource = { signatures: () => [] };
   accountId = "";
   engine!: WalletEngine;
   served!: ServedEngine;
@@ -128,7 +131,7 @@ export class TestShop implements AsyncDisposable {
   async #start(): Promise<void> {
     this.#parts = new AsyncDisposableStack();
     const options = { passphrase: "correct horse", network: this.ledger, pollInterval: 5, scryptCostLog2: 4 };
-    this.engine = await openDirectory(this.#store, options, this.#parts);
+    this.engine = await openDirectory(this.#store, { ...options, watcher: this.watcher }, this.#parts);
     // The test clock stands still, so the wait for the network's next response must take no time.
     const { engine } = this;
     const syncStatus = () => {

@@ -59,13 +59,15 @@ export class LedgerLookups implements LedgerReads {
       const own = data?.signature && { sourceUrl: "", archiveFilename: "", signature: data.signature };
       const watched = this.#watcher?.signatures(index) ?? [];
       const signatures = watched.length === 0 && own !== undefined ? [own] : watched;
-      const [signedAt = block.signedAt] = signatures
-        .map(({ signature }) => signature.signedAt)
-        .sort((a, b) => Number(a - b));
+      const signedAt = findEarliestTime(signatures) ?? block.signedAt;
       const watchedTimestamp = this.#watcher?.blockTimestamp?.(index);
       return { ...block, index, header: data?.block, data, signedAt, signatures, watchedTimestamp };
     }
     throw noBlock(index, "the ledger did not return it");
+  }
+
+  findWatchedTime(index: BlockIndex): bigint | undefined {
+    return findEarliestTime(this.#watcher?.signatures(index) ?? []);
   }
 
   async blockOutputs(index: BlockIndex): Promise<BlockOutputs> {
@@ -168,4 +170,8 @@ function noBlock(index: bigint, reason: string): WalletServiceError {
   return new WalletServiceError("BlockNotFound", `block ${index} not found: ${reason}`, {
     data: { index },
   });
+}
+
+function findEarliestTime(signatures: ReturnType<SignatureSource["signatures"]>): bigint | undefined {
+  return signatures.map(({ signature }) => signature.signedAt).sort((a, b) => Number(a - b))[0];
 }

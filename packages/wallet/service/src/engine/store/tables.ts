@@ -30,6 +30,7 @@ export interface PaymentFacts
     | "isSubmittedElsewhere"
     | "submittedAt"
     | "finalizedAt"
+    | "retries"
     | "restoresWhenOpen"
     | "restoresWhenGenerated"
   > {
@@ -47,6 +48,7 @@ const paymentFactsCodec: Codec<PaymentFacts> = message("Payment", {
   restoresWhenGenerated: f.uint64(7, { optional: true }),
   submittedAt: f.uint64(8, { optional: true }),
   finalizedAt: f.uint64(9, { optional: true }),
+  retries: f.uint32(10, { optional: true }),
 });
 
 export interface StoredDeposit {

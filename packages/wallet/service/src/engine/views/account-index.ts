@@ -195,6 +195,7 @@ function applyFacts(described: Description, facts: PaymentFacts): LogRecord {
     restoresWhenGenerated,
     submittedAt: facts.submittedAt,
     finalizedAt: facts.finalizedAt,
+    retries: facts.retries,
   };
 }
 
@@ -202,9 +203,16 @@ function applyFacts(described: Description, facts: PaymentFacts): LogRecord {
 function recordSubmission(
   facts: PaymentFacts,
   earlier: LogRecord | undefined,
-  { status, finalizedBlockIndex }: Pick<LogRecord, "status" | "finalizedBlockIndex">,
+  {
+    status,
+    finalizedBlockIndex,
+    isCancelling,
+  }: Pick<LogRecord, "status" | "finalizedBlockIndex" | "isCancelling">,
   blockCount: BlockCount,
-): Pick<PaymentFacts, "submittedBlockIndex" | "isSubmittedElsewhere" | "submittedAt" | "finalizedAt"> {
+): Pick<
+  PaymentFacts,
+  "submittedBlockIndex" | "isSubmittedElsewhere" | "submittedAt" | "finalizedAt" | "retries"
+> {
   // A retry of a failed payment counts as a new submission.
   const isRetried = earlier?.status === "failed" && status !== "failed";
   const known = isRetried ? undefined : facts.submittedBlockIndex;
@@ -217,6 +225,7 @@ function recordSubmission(
   return {
     submittedAt,
     finalizedAt,
+    retries: isRetried && !isCancelling ? (facts.retries ?? 0) + 1 : facts.retries,
     submittedBlockIndex: known ?? (isSubmitted ? (finalizedBlockIndex ?? blockCount) : undefined),
     isSubmittedElsewhere:
       (status === "succeeded" && (known === undefined || facts.isSubmittedElsewhere)) || undefined,

@@ -41,6 +41,8 @@ export interface LogRecord {
   /** When this store recorded the submission and the final status, in milliseconds since the Unix epoch. */
   readonly submittedAt?: bigint | undefined;
   readonly finalizedAt?: bigint | undefined;
+  /** How often the payment was reopened after a failure. Undefined stands for 0. */
+  readonly retries?: number | undefined;
   /** The store's number of restores when the payment was last open. Undefined stands for 0. */
   readonly restoresWhenOpen?: bigint | undefined;
   /** The store's number of restores when the service generated the payment's key, if it did so after a restore. */
@@ -99,6 +101,7 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   voidReason: f.string(24, { optional: true }),
   submittedAt: f.uint64(25, { optional: true }),
   finalizedAt: f.uint64(26, { optional: true }),
+  retries: f.uint32(27, { optional: true }),
 });
 
 /** Returns whether two outputs have the same public key, recipient and amount. Their memos and Fog hints may differ. */
@@ -112,7 +115,8 @@ const FINAL_OUTCOMES: Partial<Record<string, PaymentOutcome>> = { succeeded: "pa
 
 /** Converts a stored log to the form that the APIs use. `FailureFinality.describe` decides whether it is final. */
 export function transactionLogOf(log: LogRecord): TransactionLog {
-  const { fee, feeTokenId, createdAt, status, inputs, otherIds, isMerge, isPaidByOther, ...shown } = log;
+  const { fee, feeTokenId, createdAt, status, inputs, otherIds, isMerge, isPaidByOther, retries, ...shown } =
+    log;
   const { restoresWhenOpen, restoresWhenGenerated, voidReason, submittedAt, finalizedAt, ...rest } = shown;
   // Gift claims and merges pay only the account itself. Clients expect every log to have an output, so the change is
   // listed as the output.

@@ -1,14 +1,13 @@
 import type { HistoryEntry } from "@mobilecoin-ts/sdk";
 import { openStatement, type Statement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
 import { createTurns, type Read, read } from "../../database/program.ts";
-import type { ManagedAccount } from "../accounts/managed-account.ts";
+import type { ManagedAccount, ManagedAccountContext } from "../accounts/managed-account.ts";
 import type { SyncStatus } from "../engine.ts";
 import { WalletServiceError } from "../error.ts";
-import type { LogsContext } from "../payments/payment-logs.ts";
 
 /** Implements `WalletEngine.statement`. */
 export async function openAccountStatement(
-  { connection, queries }: LogsContext,
+  { connection, queries, ledger }: ManagedAccountContext,
   account: ManagedAccount,
   { isReady }: SyncStatus,
   range: StatementRange,
@@ -43,6 +42,7 @@ export async function openAccountStatement(
   return openStatement(opened.wallet, {
     ...range,
     readComments: (entries) => read(connection, readComments(entries)),
+    findTime: (index) => ledger.findWatchedTime?.(index),
     throttle: createTurns(),
   }).catch((error: unknown) => {
     throw error instanceof RangeError ? new WalletServiceError("InvalidArgument", error.message) : error;

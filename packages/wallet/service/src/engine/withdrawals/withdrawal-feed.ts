@@ -14,7 +14,7 @@ import { WalletServiceError } from "../error.ts";
 import type { LogsContext } from "../payments/payment-logs.ts";
 import type { QueuedWithdrawal } from "../store/tables.ts";
 import { type LogRecord, transactionLogOf } from "../views/log-record.ts";
-import { enqueueWithdrawal, hashOutcome, nameOutcome } from "./withdrawal-queue.ts";
+import { enqueueWithdrawal, hashEvent, nameEvent, nameOutcome } from "./withdrawal-queue.ts";
 
 /** The number of queued payments that are examined in one transaction. */
 const BATCH_SIZE = 50;
@@ -108,7 +108,7 @@ export class WithdrawalFeed implements WithdrawalEvents {
         await writer
           .afterFlush(() => connection.transact(() => enqueueWithdrawal(tables, passed, true)))
           .then(() => this.notify());
-      events.push({ id: nameOutcome(log), cursor, log: transactionLogOf(log) });
+      events.push({ id: nameEvent(log), cursor, log: transactionLogOf(log) });
     }
     return events;
   }
@@ -199,7 +199,7 @@ export class WithdrawalFeed implements WithdrawalEvents {
       const { count, digest } = parseMark(cursor);
       cursor = formatCursor({
         count: count + 1,
-        digest: toDigest(digest + weightOf({ publicKey: hashOutcome(log) })),
+        digest: toDigest(digest + weightOf({ publicKey: hashEvent(log) })),
       });
       return { key: String(count), seq: count, hashes: { id }, value: { log, cursor } };
     });

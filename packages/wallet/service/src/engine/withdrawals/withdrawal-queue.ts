@@ -6,15 +6,25 @@ import { isGeneratedKey, isKeyOfClaim } from "../payments/payment-ids.ts";
 import type { Tables } from "../store/tables.ts";
 import type { LogOutput, LogRecord } from "../views/log-record.ts";
 
-/** Returns the 32 bytes that identify an outcome. A key succeeds or is cancelled once, but each submission can fail. */
-export function hashOutcome(log: LogRecord): Uint8Array {
-  const status = log.isCancelled ? "cancelled" : log.status;
-  const submission = status === "failed" ? [log.submittedBlockIndex, log.tombstoneBlockIndex] : [];
-  return blake2b256("", utf8(JSON.stringify([log.accountId, log.idempotencyKey, status, submission.join()])));
+/**
+ * Returns the 32 bytes that identify an event. A key succeeds once, but each attempt can fail. Clients refund failures, so
+ * only facts that are fixed when an attempt is built may identify it: a backup can lack its submission or cancellation.
+ */
+export function hashEvent(log: LogRecord): Uint8Array {
+  const attempt = log.status === "failed" ? [log.retries, log.tombstoneBlockIndex] : [];
+  return blake2b256(
+    "",
+    utf8(JSON.stringify([log.accountId, log.idempotencyKey, log.status, attempt.join()])),
+  );
 }
 
+export function nameEvent(log: LogRecord): string {
+  return `withdrawal_${bytesToHex(hashEvent(log))}`;
+}
+
+/** Returns the name of an entry in the feed. The cancellation of a failed attempt is a new entry with the same event id. */
 export function nameOutcome(log: LogRecord): string {
-  return `withdrawal_${bytesToHex(hashOutcome(log))}`;
+  return log.isCancelled ? `${nameEvent(log)} cancelled` : nameEvent(log);
 }
 
 /** Returns whether a change of a log ends a withdrawal. Merges, splits, claims and cancellations are not withdrawals. */
