@@ -186,13 +186,14 @@ test("a relative expiry can be retried, and a cancellation survives a payment an
   await shop.call("/invoices/cancel", { id });
   shop.now += 5;
   await shop.pay(invoice, [100n]);
-  const result = { state: "paid", cancelled_at };
+  const result = { state: "paid", cancelled_at, expires_at: `${EXPIRY}` };
   expect((await shop.call("/invoices/cancel", { id })).body.invoice).toMatchObject(result);
   expect((await shop.call("/invoices/events")).body.invoice_events).toMatchObject([{ invoice: result }]);
 
   for (const backup of [withoutInvoice, beforeCancelling]) {
     await shop.restore(backup);
-    await shop.create("a");
+    // An ordinary retry arrives before the recovery.
+    await shop.create("a", relative);
     await expect.poll(() => shop.get(id)).toMatchObject({ state: "paid" });
     expect((await shop.call("/invoices/cancel", { id })).status).toBe(409);
     await shop.create("a", { cancelled_at, first_block_index: invoice.first_block_index });

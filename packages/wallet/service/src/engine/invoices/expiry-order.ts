@@ -44,15 +44,15 @@ export class ExpiryOrder {
     return { seq: toLastPosition(Math.max(now + offset, horizon)), offset, branch: branches.at(-1) ?? 0 };
   }
 
-  /** Stores an invoice, unless it is already stored. If it has expired, it is ordered by the current time. */
+  /** Stores an invoice, unless it is already stored with this expiry. If it has expired, it is ordered by the current time. */
   async insert(row: UnplacedRow, now: number): Promise<void> {
     await this.#correctClock(now);
     const { offset } = this.#clock;
     if (row.value.expiresAt <= now) await this.#raiseHorizon(now + offset);
     const tables = this.#tables;
     await this.#connection.transact(function* () {
-      if ((yield* tables.invoices.find({ key: row.key, account: row.account })).length > 0) return;
-      yield* place(tables, row, now, offset);
+      const [stored] = yield* tables.invoices.find({ key: row.key, account: row.account });
+      if (stored?.value.expiresAt !== row.value.expiresAt) yield* place(tables, row, now, offset);
     });
   }
 

@@ -36,6 +36,12 @@ export function findFirstBlock(
   return start;
 }
 
+/** Returns whether a recovery finds that a retry has already recreated its invoice, with a later expiry than the original. */
+export function restoresExpiry(existing: Invoice, terms: InvoiceTerms): boolean {
+  const isRecovery = terms.expiresIn === undefined && terms.firstBlockIndex !== undefined;
+  return isRecovery && existing.expiresIn !== undefined && terms.expiresAt < existing.expiresAt;
+}
+
 /** Checks that a request repeats an invoice's terms. @throws WalletServiceError `InvoiceConflict` */
 export function requireSameTerms(existing: Invoice, terms: InvoiceTerms): void {
   const differences = Object.entries({

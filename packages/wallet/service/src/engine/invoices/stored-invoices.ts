@@ -20,7 +20,7 @@ import { measureFunding } from "./funding.ts";
 import type { Funding, InvoiceFilter } from "./invoice-filter.ts";
 import { InvoiceIndex, type InvoiceRow } from "./invoice-index.ts";
 import { deriveInvoice, findEndTime, isInvoiceIndex } from "./invoice-record.ts";
-import { findFirstBlock, requireSameTerms } from "./invoice-terms.ts";
+import { findFirstBlock, requireSameTerms, restoresExpiry } from "./invoice-terms.ts";
 
 const RECOVERY_ADVICE =
   "to recover an invoice, import its account with the original Fog settings, or without any if it had none";
@@ -153,11 +153,14 @@ export class StoredInvoices implements InvoiceBook {
     return this.#order.findEnd(now);
   }
 
-  /** Handles a request for an invoice that exists. It restores a cancellation, and tracking if that has stopped. */
+  /** Handles a request for an invoice that exists. It restores the expiry and a cancellation, and tracking if that has stopped. */
   async #repeat(stored: InvoiceRow, terms: InvoiceTerms, now: number): Promise<Invoice> {
     const { connection } = this.#context;
     const existing = await read(connection, this.#join(stored));
-    requireSameTerms(existing, terms);
+    const { expiresAt } = restoresExpiry(existing, terms) ? terms : existing;
+    requireSameTerms({ ...existing, expiresAt }, terms);
+    if (expiresAt !== existing.expiresAt)
+      await this.#order.insert({ ...stored, value: { ...stored.value, expiresAt } }, now);
     if (existing.coverage === "untracked") await this.#watch(stored, now);
     if (terms.cancelledAt !== undefined)
       await this.#cancel(stored, terms.cancelledAt, { requiresUnpaid: false });

@@ -22,7 +22,7 @@ export interface InvoiceTerms {
   readonly cancelledAt?: number | undefined;
 }
 
-/** The stored facts about an invoice. Only `cancelledAt` and `isRetired` change. */
+/** The stored facts about an invoice. Only `cancelledAt` and `isRetired` change, unless a recovery restores the expiry. */
 export interface InvoiceRecord extends InvoiceTerms {
   /** 32 hex digits that cannot be guessed without the account's view key. */
   readonly id: string;
