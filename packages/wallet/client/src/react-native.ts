@@ -1,0 +1,1 @@
+export * from "@mobilecoin-ts/sdk/react-native";
