@@ -51,7 +51,7 @@ export const depositJson = z.object({
   block_index: decimalSchema,
   received_at: decimalSchema.nullable().describe("The block's timestamp in Unix seconds."),
   public_key: hexSchema.describe("Identifies the deposit on every service."),
-});
+}).meta({ title: "Deposit" });
 
 /** Returns the JSON form of a deposit. As in full-service, 64-bit integers are strings. */
 export function depositModel(deposit: Deposit): z.output<typeof depositJson> {

@@ -28,7 +28,7 @@ export const withdrawalJson = z.object({
   created_at: logTime,
   submitted_at: logTime,
   finalized_at: logTime,
-});
+}).meta({ title: "WithdrawalEvent" });
 
 /** Returns the feed of the outcomes of an engine's withdrawals. */
 export function withdrawalSource({ withdrawals }: WalletEngine): FeedSource {

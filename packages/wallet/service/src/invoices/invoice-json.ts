@@ -108,7 +108,7 @@ export const invoiceJson = z.object({
       is_late: z.boolean(),
     }),
   ),
-});
+}).meta({ title: "Invoice" });
 
 export const invoicePageJson = z.object({
   invoices: z.array(invoiceJson),
@@ -120,7 +120,7 @@ export const invoiceEventJson = z.object({
   cursor: z.string(),
   cause: z.enum(["deposit", "expiry"]),
   invoice: invoiceJson.describe("The invoice at the time of delivery."),
-});
+}).meta({ title: "InvoiceEvent" });
 
 /** Returns the JSON form of an invoice. As in deposits, 64-bit integers are strings. */
 export function formatInvoice(

@@ -42,7 +42,7 @@ export const statementJson = z.object({
   opening_balances: z.array(amountJson),
   movements: z.array(movementJson),
   closing_balances: z.array(amountJson),
-});
+}).meta({ title: "Statement" });
 
 /** Returns the route that streams an account's statement. A failure after the first byte breaks the connection. */
 export function statementRoutes(engine: WalletEngine): GuardedRoutes {
