@@ -6,7 +6,11 @@ if (existsSync(".env.local")) {
   console.log("The shop is already set up. To start again with a new account, delete .env.local.");
 } else {
   const account = await service.accounts.create({ name: "Shop" });
-  const { secret } = await service.webhooks.create({ url: `${shopUrl}/api/webhook`, topic: "invoices", allow_private: true });
+  const { secret } = await service.webhooks.create({
+    url: `${shopUrl}/api/webhook`,
+    topic: "invoices",
+    allow_private: true,
+  });
   const settings = `SERVICE_URL=${serviceUrl}\nSHOP_URL=${shopUrl}\nACCOUNT_ID=${account.id}\nWEBHOOK_SECRET=${secret}\n`;
   writeFileSync(".env.local", settings, { mode: 0o600 });
   console.log("Saved the settings in .env.local. Start the shop with: npm run dev");

@@ -1,5 +1,11 @@
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
-import { createIdempotencyKey, createServiceClient, type ServiceClientOptions, verifyWebhook, type WebhookEvent } from "@mobilecoin-ts/client/service";
+import {
+  createIdempotencyKey,
+  createServiceClient,
+  type ServiceClientOptions,
+  verifyWebhook,
+  type WebhookEvent,
+} from "@mobilecoin-ts/client/service";
 import { httpApp, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
 import { isWebhookGenuine } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -20,7 +26,8 @@ beforeAll(async () => {
 });
 afterAll(() => shop?.[Symbol.asyncDispose]());
 
-const connect = (options: Partial<ServiceClientOptions> = {}) => createServiceClient({ url: shop.served.url, apiKey: API_KEY, ...options });
+const connect = (options: Partial<ServiceClientOptions> = {}) =>
+  createServiceClient({ url: shop.served.url, apiKey: API_KEY, ...options });
 
 /** Returns a client whose first request reaches the service, but loses its response. */
 function connectUnreliably() {
@@ -52,7 +59,7 @@ test("a withdrawal whose response is lost is paid once, and appears in the state
   await expect.poll(() => Array.fromAsync(withdrawals.events())).toMatchObject([{ transaction_log_id: id }]);
   expect(await Array.fromAsync(withdrawals.list())).toEqual([await withdrawals.get(request)]);
   await synced(shop.engine, shop.ledger);
-  const value = `${(85n * MOB) / 10n - BigInt(fee_amount.value)}`;
+  const value = `${(85n * MOB) / 10n - BigInt(fee_amount?.value ?? 0)}`;
   const { account_id } = request;
   expect((await accounts.get(account_id)).balance_per_token[0]?.unspent).toBe(value);
   expect((await statements.get({ account_id })).closing_balances).toEqual([{ value, token_id: "0" }]);
@@ -61,10 +68,20 @@ test("a withdrawal whose response is lost is paid once, and appears in the state
 
 test("an error is unpaid only if the service says so and no request was lost", async () => {
   const code = "InsufficientFunds";
-  await expect(connect().withdrawals.create(order("99 MOB"))).rejects.toMatchObject({ code, outcome: "unpaid" });
-  await expect(connectUnreliably().withdrawals.create(order("99 MOB"))).rejects.toMatchObject({ code, outcome: "unknown" });
-  await expect(connect().withdrawals.create({ ...order("1 MOB"), idempotency_key: "" })).rejects.toThrow("createIdempotencyKey");
-  await expect(connect({ apiKey: "wrong" }).invoices.get("a")).rejects.toMatchObject({ code: "Unauthorized" });
+  await expect(connect().withdrawals.create(order("99 MOB"))).rejects.toMatchObject({
+    code,
+    outcome: "unpaid",
+  });
+  await expect(connectUnreliably().withdrawals.create(order("99 MOB"))).rejects.toMatchObject({
+    code,
+    outcome: "unknown",
+  });
+  await expect(connect().withdrawals.create({ ...order("1 MOB"), idempotency_key: "" })).rejects.toThrow(
+    "createIdempotencyKey",
+  );
+  await expect(connect({ apiKey: "wrong" }).invoices.get("a")).rejects.toMatchObject({
+    code: "Unauthorized",
+  });
   await expect(connect().invoices.get("a")).rejects.toMatchObject({ code: "InvoiceNotFound" });
 });
 
@@ -72,7 +89,10 @@ test("a call that is unsafe to repeat is sent once", async () => {
   await expect(connectUnreliably().accounts.create()).rejects.toMatchObject({ code: "BadResponse" });
   const [, created, ...others] = await Array.fromAsync(connect().accounts.list());
   expect(others).toEqual([]);
-  const address = await connectUnreliably().addresses.assign({ account_id: created?.id ?? "", subaddress_index: 77 });
+  const address = await connectUnreliably().addresses.assign({
+    account_id: created?.id ?? "",
+    subaddress_index: 77,
+  });
   expect(await Array.fromAsync(connect().addresses.list())).toContainEqual(address);
 });
 
@@ -89,16 +109,24 @@ test("webhook messages of each topic are verified and typed", async () => {
   for (const topic of ["deposits", "invoices", "withdrawals"] as const)
     secrets.set(topic, webhooks.create({ url: `${receiver.url}/${topic}`, topic, allow_private: true }));
   await Promise.all(secrets.values());
-  const invoice = await invoices.create({ account_id: shop.accountId, idempotency_key: "a", amount: "2 MOB", expires_in: 900 });
+  const invoice = await invoices.create({
+    account_id: shop.accountId,
+    idempotency_key: "a",
+    amount: "2 MOB",
+    expires_in: 900,
+  });
   await shop.pay(invoice, [2n * MOB]);
   await connect().withdrawals.create(order("1 MOB"));
   const [paid] = await Array.fromAsync(invoices.list({ state: "paid" }));
-  await expect.poll(() => events.toSorted((a, b) => a.topic.localeCompare(b.topic))).toMatchObject([
-    { topic: "deposits", id: paid?.deposits[0]?.public_key },
-    { topic: "invoices", data: { invoice: { id: invoice.id, state: "paid" } } },
-    { topic: "withdrawals", data: { outcome: "paid" } },
-  ]);
-  for (const { webhook } of (await shop.call("/webhooks")).body.webhooks) await shop.call("/webhooks/remove", { id: webhook.id });
+  await expect
+    .poll(() => events.toSorted((a, b) => a.topic.localeCompare(b.topic)))
+    .toMatchObject([
+      { topic: "deposits", id: paid?.deposits[0]?.public_key },
+      { topic: "invoices", data: { invoice: { id: invoice.id, state: "paid" } } },
+      { topic: "withdrawals", data: { outcome: "paid" } },
+    ]);
+  for (const { webhook } of (await shop.call("/webhooks")).body.webhooks)
+    await shop.call("/webhooks/remove", { id: webhook.id });
 });
 
 test("a feed is read across pages from a stored cursor", async () => {
@@ -106,7 +134,9 @@ test("a feed is read across pages from a stored cursor", async () => {
   const after = (await Array.fromAsync(deposits.list())).at(-1)?.cursor;
   const values = Array.from({ length: 201 }, (_, i) => BigInt(i + 1));
   await shop.pay({ subaddress_index: "0" }, values);
-  expect(await Array.fromAsync(deposits.list({ after }), ({ amount }) => BigInt(amount.value))).toEqual(values);
+  expect(await Array.fromAsync(deposits.list({ after }), ({ amount }) => BigInt(amount.value))).toEqual(
+    values,
+  );
 });
 
 test("both verifiers accept any form of headers, and reject altered, old and unsigned messages", async () => {
@@ -114,14 +144,28 @@ test("both verifiers accept any form of headers, and reject altered, old and uns
   const genuine = { ...signWebhook(secret, "a", now, body) };
   const check = async (headers: Record<string, string>, text = body) => {
     const request = new Request("https://shop.invalid", { method: "POST", headers, body: text });
-    const verdict = await verifyWebhook(request, secret).then(({ id }) => id, ({ code }) => code);
-    return [verdict, isWebhookGenuine(secret, headers, text), isWebhookGenuine(secret, request.headers, text)];
+    const verdict = await verifyWebhook(request, secret).then(
+      ({ id }) => id,
+      ({ code }) => code,
+    );
+    return [
+      verdict,
+      isWebhookGenuine(secret, headers, text),
+      isWebhookGenuine(secret, request.headers, text),
+    ];
   };
-  const upperCase = Object.fromEntries(Object.entries(genuine).map(([name, value]) => [name.toUpperCase(), value]));
+  const upperCase = Object.fromEntries(
+    Object.entries(genuine).map(([name, value]) => [name.toUpperCase(), value]),
+  );
   expect(await check(upperCase)).toEqual(["a", true, true]);
   const rejected = ["InvalidWebhook", false, false];
   expect(await check(genuine, `${body} `)).toEqual(rejected);
-  for (const headers of [{}, { ...genuine, "webhook-id": "b" }, signWebhook(secret, "a", now - 301, body), signWebhook(newWebhookSecret(), "a", now, body)])
+  for (const headers of [
+    {},
+    { ...genuine, "webhook-id": "b" },
+    signWebhook(secret, "a", now - 301, body),
+    signWebhook(newWebhookSecret(), "a", now, body),
+  ])
     expect(await check({ ...headers })).toEqual(rejected);
   expect(isWebhookGenuine("", { ...signWebhook("", "a", now, body) }, body)).toBe(false);
 

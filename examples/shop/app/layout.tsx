@@ -7,7 +7,9 @@ export default function Layout({ children }: { readonly children: ReactNode }) {
   return (
     <html lang="en">
       <body>
-        <header><a href="/">Example shop</a></header>
+        <header>
+          <a href="/">Example shop</a>
+        </header>
         <main>{children}</main>
       </body>
     </html>

@@ -9,7 +9,9 @@ let connection: DatabaseSync | undefined;
 function openDatabase(): DatabaseSync {
   if (connection !== undefined) return connection;
   connection = new DatabaseSync("orders.db", { timeout: 5_000 });
-  connection.exec("CREATE TABLE IF NOT EXISTS orders (id TEXT PRIMARY KEY, invoice_id TEXT UNIQUE, invoice TEXT, ticket TEXT)");
+  connection.exec(
+    "CREATE TABLE IF NOT EXISTS orders (id TEXT PRIMARY KEY, invoice_id TEXT UNIQUE, invoice TEXT, ticket TEXT)",
+  );
   return connection;
 }
 
@@ -26,9 +28,12 @@ export async function placeOrder(): Promise<string> {
     reference: PRODUCT.name,
     return_url: `${shopUrl}/orders/${id}`,
   });
-  if (invoice.checkout_url === null) throw new Error("the wallet service has no checkout pages: start it with --checkout-port");
+  if (invoice.checkout_url === null)
+    throw new Error("the wallet service has no checkout pages: start it with --checkout-port");
   // Store the invoice before the customer sees it. If the service loses its store, this copy recovers the payment.
-  openDatabase().prepare("INSERT INTO orders (id, invoice_id, invoice) VALUES (?, ?, ?)").run(id, invoice.id, JSON.stringify(invoice));
+  openDatabase()
+    .prepare("INSERT INTO orders (id, invoice_id, invoice) VALUES (?, ?, ?)")
+    .run(id, invoice.id, JSON.stringify(invoice));
   return invoice.checkout_url;
 }
 
@@ -36,10 +41,14 @@ export async function placeOrder(): Promise<string> {
 export function deliverIfPaid({ id, state, cancelled_at }: Invoice): void {
   if (state !== "paid" && state !== "overpaid") return;
   if (cancelled_at !== null) return;
-  openDatabase().prepare("UPDATE orders SET ticket = ? WHERE invoice_id = ? AND ticket IS NULL").run(crypto.randomUUID(), id);
+  openDatabase()
+    .prepare("UPDATE orders SET ticket = ? WHERE invoice_id = ? AND ticket IS NULL")
+    .run(crypto.randomUUID(), id);
 }
 
-export function findOrder(id: string): { readonly invoiceId: string; readonly ticket: string | undefined } | undefined {
+export function findOrder(
+  id: string,
+): { readonly invoiceId: string; readonly ticket: string | undefined } | undefined {
   const row = openDatabase().prepare("SELECT invoice_id, ticket FROM orders WHERE id = ?").get(id);
   return row && { invoiceId: String(row.invoice_id), ticket: row.ticket?.toString() };
 }

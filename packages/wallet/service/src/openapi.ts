@@ -1,8 +1,8 @@
-import { settingsRequest } from "./feed/webhooks/webhook-routes.ts";
 import { z } from "zod";
 import { depositJson } from "./feed/deposit-source.ts";
 import { feedQuery, pageQuery } from "./feed/feeds.ts";
 import { uncertainDepositJson } from "./feed/uncertain-deposit-routes.ts";
+import { settingsRequest } from "./feed/webhooks/webhook-routes.ts";
 import { withdrawalJson } from "./feed/withdrawal-source.ts";
 import { describeInvoiceApi } from "./invoices/openapi.ts";
 import { describeBody, describeParameters, describeRoute } from "./pages/describe-route.ts";
@@ -62,7 +62,10 @@ export function describeHttpApi(): object {
           operationId: "createWebhook",
           summary: "Adds a webhook, and returns its secret.",
           requestBody: { required: true, content: describeBody(settingsRequest) },
-          ...describeRoute("POST /webhooks", z.object({ webhook: z.object({ id: z.string() }), secret: z.string() })),
+          ...describeRoute(
+            "POST /webhooks",
+            z.object({ webhook: z.object({ id: z.string() }), secret: z.string() }),
+          ),
         },
       },
       ...invoices.paths,

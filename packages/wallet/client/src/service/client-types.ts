@@ -1,8 +1,22 @@
-import type { Account, Address, Deposit, Invoice, InvoiceEvent, Methods, Routes, Statement, TransactionLog, WithdrawalEvent } from "./api-types.ts";
+import type {
+  Account,
+  Address,
+  Deposit,
+  Invoice,
+  InvoiceEvent,
+  Methods,
+  Routes,
+  Statement,
+  TransactionLog,
+  WithdrawalEvent,
+} from "./api-types.ts";
 import type { RequestOptions } from "./transport.ts";
 
 type Calls = Methods & Routes;
-type Params<Name extends keyof Calls, Omitted extends string = never> = Omit<Calls[Name]["params"], Omitted | "offset" | "limit">;
+type Params<Name extends keyof Calls, Omitted extends string = never> = Omit<
+  Calls[Name]["params"],
+  Omitted | "offset" | "limit"
+>;
 type Result<Name extends keyof Calls> = Calls[Name]["result"];
 
 /** An amount such as `"12.5 MOB"`, a result of `parseAmount`, or an amount from a response. */
@@ -55,7 +69,10 @@ export interface ServiceClient {
     /** Returns a withdrawal's log, and never pays. `TransactionLogNotFound` does not prove that it is unpaid. */
     get(params: WithdrawalId, options?: RequestOptions): Promise<TransactionLog>;
     /** Starts cancelling a withdrawal, which can still be paid until its outcome is `unpaid`. */
-    cancel(params: Params<"cancel_transaction">, options?: RequestOptions): Promise<Result<"cancel_transaction">>;
+    cancel(
+      params: Params<"cancel_transaction">,
+      options?: RequestOptions,
+    ): Promise<Result<"cancel_transaction">>;
     /** Yields transaction logs, newest first. They include the service's own merges and cancellations. */
     list(params?: Params<"get_transaction_logs">, options?: RequestOptions): AsyncIterable<TransactionLog>;
     /** Yields the final outcomes after a cursor, up to the current end of the feed. */
@@ -63,7 +80,10 @@ export interface ServiceClient {
   };
   readonly invoices: {
     /** Creates an invoice, or returns the one that has this idempotency key. */
-    create(params: Params<"POST /invoices", "amount"> & { readonly amount: ServiceAmount }, options?: RequestOptions): Promise<Invoice>;
+    create(
+      params: Params<"POST /invoices", "amount"> & { readonly amount: ServiceAmount },
+      options?: RequestOptions,
+    ): Promise<Invoice>;
     /** Returns an invoice in its current state. */
     get(id: string, options?: RequestOptions): Promise<Invoice>;
     /** Cancels an invoice that has not been paid in full, and returns it. */
@@ -79,10 +99,16 @@ export interface ServiceClient {
     /** Returns a statement for a range of dates or blocks. Use `csv` for one that is too large to hold in memory. */
     get(params: Params<"GET /statement", "format">, options?: RequestOptions): Promise<Statement>;
     /** Returns a statement as a stream of CSV. The stream fails if the download is incomplete. */
-    csv(params: Params<"GET /statement", "format">, options?: RequestOptions): Promise<ReadableStream<Uint8Array>>;
+    csv(
+      params: Params<"GET /statement", "format">,
+      options?: RequestOptions,
+    ): Promise<ReadableStream<Uint8Array>>;
   };
   readonly webhooks: {
     /** Adds a webhook, and returns its secret, which cannot be retrieved later. The call is not retried. */
-    create(params: Params<"POST /webhooks", "redirects">, options?: RequestOptions): Promise<Result<"POST /webhooks">>;
+    create(
+      params: Params<"POST /webhooks", "redirects">,
+      options?: RequestOptions,
+    ): Promise<Result<"POST /webhooks">>;
   };
 }

@@ -20,33 +20,50 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
   const api = new Transport(options);
   return {
     accounts: {
-      create: async (params = {}, call) => (await api.method("create_account", params, "account", { ...call, isRepeatable: false })).account,
-      import: async (params, call) => (await api.method("import_account", params, "account", { ...call, isRepeatable: false })).account,
+      create: async (params = {}, call) =>
+        (await api.method("create_account", params, "account", { ...call, isRepeatable: false })).account,
+      import: async (params, call) =>
+        (await api.method("import_account", params, "account", { ...call, isRepeatable: false })).account,
       get: (id, call) => api.method("get_account_status", { account_id: id }, "account", call),
-      list: (call) => pageByOffset(async (page) => (await api.method("get_accounts", page, "account_map", call)).account_map),
+      list: (call) =>
+        pageByOffset(
+          async (page) => (await api.method("get_accounts", page, "account_map", call)).account_map,
+        ),
     },
     addresses: {
       async assign(params, call) {
         const isRepeatable = params.subaddress_index !== undefined && params.subaddress_index !== null;
-        return (await api.method("assign_address_for_account", params, "address", { ...call, isRepeatable })).address;
+        return (await api.method("assign_address_for_account", params, "address", { ...call, isRepeatable }))
+          .address;
       },
-      list: (params, call) => pageByOffset(async (page) => (await api.method("get_addresses", { ...params, ...page }, "address_map", call)).address_map),
+      list: (params, call) =>
+        pageByOffset(
+          async (page) =>
+            (await api.method("get_addresses", { ...params, ...page }, "address_map", call)).address_map,
+        ),
     },
     deposits: {
       list: (position = {}, call) =>
         pageByCursor(position, async (page) => {
-          const { deposits, cursor } = await api.route("GET /deposits", { ...page, ...formatRedelivery(position) }, "deposits", call);
+          const { deposits, cursor } = await api.route(
+            "GET /deposits",
+            { ...page, ...formatRedelivery(position) },
+            "deposits",
+            call,
+          );
           return [deposits, cursor];
         }),
     },
     withdrawals: bindWithdrawals(api),
     invoices: bindInvoices(api),
     statements: {
-      get: (params, call) => api.route("GET /statement", { ...params, format: "json" }, "closing_balances", call),
+      get: (params, call) =>
+        api.route("GET /statement", { ...params, format: "json" }, "closing_balances", call),
       csv: (params, call) => api.download("GET /statement", { ...params, format: "csv" }, call),
     },
     webhooks: {
-      create: (params, call) => api.route("POST /webhooks", params, "secret", { ...call, isRepeatable: false }),
+      create: (params, call) =>
+        api.route("POST /webhooks", params, "secret", { ...call, isRepeatable: false }),
     },
   };
 }
@@ -57,7 +74,9 @@ function bindWithdrawals(api: Transport): ServiceClient["withdrawals"] {
     async create(params, call) {
       // Without a key, the service would generate one for each attempt, and a retry would pay again.
       if (typeof params.idempotency_key !== "string" || params.idempotency_key.trim() === "")
-        throw new TypeError("a withdrawal needs an idempotency_key: store the result of createIdempotencyKey() with the withdrawal, and then pass it");
+        throw new TypeError(
+          "a withdrawal needs an idempotency_key: store the result of createIdempotencyKey() with the withdrawal, and then pass it",
+        );
       const request = { ...params, amount: toAmountJson(params.amount) };
       return (await api.method("build_and_submit_transaction", request, LOG, call))[LOG];
     },
@@ -65,14 +84,21 @@ function bindWithdrawals(api: Transport): ServiceClient["withdrawals"] {
     get: async (params, call) => (await api.method("get_transaction_log", params, LOG, call))[LOG],
     cancel: (params, call) => api.method("cancel_transaction", params, "outcome", call),
     async *list(params = {}, call) {
-      const read = async (page = {}) => (await api.method("get_transaction_logs", { ...params, ...page }, "transaction_log_map", call)).transaction_log_map;
+      const read = async (page = {}) =>
+        (await api.method("get_transaction_logs", { ...params, ...page }, "transaction_log_map", call))
+          .transaction_log_map;
       // Logs leave the other statuses, which would shift the offsets past unread ones.
       const onlyGrows = params.status === undefined || params.status === "succeeded";
       yield* onlyGrows ? pageByOffset(read) : Object.values(await read());
     },
     events: (position = {}, call) =>
       pageByCursor(position, async (page) => {
-        const { withdrawals, cursor } = await api.route("GET /withdrawals", { ...page, ...formatRedelivery(position) }, "withdrawals", call);
+        const { withdrawals, cursor } = await api.route(
+          "GET /withdrawals",
+          { ...page, ...formatRedelivery(position) },
+          "withdrawals",
+          call,
+        );
         return [withdrawals, cursor];
       }),
   };
@@ -89,12 +115,22 @@ function bindInvoices(api: Transport): ServiceClient["invoices"] {
     recheck: async (id, call) => (await api.route("POST /invoices/recheck", { id }, "invoice", call)).invoice,
     list: (params, call) =>
       pageByCursor({}, async (page) => {
-        const { invoices, cursor } = await api.route("GET /invoices", { ...params, ...page }, "invoices", call);
+        const { invoices, cursor } = await api.route(
+          "GET /invoices",
+          { ...params, ...page },
+          "invoices",
+          call,
+        );
         return [invoices, cursor];
       }),
     events: ({ after, redeliver = false } = {}, call) =>
       pageByCursor({ after }, async (page) => {
-        const { invoice_events, cursor } = await api.route("GET /invoices/events", { ...page, redeliver }, "invoice_events", call);
+        const { invoice_events, cursor } = await api.route(
+          "GET /invoices/events",
+          { ...page, redeliver },
+          "invoice_events",
+          call,
+        );
         return [invoice_events, cursor];
       }),
   };

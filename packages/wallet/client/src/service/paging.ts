@@ -8,7 +8,10 @@ interface Position {
 /** Yields the entries of a feed or a list, until its cursor is null or stops advancing. */
 export async function* pageByCursor<T>(
   start: Position,
-  read: (page: { readonly after?: string; readonly limit: number }) => Promise<readonly [readonly T[], cursor: string | null]>,
+  read: (page: {
+    readonly after?: string;
+    readonly limit: number;
+  }) => Promise<readonly [readonly T[], cursor: string | null]>,
 ): AsyncGenerator<T> {
   for (let after = start.after || undefined; ; ) {
     const [entries, cursor] = await read({ limit: PAGE_SIZE, ...(after !== undefined && { after }) });

@@ -34,10 +34,15 @@ export function readError({ status }: Response, { error }: JsonObject): ServiceC
     );
   }
   const { code, message, details = message, retryable, recovery, facts = { recovery } } = stated;
-  return new ServiceClientError(code, String(details), { data: readFacts(facts), retryable: retryable === true });
+  return new ServiceClientError(code, String(details), {
+    data: readFacts(facts),
+    retryable: retryable === true,
+  });
 }
 
 function readFacts(facts: unknown): ErrorData {
   const entries = Object.entries(isObject(facts) ? facts : {});
-  return Object.fromEntries(entries.flatMap(([name, fact]) => (typeof fact === "string" ? [[name, fact]] : [])));
+  return Object.fromEntries(
+    entries.flatMap(([name, fact]) => (typeof fact === "string" ? [[name, fact]] : [])),
+  );
 }

@@ -38,7 +38,9 @@ export class Transport {
     const url = String(options.url).replace(/(\/wallet\/v2)?\/*$/, "/");
     // The errors of `fetch` would quote a password or an invalid key.
     if (!/^https?:\/\/[^/@]+\//i.test(url))
-      throw new TypeError("expected url to be an HTTP or HTTPS URL without a login, such as http://localhost:9090");
+      throw new TypeError(
+        "expected url to be an HTTP or HTTPS URL without a login, such as http://localhost:9090",
+      );
     const apiKey = options.apiKey?.trim() ?? "";
     if (/[^ -~]/.test(apiKey)) throw new TypeError("expected apiKey to be one line of ASCII text");
     if (apiKey !== "") this.#headers["x-api-key"] = apiKey;
@@ -53,11 +55,16 @@ export class Transport {
     field: keyof Methods[Name]["result"] & string,
     options: CallOptions = {},
   ): Promise<Methods[Name]["result"]> {
-    return this.#send("POST /wallet/v2", { jsonrpc: "2.0", id: "1", method, params }, options, async (response) => {
-      const body = parseObject(await response.text());
-      if (isMessage<Methods[Name]["result"]>(body.result, field)) return body.result;
-      throw readError(response, body);
-    });
+    return this.#send(
+      "POST /wallet/v2",
+      { jsonrpc: "2.0", id: "1", method, params },
+      options,
+      async (response) => {
+        const body = parseObject(await response.text());
+        if (isMessage<Methods[Name]["result"]>(body.result, field)) return body.result;
+        throw readError(response, body);
+      },
+    );
   }
 
   /** Calls a route, and returns its response, which must have `field`. */
@@ -69,13 +76,18 @@ export class Transport {
   ): Promise<Extract<Routes[Name]["result"], Record<Field, unknown>>> {
     return this.#send(route, params, options, async (response) => {
       const body = parseObject(await response.text());
-      if (response.ok && isMessage<Extract<Routes[Name]["result"], Record<Field, unknown>>>(body, field)) return body;
+      if (response.ok && isMessage<Extract<Routes[Name]["result"], Record<Field, unknown>>>(body, field))
+        return body;
       throw readError(response, body);
     });
   }
 
   /** Calls a route that returns CSV. The time limit ends when the download starts. */
-  download<Name extends keyof Routes>(route: Name, params: Routes[Name]["params"], options: RequestOptions = {}): Promise<ReadableStream<Uint8Array>> {
+  download<Name extends keyof Routes>(
+    route: Name,
+    params: Routes[Name]["params"],
+    options: RequestOptions = {},
+  ): Promise<ReadableStream<Uint8Array>> {
     return this.#send(route, params, options, async (response) => {
       const { ok, body, headers } = response;
       if (ok && body !== null && headers.get("content-type")?.startsWith("text/csv")) return body;
@@ -83,14 +95,23 @@ export class Transport {
     });
   }
 
-  async #send<T>(route: string, params: object, { signal, isRepeatable = true }: CallOptions, read: (response: Response) => Promise<T>): Promise<T> {
+  async #send<T>(
+    route: string,
+    params: object,
+    { signal, isRepeatable = true }: CallOptions,
+    read: (response: Response) => Promise<T>,
+  ): Promise<T> {
     const { timeoutMs = 60_000, maxRetries = 3, fetch = globalThis.fetch } = this.#options;
     const [url, init] = this.#encode(route, params);
     let hasLostRequest = false;
     const attempt = async () => {
       try {
-        return await withTimeLimit(systemClock, timeoutMs, signal, `no response in ${timeoutMs} ms`, async (limited) =>
-          read(await fetch(url, { ...init, signal: limited })),
+        return await withTimeLimit(
+          systemClock,
+          timeoutMs,
+          signal,
+          `no response in ${timeoutMs} ms`,
+          async (limited) => read(await fetch(url, { ...init, signal: limited })),
         );
       } catch (cause) {
         signal?.throwIfAborted();
@@ -113,7 +134,8 @@ export class Transport {
     const init = { method, headers: this.#headers, redirect: "manual" } as const;
     if (method === "POST") return [url, { ...init, body: JSON.stringify(params, formatInteger) }];
     for (const [name, value] of Object.entries(params))
-      if (value !== undefined && value !== null) url.searchParams.set(name, String(formatInteger(name, value)));
+      if (value !== undefined && value !== null)
+        url.searchParams.set(name, String(formatInteger(name, value)));
     return [url, init];
   }
 
@@ -131,6 +153,8 @@ function isRetryable(error: unknown): boolean {
 /** Converts an integer to the decimal string that the service expects. Other values are returned unchanged. */
 function formatInteger(name: string, value: unknown): unknown {
   if (typeof value === "number" && !Number.isSafeInteger(value))
-    throw new RangeError(`expected ${name} to be a whole number below 2^53, got ${value}: pass a bigint or a string`);
+    throw new RangeError(
+      `expected ${name} to be a whole number below 2^53, got ${value}: pass a bigint or a string`,
+    );
   return typeof value === "number" || typeof value === "bigint" ? String(value) : value;
 }

@@ -41,16 +41,22 @@ const MAX_SIGNATURES = 4;
 export async function verifyWebhook(request: Request, secret: string | undefined): Promise<WebhookEvent> {
   const keyBytes = decodeHash("whsec_", secret?.trim() ?? "");
   if (keyBytes === undefined)
-    throw new TypeError("expected the webhook's secret, which is whsec_ followed by 44 characters: check that it is set");
+    throw new TypeError(
+      "expected the webhook's secret, which is whsec_ followed by 44 characters: check that it is set",
+    );
   if (request.bodyUsed) throw new TypeError("the request's body has been read: call verifyWebhook first");
-  const [id, time, signatures] = ["id", "timestamp", "signature"].map((name) => request.headers.get(`webhook-${name}`));
+  const [id, time, signatures] = ["id", "timestamp", "signature"].map((name) =>
+    request.headers.get(`webhook-${name}`),
+  );
   if (!id || !time || !signatures) throw reject("it has no signature headers");
   if (!(Math.abs(Date.now() / 1000 - Number(time)) <= TOLERANCE_SECONDS))
     throw reject("its timestamp differs from this machine's clock by more than five minutes");
 
   const body = await readBody(request);
   const signed = await new Blob([`${id}.${time}.`, body]).arrayBuffer();
-  const key = await crypto.subtle.importKey("raw", keyBytes, { name: "HMAC", hash: "SHA-256" }, false, ["verify"]);
+  const key = await crypto.subtle.importKey("raw", keyBytes, { name: "HMAC", hash: "SHA-256" }, false, [
+    "verify",
+  ]);
   for (const signature of signatures.split(" ", MAX_SIGNATURES)) {
     const bytes = decodeHash("v1,", signature);
     if (bytes !== undefined && (await crypto.subtle.verify("HMAC", key, bytes, signed)))

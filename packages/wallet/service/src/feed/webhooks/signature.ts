@@ -40,7 +40,9 @@ export function signWebhook(secret: string, id: string, now: number, body: strin
  */
 export function isWebhookGenuine(
   secret: string,
-  headers: Iterable<readonly [string, string]> | Readonly<Record<string, string | readonly string[] | undefined>>,
+  headers:
+    | Iterable<readonly [string, string]>
+    | Readonly<Record<string, string | readonly string[] | undefined>>,
   body: string,
   now = Date.now() / 1000,
 ): boolean {
