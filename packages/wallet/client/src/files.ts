@@ -1,1 +1,1 @@
-export { fileStore } from "@mobilecoin-ts/sdk/files";
+export { fileStore } from "@mobilecoin-ts/sdk/internal/file-store";

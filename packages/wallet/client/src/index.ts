@@ -1,11 +1,42 @@
-export { generateMnemonic } from "@mobilecoin-ts/account";
 export {
+  AccountKey,
+  addressesEqual,
+  encodePrintable,
+  generateMnemonic,
+  type Printable,
+  readPrintable,
+} from "@mobilecoin-ts/account";
+export {
+  type Amount,
+  connectNetwork,
   createIdempotencyKey,
+  type ErrorOutcome,
   formatAmount,
+  formatNetwork,
+  formatViewKeys,
+  indexedDbStore,
+  type LocalNetworkOptions,
   localNetwork,
   mainnet,
+  memoryStore,
+  type Network,
+  type NetworkConnection,
+  type OpenWallet,
+  type OpenWalletOptions,
   openWallet,
+  type PaymentOutcome,
   parseAmount,
+  parseNetwork,
+  parseViewKeys,
   readOutcome,
   SdkError,
+  type SdkErrorCode,
+  type Snapshot,
+  type Store,
+  type Token,
+  testnet,
+  type UpdatedNetworkOptions,
+  updatedNetwork,
 } from "@mobilecoin-ts/sdk";
+export { LOCAL_NETWORK } from "@mobilecoin-ts/sdk/internal/values";
+export * from "./shared.ts";

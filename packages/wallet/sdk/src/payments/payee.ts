@@ -1,4 +1,4 @@
-import { type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
+import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import {
   type BlockIndex,
   BurnRedemptionMemoBuilder,
@@ -24,7 +24,7 @@ export interface Payee {
    */
   readonly to: PublicAddress | string;
   /**
-   * The amount to pay, such as `parseAmount("12.5 MOB")`. Defaults to the amount of the payment request. A payment
+   * The amount to pay, such as `"12.5 MOB"`. Defaults to the amount of the payment request. A payment
    * request can be paid only in its own token. If a request is not in MOB, an amount that differs from the requested one
    * must specify its token.
    */
@@ -196,7 +196,7 @@ function resolveInputs(
 }
 
 function resolvePayee({ to, amount, tokenId, paymentRequestId }: Payee): ResolvedPayee {
-  const requested = typeof to === "string" ? readTarget(to) : { address: to };
+  const requested = typeof to === "string" ? readTarget(to) : { address: requireAddress(to) };
   const resolved = positiveAmount(amount ?? requested.value, tokenId, requested.tokenId);
   if (resolved.tokenId !== (requested.tokenId ?? resolved.tokenId)) {
     const message = `the payment request is for token ${requested.tokenId}, but the payment is in token ${resolved.tokenId}; pay in the requested token, or ask for a new request`;
@@ -223,9 +223,27 @@ interface Target {
   readonly paymentId?: bigint | undefined;
 }
 
+const INVALID_RECIPIENT = "the recipient is not a valid MobileCoin address; copy the full address";
+
+/** Returns `to`. @throws SdkError `InvalidPayment` if a JavaScript caller passed something other than an address. */
+function requireAddress(to: PublicAddress | undefined): PublicAddress {
+  if (ArrayBuffer.isView(to?.viewPublicKey)) return to;
+  throw new SdkError("InvalidPayment", INVALID_RECIPIENT);
+}
+
+/** Works like `readPrintable`, but throws a message for the person who entered the text. `cause` has the details. */
+function decodeRecipient(text: string): Printable {
+  try {
+    return readPrintable(text);
+  } catch (cause) {
+    if (!(cause instanceof AccountError)) throw cause;
+    throw Object.assign(new AccountError(cause.code, INVALID_RECIPIENT, { cause }), { data: cause.data });
+  }
+}
+
 /** Decodes a payee's code. @throws SdkError `InvalidPayment`; AccountError if it cannot be decoded. */
 export function readTarget(text: string): Target {
-  const content = readPrintable(text);
+  const content = decodeRecipient(text);
   if (content.kind === "publicAddress") return { address: content.address };
   if (content.kind === "paymentRequest") {
     const { address, value, tokenId, paymentId } = content.request;

@@ -1,3 +1,4 @@
+export { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 export type { Amount } from "@mobilecoin-ts/transaction";
 export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
