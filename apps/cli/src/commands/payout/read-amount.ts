@@ -14,11 +14,14 @@ const CURRENCIES: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency
 
 /** Currency signs, and the names and codes of common currencies in any letter case. */
 const CURRENCY_NAMES =
-  /^(?:\p{L}{0,3}\p{Sc}|euros?|dollars?|d[oó]lar(?:es)?|pounds|sterling|pfund|libras|livres|francs|franken|francos|pesos|reais|rupees|yen|yuan|naira|shillings|kron[eo][rn]|z[lł]otys?|ro?ubles|cents|bitcoins?|btc|usd[ct]?|eur|gbp|chf|jpy|cny|cad|aud|brl|mxn|inr)$/iu;
+  /^(?:\p{L}{0,3}\p{Sc}|euros?|(?:us[ -]?)?dollars?|d[oó]lar(?:es)?|pounds|sterling|pfund|libras|livres|francs|franken|francos|pesos|reais|rupees|yen|yuan|naira|shillings|kron[eo][rn]|z[lł]otys?|ro?ubles|cents|bitcoins?|btc|usd[ct]?|eur|gbp|chf|jpy|cny|cad|aud|brl|mxn|inr)$/iu;
 
 /** Returns the words and signs in a text that name a token or a currency. */
 export function findUnits(text: string): readonly string[] {
-  return [...new Set(text.normalize("NFC").match(/\p{L}+|\p{Sc}/gu))].filter(classifyWord);
+  const words = text.normalize("NFC").match(/\p{L}+|\p{Sc}/gu) ?? [];
+  // Exported headings can have no spaces, as in `amountEUR`.
+  const parts = words.flatMap((word) => (classifyWord(word) ? word : word.split(/(?<=\p{Ll})(?=\p{Lu})/u)));
+  return [...new Set(parts)].filter(classifyWord);
 }
 
 /** Returns whether a word names a token, another currency, or neither. */

@@ -154,3 +154,13 @@ test.each(["All amounts in euros", "Beträge in Euro", "en dólares", "US$", "in
 test("does not mistake a recipient's name for a currency", () => {
   expect(read(`First name,address,amount\nYuan,${ann},5`)).toHaveLength(1);
 });
+
+test.each([
+  ["pay", ",(all amounts in euros)", ","],
+  ["pay", ",Währung", ",US Dollar"],
+  ["amountEUR", "", ""],
+])("does not pay MOB under the headings %s%s", (amountColumn, heading, cell) => {
+  expect(() => read(`address,${amountColumn}${heading}\n${ann},2${cell}`, { amountColumn })).toThrow(
+    "would be paid in MOB",
+  );
+});

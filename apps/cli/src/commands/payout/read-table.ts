@@ -2,7 +2,7 @@
 import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
 import { CsvError, parse } from "csv-parse/sync";
 import { CliError } from "../../core/cli-error.ts";
-import { findUnits } from "./read-amount.ts";
+import { classifyWord, findUnits } from "./read-amount.ts";
 import {
   type ColumnOptions,
   explainMissingHeader,
@@ -19,7 +19,7 @@ const LINE_ENDS = ["\r\n", "\n", "\r"];
 
 export interface Table extends Header {
   readonly separator: string;
-  /** The tokens and currencies that the text above the header names. */
+  /** The tokens and currencies that the text above the header names, and the currencies in remarks beside it. */
   readonly titleUnits: readonly string[];
   /** The rows below the header that are not empty, with the numbers that a spreadsheet shows for them. */
   readonly rows: readonly { readonly number: number; readonly cells: readonly string[] }[];
@@ -39,11 +39,18 @@ export function readTable(bytes: Uint8Array, options: ColumnOptions): Table {
       if (!isHeader(headings, options)) continue;
       const title = text.slice(0, offset - line.length);
       const headerRow = countRows(title, separator) + 1;
+      const header = readHeader(headings, headerRow, options);
+      const rows = readRows(text.slice(offset), separator, headerRow);
+      // A heading above an empty column is a remark, such as "all amounts in euros".
+      const remarks = headings.filter((_, index) => rows.every(({ cells }) => !cells[index]));
       return {
-        ...readHeader(headings, headerRow, options),
+        ...header,
         separator,
-        titleUnits: findUnits(title),
-        rows: readRows(text.slice(offset), separator, headerRow),
+        titleUnits: [
+          ...findUnits(title),
+          ...remarks.flatMap(findUnits).filter((unit) => classifyWord(unit) === "currency"),
+        ],
+        rows,
       };
     }
   }
