@@ -38,6 +38,8 @@ test.skipIf(chromiumPath === undefined)(
       .toBe(shop.invoice.link);
 
     const open = checkout.getByRole("link", { name: "Pay with web wallet" });
+    await checkout.setViewportSize({ width: 360, height: 640 });
+    expect(await open.evaluate((link) => link.getBoundingClientRect().bottom + scrollY)).toBeLessThan(640);
     await payer.setOffline(true);
     await checkout.getByText("do not pay again").waitFor();
     expect(await open.isVisible()).toBe(false);

@@ -47,9 +47,9 @@ export const messages = defineMessages("pay", {
   amountChangedAdvice: (requested: string, amount: string) =>
     `The request is for ${requested}, but you’re sending ${amount}.`,
   requestNote: (note: string) => `Their note: “${note}”`,
-  alreadyPaid: "You already paid this request",
+  alreadyPaid: "You already sent a payment for this request",
   alreadyPaidAdvice: (amount: string, day: string) =>
-    `You sent ${amount} on ${day}. Continue only if you want to pay it again.`,
+    `You sent ${amount} on ${day}. Continue only if you want to send another payment, such as a remaining amount.`,
   ownAddress: "This is your own address",
   ownAddressAdvice: "The funds will come back to this account, and you’ll pay the network fee.",
   note: "Note",

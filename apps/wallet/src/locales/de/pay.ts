@@ -60,9 +60,9 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `Die Anfrage lautet auf ${requested}, aber du sendest ${amount}.`,
     requestNote: (note) => `Notiz zur Anfrage: „${note}“`,
-    alreadyPaid: "Du hast diese Anfrage bereits bezahlt",
+    alreadyPaid: "Du hast für diese Anfrage bereits eine Zahlung gesendet",
     alreadyPaidAdvice: (amount, day) =>
-      `Du hast am ${day} bereits ${amount} gesendet. Fahre nur fort, wenn du noch einmal zahlen möchtest.`,
+      `Du hast am ${day} ${amount} gesendet. Fahre nur fort, wenn du eine weitere Zahlung senden möchtest, etwa einen Restbetrag.`,
     ownAddress: "Das ist deine eigene Adresse",
     ownAddressAdvice: "Der Betrag geht wieder auf diesem Konto ein, und du zahlst die Netzwerkgebühr.",
     note: "Notiz",

@@ -61,9 +61,9 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `La solicitud es de ${requested}, pero vas a enviar ${amount}.`,
     requestNote: (note) => `Su nota: “${note}”`,
-    alreadyPaid: "Ya pagaste esta solicitud",
+    alreadyPaid: "Ya enviaste un pago para esta solicitud",
     alreadyPaidAdvice: (amount, day) =>
-      `Enviaste ${amount} el ${day}. Continúa solo si quieres pagarla otra vez.`,
+      `Enviaste ${amount} el ${day}. Continúa solo si quieres enviar otro pago, como un importe pendiente.`,
     ownAddress: "Esta es tu propia dirección",
     ownAddressAdvice: "Los fondos volverán a esta cuenta y pagarás la comisión de red.",
     note: "Nota",

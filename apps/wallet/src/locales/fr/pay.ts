@@ -61,9 +61,9 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `La demande est de ${requested}, mais vous envoyez ${amount}.`,
     requestNote: (note) => `Note du destinataire : « ${note} »`,
-    alreadyPaid: "Vous avez déjà payé cette demande",
+    alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
     alreadyPaidAdvice: (amount, day) =>
-      `Vous avez envoyé ${amount} le ${day}. Ne continuez que si vous souhaitez la payer de nouveau.`,
+      `Vous avez envoyé ${amount} le ${day}. Ne continuez que si vous souhaitez envoyer un autre paiement, par exemple un montant restant.`,
     ownAddress: "Il s’agit de votre propre adresse",
     ownAddressAdvice: "Les fonds reviendront sur ce compte et vous paierez les frais de réseau.",
     note: "Note",

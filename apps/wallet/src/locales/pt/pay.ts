@@ -56,9 +56,9 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `A cobrança é de ${requested}, mas você vai enviar ${amount}.`,
     requestNote: (note) => `Descrição de quem cobrou: “${note}”`,
-    alreadyPaid: "Você já pagou esta cobrança",
+    alreadyPaid: "Você já enviou um pagamento para esta cobrança",
     alreadyPaidAdvice: (amount, day) =>
-      `Você enviou ${amount} em ${day}. Só continue se quiser pagar de novo.`,
+      `Você enviou ${amount} em ${day}. Só continue se quiser enviar outro pagamento, como um valor restante.`,
     ownAddress: "Este é o seu próprio endereço",
     ownAddressAdvice: "O dinheiro vai voltar para esta conta, e você vai pagar a taxa de rede.",
     note: "Anotação",

@@ -46,6 +46,8 @@ summary { cursor: pointer; padding: 11px 0; }
 code { grid-column: 1 / -1; font-size: 13px; user-select: all; }
 dl { display: grid; gap: 4px 16px; grid-template-columns: auto 1fr; }
 dd { text-align: right; }
+/* A phone cannot scan its own screen, so the wallet links come before the code. */
+@media (max-width: 839px) { .request > a { order: -1; } }
 @media (min-width: 840px) {
   main { padding-top: 48px; }
   main:has(.request) { max-width: 800px; padding-right: 424px; position: relative; }
