@@ -167,6 +167,21 @@ test("a statement takes its dates from the watcher if the ledger has no timestam
   await expect.poll(read).toMatchObject({ movements: [{ amount: "2", balance: "3", time: "172800" }] });
 });
 
+test("a statement cannot start before an imported account's first block", async () => {
+  await using shop = await TestShop.open();
+  for (const day of [1n, 2n]) {
+    shop.ledger.readTime = () => day * 86_400n;
+    await shop.pay({ subaddress_index: "0" }, [day]);
+  }
+  await shop.importFrom(2n);
+  const read = async (range: string) =>
+    (await shop.call(`/statement?account_id=${shop.accountId}&${range}`)).body;
+  for (const range of ["from=1", "from=1970-01-02", "to=1970-01-01"])
+    expect((await read(range)).error?.message).toContain("scanned from block 2");
+  for (const range of ["", "from=2", "from=1970-01-03"])
+    expect(await read(range)).toMatchObject({ first_block_index: "2", movements: [{ amount: "2" }] });
+});
+
 test("caller-named addresses can be repeated in any order, and are recovered with an upper bound", async () => {
   await using shop = await TestShop.open();
   const { rpc } = await setUp(shop, 1);

@@ -17,7 +17,7 @@ export async function printStatement(
   { from, to, ...options }: StatementOptions,
 ): Promise<void> {
   const scope = await resolveScope(context, options);
-  await withWallet(scope, { account, ...options }, async ({ wallet, account: { key }, signal }) => {
+  await withWallet(scope, { account, ...options }, async ({ wallet, access, account: { key }, signal }) => {
     const names = new Map(
       scope.accounts
         .subaddressesOf(account)
@@ -27,6 +27,7 @@ export async function printStatement(
     const statement = await openStatement(wallet, {
       from,
       to,
+      network: access,
       contacts: contactsOf(scope.accounts),
       keys: key,
       signal,

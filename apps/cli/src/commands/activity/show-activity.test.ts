@@ -42,7 +42,7 @@ test("names each kind of entry, and its JSON rows are those of the SDK's activit
   await wallet.pay({ to: account.subaddress(CHANGE_SUBADDRESS), amount: 1n });
 
   await payee.sync();
-  const { pages } = await openStatement(payee, { readComments: async () => [] });
+  const { pages } = await openStatement(payee, { network: ledger, readComments: async () => [] });
   expect((await Array.fromAsync(pages)).flat().at(-1)).toMatchObject({
     entry: { kind: "giftReceived", fee: { value: 400_000_000n } },
     amount: 2n * MOB - 400_000_000n,

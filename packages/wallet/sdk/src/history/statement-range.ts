@@ -1,34 +1,61 @@
+import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
+import { readBlock } from "../scan/plan-scan.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 
 /** The inclusive bounds of a statement. Each is a block index or a UTC date, such as `2026-01-31`. */
 export interface StatementRange {
-  /** Defaults to the first block. */
+  /** Defaults to the first block that the account has scanned. */
   readonly from?: string | undefined;
   /** Defaults to the last synced block. */
   readonly to?: string | undefined;
 }
 
 /** Returns a block's timestamp in Unix seconds, if it is known. */
-export type FindTime = (blockIndex: bigint) => bigint | undefined;
+type FindTime = (blockIndex: bigint) => bigint | undefined;
+
+export interface RangeOptions extends StatementRange {
+  /** The source of the time at which the account's scan starts. */
+  readonly network: FogAccess | LedgerAccess;
+  /** Whether the account was created at its first block, so that earlier blocks contain none of its payments. */
+  readonly isNewAccount?: boolean;
+  /** Supplies the timestamps that the wallet did not receive with its blocks. */
+  readonly findTime?: FindTime;
+}
 
 const DAY_SECONDS = 86_400n;
 
 /**
  * Returns the first block of a range, and the first block after it. Consecutive ranges share their boundary.
  *
- * @throws RangeError if the range is invalid, names a block that is not synced, or needs a timestamp that is unknown.
+ * @throws RangeError if the range is invalid, includes a block that was not scanned, or needs a timestamp that is unknown.
  */
 export async function resolveRange(
   outputs: OwnedOutputs,
-  { from = "0", to }: StatementRange,
-  findTime: FindTime | undefined,
+  options: RangeOptions,
 ): Promise<{ start: bigint; end: bigint }> {
+  const { coverage } = outputs;
+  const scanStart = coverage.kind === "fromBlock" && !options.isNewAccount ? coverage.firstBlock : 0n;
+  const { from = String(scanStart), to, network, findTime } = options;
   const blockCount: bigint = outputs.blockCount;
   const resolve = async ({ isDate, value }: Bound, offset: bigint) => {
-    if (isDate) return findBlockAt(outputs, value + offset * DAY_SECONDS, blockCount, findTime);
-    if (value + offset <= blockCount) return value + offset;
+    const time = value + offset * DAY_SECONDS;
+    const index = isDate ? await findBlockAt(outputs, time, blockCount, findTime) : value + offset;
+    if (index > blockCount) {
+      throw new RangeError(
+        `block ${value} is not synced, because the account has scanned ${blockCount} blocks: specify an earlier block, or retry later`,
+      );
+    }
+    if (index >= scanStart) return index;
+    if (isDate) {
+      const lastSkipped = scanStart - 1n;
+      const signedAt =
+        lastSkipped === 0n
+          ? 0n
+          : (findTime?.(lastSkipped) ?? (await readBlock(network, lastSkipped)).signedAt);
+      if (signedAt !== undefined && signedAt < time) return scanStart;
+    }
     throw new RangeError(
-      `block ${value} is not synced, because the account has scanned ${blockCount} blocks: specify an earlier block, or retry later`,
+      `the account was scanned from block ${scanStart}, so a statement for this period could lack earlier payments: start the statement at that block, or import the account from an earlier one`,
     );
   };
   const first = parseBound(from);

@@ -5,7 +5,7 @@
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
-import { type FindTime, resolveRange, type StatementRange } from "./statement-range.ts";
+import { type RangeOptions, resolveRange } from "./statement-range.ts";
 
 const PAGE_SIZE = 500;
 
@@ -43,11 +43,9 @@ interface StatementWallet {
   history(options: HistoryOptions): Promise<HistoryPage>;
 }
 
-interface StatementOptions extends StatementRange, Pick<HistoryOptions, "contacts" | "keys" | "signal"> {
+interface StatementOptions extends RangeOptions, Pick<HistoryOptions, "contacts" | "keys" | "signal"> {
   /** Returns the comment of each entry. */
   readonly readComments: (entries: readonly HistoryEntry[]) => Promise<readonly (string | undefined)[]>;
-  /** Supplies the timestamps that the wallet did not receive with its blocks. */
-  readonly findTime?: FindTime;
   /** Runs between reads, so that a server can handle other requests. */
   readonly throttle?: () => Promise<void>;
 }
@@ -59,7 +57,12 @@ interface StatementOptions extends StatementRange, Pick<HistoryOptions, "contact
  */
 export async function openStatement(wallet: StatementWallet, options: StatementOptions): Promise<Statement> {
   const outputs = wallet.owned();
-  const { start, end } = await resolveRange(outputs, options, options.findTime);
+  if (outputs.coverage.hasMissingRecords) {
+    throw new RangeError(
+      "Fog is missing a payment to this account, so a statement would be incomplete: run a recovery scan, or use a ledger with --ledger-db",
+    );
+  }
+  const { start, end } = await resolveRange(outputs, options);
   const unverified = outputs.unverified.find(
     ({ blockIndex, amount }) => blockIndex < end && amount.value > 0n,
   );

@@ -89,7 +89,8 @@ function parseStartTime(month: string): bigint {
   return time;
 }
 
-async function readBlock(network: FogAccess | LedgerAccess, index: BlockIndex) {
+/** Returns one block from a ledger or from Fog. */
+export async function readBlock(network: FogAccess | LedgerAccess, index: BlockIndex) {
   if ("blocks" in network) {
     for await (const block of network.blocks(index, index + 1n)) return block;
     throw missingBlock("NodeUnavailable", index);

@@ -3,6 +3,7 @@ import { SEARCH_CODES, viewAnswerCodec } from "@mobilecoin-ts/fog";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { receiptCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
+import { openStatement } from "../history/statement.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -70,6 +71,9 @@ test.each([
 
   await using wallet = await open(store);
   expect(wallet.snapshot.coverage).toEqual({ kind: "fogOnly", hasMissingRecords: true });
+  await expect(openStatement(wallet, { network, readComments: async () => [] })).rejects.toThrow(
+    "Fog is missing",
+  );
   expect(await wallet.verifyReceipt(receipt)).toEqual({ state: "pending" });
   expect(blocks).not.toHaveBeenCalled();
   expect((await wallet.recover({ firstBlock: 2n })).coverage.hasMissingRecords).toBe(true);

@@ -16,6 +16,7 @@ import { StoreConnection } from "../compat/store-connection.ts";
 import type { Connection } from "../database/program.ts";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
 import type { PoolSizes } from "./accounts/output-pool.ts";
+import { DepositTimes } from "./deposits/deposit-times.ts";
 import type { WalletEngine } from "./engine.ts";
 import { HardwareWallet } from "./hardware-wallet.ts";
 import { ChainGuard } from "./ledger/chain-guard.ts";
@@ -126,6 +127,7 @@ export async function openEngineOn(
       network instanceof StoreAccess ? network.store : undefined,
       options.watcher,
     ),
+    depositTimes: new DepositTimes(options.watcher, clock),
     hardwareWallet: new HardwareWallet(options.connectLedgerDevice, options.shutdown),
     shutdown: options.shutdown,
     clock,

@@ -30,6 +30,7 @@ import { TrackedSubaddresses } from "./accounts/tracked-subaddresses.ts";
 import { accountIdOf } from "./accounts/txo-id.ts";
 import { BlockFollower, type FollowerOptions } from "./block-follower.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
+import type { DepositTimes } from "./deposits/deposit-times.ts";
 import type {
   AccountOptions,
   AuditEntries,
@@ -82,6 +83,7 @@ export interface OpenedEngineOptions
   readonly store: Store;
   readonly connection: Connection;
   readonly tables: Tables;
+  readonly depositTimes: DepositTimes;
   readonly records: EngineRecords;
   readonly ledger: LedgerReads;
   readonly openWallet: (
@@ -127,7 +129,12 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       if (!this.#closing.signal.aborted) this.#emit({ type: "unreachable", error });
     };
     const writer = new TableWriter<Update>(connection, onFailure);
-    const feed = new DepositFeed({ connection, tables, writer }, lastCursor, () => this.syncStatus.isSynced);
+    const feed = new DepositFeed(
+      { connection, tables, writer },
+      lastCursor,
+      () => this.syncStatus.isSynced,
+      options.depositTimes,
+    );
     const findAccount = (id: string) => accounts.get(id)?.opened;
     const horizon = new RestoreHorizon(options, {
       knownBlockCount: () => this.heights.network,
@@ -376,7 +383,13 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   }
 
   async statement(accountId: string, range: StatementRange): Promise<Statement> {
-    return openAccountStatement(this.#context, this.account(accountId), this.syncStatus, range);
+    return openAccountStatement(
+      this.#context,
+      this.#options.network,
+      this.account(accountId),
+      this.syncStatus,
+      range,
+    );
   }
 
   get ledger(): LedgerReads {

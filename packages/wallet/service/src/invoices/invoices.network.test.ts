@@ -2,6 +2,7 @@ import { AccountKey, decodePrintable } from "@mobilecoin-ts/account";
 import { httpApp, readText, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
 import { expect, test, vi } from "vitest";
 import { z } from "zod";
+import { InvoiceIndex } from "../engine/invoices/invoice-index.ts";
 import { deriveInvoice, invoiceRecordCodec } from "../engine/invoices/invoice-record.ts";
 import { synced } from "../testing/test-engine.ts";
 import { EXPIRY, SHOP, TestShop } from "../testing/test-shop.ts";
@@ -215,4 +216,36 @@ test("a restart and its first events read no old invoice, and later payments are
   await shop.engine.invoices.updateWatches(shop.now);
   await shop.pay(invoices[0]!, [1n]);
   expect(await shop.get(invoices[0]!.id)).toMatchObject({ state: "overpaid", is_watched: true });
+});
+
+test("the watcher decides whether a payment is late if the ledger has no timestamps", async () => {
+  await using shop = await TestShop.open();
+  shop.ledger.readTime = () => undefined;
+  let queries = 0;
+  shop.watcher = {
+    signatures: () => [],
+    blockTimestamp: () => ({
+      result: queries++ === 0 ? "WatcherBehind" : "TimestampFound",
+      timestamp: BigInt(EXPIRY),
+    }),
+  };
+  await shop.restart();
+  const invoice = await shop.create("a");
+  await shop.pay(invoice, [100n]);
+  expect(await shop.get(invoice.id)).toMatchObject({
+    state: "paid_late",
+    deposits: [{ received_at: `${EXPIRY}` }],
+  });
+});
+
+test("a list reads the deposits of all its invoices together", async () => {
+  await using shop = await TestShop.open();
+  await shop.pay(await shop.create("a"), [1n, 2n]);
+  await shop.pay(await shop.create("b", { expires_at: `${EXPIRY - 1}` }), [4n]);
+  using reads = vi.spyOn(InvoiceIndex.prototype, "readDeposits");
+  expect((await shop.call("/invoices")).body.invoices).toMatchObject([
+    { received: { value: "3" } },
+    { received: { value: "4" } },
+  ]);
+  expect(reads).toHaveBeenCalledOnce();
 });

@@ -13,6 +13,7 @@ import { hashDeposit } from "../views/output-index.ts";
 import type { PlacedTxo } from "../views/own-txo.ts";
 import type { BlockClassifier, Verdict } from "./block-classifier.ts";
 import { type DepositRecord, depositRecordOf } from "./deposit-record.ts";
+import type { DepositTimes } from "./deposit-times.ts";
 import { FeedOrder } from "./feed-order.ts";
 
 interface Arrival {
@@ -36,7 +37,8 @@ const BATCH_SIZE = 128;
 export class DepositFeed {
   readonly #context: IndexContext;
   readonly #order: FeedOrder;
-  /** The outputs that are held back because at least one synced account has not scanned their block yet. */
+  readonly #times: DepositTimes;
+  /** The outputs that are held back because a synced account or the watcher has not scanned their block yet. */
   #waiting: readonly Arrival[] = [];
   /** Outputs from blocks that the feed has already passed, for example after an import. The next one is at the end. */
   #late: Arrival[] = [];
@@ -45,7 +47,13 @@ export class DepositFeed {
   #isClosed = false;
 
   /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
-  constructor(context: IndexContext, lastCursor: DepositCursor | undefined, isSynced: () => boolean) {
+  constructor(
+    context: IndexContext,
+    lastCursor: DepositCursor | undefined,
+    isSynced: () => boolean,
+    times: DepositTimes,
+  ) {
+    this.#times = times;
     this.#context = context;
     this.#lastCursor = lastCursor;
     this.#order = new FeedOrder(context.tables, isSynced);
@@ -109,7 +117,7 @@ export class DepositFeed {
       const next = this.#late.slice(-BATCH_SIZE);
       const added = [...(await this.#publish(next.toReversed().filter(isCurrent)))];
       this.#late.length -= next.length;
-      const due = this.#waiting.filter(isDue);
+      const due = this.#times.takeReady(this.#waiting.filter(isDue));
       const done = new Set<Arrival>();
       try {
         for (let start = 0; start < due.length; start += BATCH_SIZE) {
@@ -165,7 +173,10 @@ export class DepositFeed {
       const verdict = published.has(hash(arrival)) ? "deposit" : classifier.classify(txo);
       verdicts.set(arrival, verdict);
       if (verdict === "deposit") {
-        const record = depositRecordOf(opened.owner.id, txo, classifier.isOwnTransfer(txo));
+        const record = {
+          ...depositRecordOf(opened.owner.id, txo, classifier.isOwnTransfer(txo)),
+          receivedAt: this.#times.find(txo),
+        };
         records.push(record);
         const index = txo.subaddressIndex;
         if (isInvoiceIndex(index)) {

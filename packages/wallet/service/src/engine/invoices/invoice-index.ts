@@ -3,14 +3,7 @@
  * transaction that changes either. No query therefore needs to read the invoices that it does not return.
  */
 import type { Logger } from "@mobilecoin-ts/service";
-import {
-  type Connection,
-  collect,
-  type Listing,
-  type Read,
-  read,
-  type Write,
-} from "../../database/program.ts";
+import { type Connection, type Listing, type Read, read, type Write } from "../../database/program.ts";
 import { BATCH_SIZE, type FoundEntry, mapEntries, type Where } from "../../database/table.ts";
 import { Progress } from "../progress.ts";
 import type { Tables } from "../store/tables.ts";
@@ -98,23 +91,31 @@ export class InvoiceIndex {
     return formatTime(expiresAt) + suffix;
   }
 
-  /** Returns an invoice's deposits in feed order. */
-  readDeposits({ account, value }: Pick<InvoiceRow, "account" | "value">): Read<Invoice["deposits"]> {
-    return collect(
-      this.#tables.deposits.list(
-        { invoice: hashInvoice(this.#tables, account, value.subaddressIndex) },
-        mapEntries((entry) => {
-          const { publicKey, value, tokenId, blockIndex, receivedAt } = entry.value.record;
-          return { publicKey, amount: { value, tokenId }, blockIndex, receivedAt };
-        }),
-      ),
+  /** Returns the deposits of each invoice in feed order, with one query for the whole batch. */
+  *readDeposits(
+    rows: readonly Pick<InvoiceRow, "account" | "value">[],
+  ): Read<readonly Invoice["deposits"][]> {
+    const hashes = rows.map(({ account, value }) =>
+      hashInvoice(this.#tables, account, value.subaddressIndex),
+    );
+    const entries = yield* this.#tables.deposits.find({ invoice: hashes });
+    const byInvoice = Map.groupBy(
+      entries.sort((a, b) => a.seq - b.seq),
+      ({ row }) => row.invoice,
+    );
+    return hashes.map((hash) =>
+      (byInvoice.get(hash) ?? []).map((entry) => {
+        const { publicKey, value, tokenId, blockIndex, receivedAt } = entry.value.record;
+        return { publicKey, amount: { value, tokenId }, blockIndex, receivedAt };
+      }),
     );
   }
 
   *put(rows: readonly InvoiceRow[]): Write<void> {
+    const deposits = yield* this.readDeposits(rows);
     const entries = [];
-    for (const { key, account, seq, value } of rows) {
-      const { funding } = measureFunding(value, yield* this.readDeposits({ account, value }));
+    for (const [i, { key, account, seq, value }] of rows.entries()) {
+      const { funding } = measureFunding(value, deposits[i] ?? []);
       const ending = value.cancelledAt === undefined ? "expired" : "cancelled";
       const hashes = {
         id: this.#tables.hash("invoice id", value.id),

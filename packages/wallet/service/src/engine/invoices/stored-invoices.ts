@@ -97,13 +97,9 @@ export class StoredInvoices implements InvoiceBook {
 
   async list(filter: InvoiceFilter, limit: number) {
     const { connection } = this.#context;
-    const found = [];
-    for (const row of await read(connection, this.#index.take(filter, limit)))
-      found.push({
-        cursor: this.#index.formatCursor(row.value),
-        invoice: await read(connection, this.#join(row)),
-      });
-    return found;
+    const rows = await read(connection, this.#index.take(filter, limit));
+    const invoices = await read(connection, this.#joinAll(rows));
+    return invoices.map((invoice) => ({ cursor: this.#index.formatCursor(invoice), invoice }));
   }
 
   cancel(id: string, now: number): Promise<Invoice | undefined> {
@@ -143,10 +139,10 @@ export class StoredInvoices implements InvoiceBook {
     const { connection, findChainProblem } = this.#context;
     if (findChainProblem() !== undefined) return [];
     const where = this.#index.selectFunding(funding);
-    const found = [];
-    for (const { position, row } of await this.#queue.run(() => this.#order.take(after, now, limit, where)))
-      found.push({ position, invoice: await read(connection, this.#join(row)) });
-    return found;
+    const due = await this.#queue.run(() => this.#order.take(after, now, limit, where));
+    const rows = due.map(({ row }) => row);
+    const invoices = await read(connection, this.#joinAll(rows));
+    return due.map(({ position }, i) => ({ position, invoice: invoices[i]! }));
   }
 
   findExpiryEnd(now: number): ExpiryPosition {
@@ -184,7 +180,8 @@ export class StoredInvoices implements InvoiceBook {
     if (value.cancelledAt !== undefined) return;
     const index = this.#index;
     const isCancelled = await this.#context.connection.transact(function* () {
-      const { funding } = measureFunding(value, yield* index.readDeposits(row));
+      const [deposits = []] = yield* index.readDeposits([row]);
+      const { funding } = measureFunding(value, deposits);
       if (requiresUnpaid && funding !== "short") return false;
       yield* index.update(owner, [value.subaddressIndex], { cancelledAt });
       return true;
@@ -260,15 +257,22 @@ export class StoredInvoices implements InvoiceBook {
   }
 
   *#join(row: Pick<InvoiceRow, "account" | "value">): Read<Invoice> {
-    const { value } = row;
-    const account = this.#findAccount(row);
-    // This is checked first, so that a search that finishes during the read does not vouch for it.
-    const coverage = this.#findCoverage(account, value);
-    const isUnwatched = account?.invoices.isWatched(value.subaddressIndex) === false;
+    return (yield* this.#joinAll([row]))[0]!;
+  }
+
+  *#joinAll(rows: readonly Pick<InvoiceRow, "account" | "value">[]): Read<readonly Invoice[]> {
+    const invoices = rows.map((row) => {
+      const { value } = row;
+      const account = this.#findAccount(row);
+      // This is checked first, so that a search that finishes during the read does not vouch for it.
+      const coverage = this.#findCoverage(account, value);
+      const isUnwatched = account?.invoices.isWatched(value.subaddressIndex) === false;
+      return { ...value, accountId: account?.id ?? value.accountId, coverage, isUnwatched };
+    });
     // Without its deposits, a paid invoice would appear unpaid, and its checkout page would request a second payment.
     const problem = this.#context.findChainProblem();
     if (problem !== undefined) throw problem;
-    const deposits = yield* this.#index.readDeposits(row);
-    return { ...value, accountId: account?.id ?? value.accountId, coverage, isUnwatched, deposits };
+    const deposits = yield* this.#index.readDeposits(rows);
+    return invoices.map((invoice, i) => ({ ...invoice, deposits: deposits[i] ?? [] }));
   }
 }

@@ -1,4 +1,4 @@
-import type { HistoryEntry } from "@mobilecoin-ts/sdk";
+import type { FogAccess, HistoryEntry, LedgerAccess } from "@mobilecoin-ts/sdk";
 import { openStatement, type Statement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
 import { createTurns, type Read, read } from "../../database/program.ts";
 import type { ManagedAccount, ManagedAccountContext } from "../accounts/managed-account.ts";
@@ -8,6 +8,7 @@ import { WalletServiceError } from "../error.ts";
 /** Implements `WalletEngine.statement`. */
 export async function openAccountStatement(
   { connection, queries, ledger }: ManagedAccountContext,
+  network: FogAccess | LedgerAccess,
   account: ManagedAccount,
   { isReady }: SyncStatus,
   range: StatementRange,
@@ -41,6 +42,8 @@ export async function openAccountStatement(
   }
   return openStatement(opened.wallet, {
     ...range,
+    network,
+    isNewAccount: !account.record.isImported,
     readComments: (entries) => read(connection, readComments(entries)),
     findTime: (index) => ledger.findWatchedTime?.(index),
     throttle: createTurns(),
