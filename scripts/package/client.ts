@@ -2,29 +2,24 @@
  * Builds the self-contained client package from the combined package's files. Its code is bundled, because Node.js
  * loads a few large modules much faster than hundreds of small ones. Entry points share chunks, so each class exists once.
  */
+import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, relative } from "node:path";
 import { rolldown } from "rolldown";
 import { licencesOf } from "../apps/licences.ts";
 import { packedManifest } from "./manifests.ts";
 import { VERSION_CHECK_FILE } from "./node-version.ts";
-import {
-  BUILT_FOLDER,
-  builtPath,
-  listImports,
-  namesNodeTypes,
-  type PackageFiles,
-  pathTo,
-} from "./published.ts";
+import { BUILT_FOLDER, builtPath, type PackageFiles, pathTo, relinkImports } from "./published.ts";
 import { entriesOf, type Manifest, readManifest, type WorkspacePackage } from "./workspace.ts";
 
 /** The client package's name, without its scope. */
 export const CLIENT = "client";
 
-/** Modules that get a separate file, so that an app's bundler can omit the wallet if the app does not open one. */
-const SEPARATE_MODULES = ["sdk/wallet/open-wallet.js"];
+/** The entry point that replaces the root in Node.js. */
+const NODE_ENTRY = "./internal/node";
 
 const TYPES_DIRECTORY = "types";
+const LIBRARY_PREFIX = "libraries/";
 
 interface CombinedPackage {
   readonly files: PackageFiles;
@@ -41,32 +36,32 @@ export async function buildClientPackage(
   const rootManifest = readManifest(root);
   const entries = [...entriesOf(root, client).values()].map(builtPath);
   const scripts = await bundleScripts(root, rootManifest, entries, combined);
-  const types = collectDeclarations(entries, combined.files);
-  const files = new Map([...scripts.files, ...types.files]);
-  const imported = [...scripts.imports, ...types.imports];
-  const selectImported = <Value>(packages: Readonly<Record<string, Value>> = {}) =>
-    Object.fromEntries(
-      Object.entries(packages).filter(([name]) => imported.some((specifier) => isInPackage(specifier, name))),
-    );
+  const files = new Map([
+    ...scripts.files,
+    ...collectDeclarations(root, rootManifest, entries, combined.files),
+  ]);
+  const peers = [...scripts.peers].sort();
+  const packed = packedManifest(client, rootManifest, { namesNodeTypes: false });
+  const { [NODE_ENTRY]: node, ...exports } = packed.exports ?? {};
   const manifest = {
-    ...client.manifest,
-    dependencies: selectImported(rootManifest.dependencies),
-    peerDependencies: selectImported(rootManifest.peerDependencies),
-    peerDependenciesMeta: selectImported(rootManifest.peerDependenciesMeta),
-  };
-  return {
-    files,
-    manifest: {
-      ...packedManifest({ ...client, manifest }, rootManifest, { namesNodeTypes: namesNodeTypes(files) }),
-      "react-native": rootManifest["react-native"],
+    ...packed,
+    exports: {
+      ...exports,
+      ".": { types: "./lib/index.d.ts", workerd: exports["."], node, default: exports["."] },
+      "./package.json": "./package.json",
     },
+    "react-native": rootManifest["react-native"],
+    dependencies: undefined,
+    peerDependencies: Object.fromEntries(peers.map((name) => [name, rootManifest.peerDependencies?.[name]])),
+    peerDependenciesMeta: Object.fromEntries(peers.map((name) => [name, { optional: true }])),
   };
+  return { files, manifest };
 }
 
-interface Output {
+interface Scripts {
   readonly files: PackageFiles;
-  /** The specifiers that the files import from other packages. */
-  readonly imports: ReadonlySet<string>;
+  /** The peer dependencies that the files import. */
+  readonly peers: ReadonlySet<string>;
 }
 
 async function bundleScripts(
@@ -74,28 +69,28 @@ async function bundleScripts(
   manifest: Manifest,
   entries: readonly string[],
   combined: CombinedPackage,
-): Promise<Output> {
+): Promise<Scripts> {
   const built = join(combined.directory, BUILT_FOLDER);
   // Metro replaces whole files, so these modules keep their paths, and are imported only through them.
   const replaceable = Object.entries(manifest["react-native"] ?? {})
     .flat()
     .map((path) => posix.relative(BUILT_FOLDER, path));
-  const peers = Object.keys(manifest.peerDependencies ?? {});
-  const imports = new Set<string>();
+  const knownPeers = Object.keys(manifest.peerDependencies ?? {});
+  const peers = new Set<string>();
   await using bundle = await rolldown({
     cwd: built,
     input: Object.fromEntries([
       ...entries.map((path) => [path, join(built, CLIENT, path)]),
-      ...[...replaceable, ...SEPARATE_MODULES].map((path) => [path, join(built, path)]),
+      ...replaceable.map((path) => [path, join(built, path)]),
     ]),
     platform: "neutral",
     preserveEntrySignatures: "strict",
     treeshake: { moduleSideEffects: false },
     external(specifier, importer, isResolved) {
       if (isResolved) return Boolean(importer) && replaceable.some((path) => join(built, path) === specifier);
-      const isPeer = peers.some((name) => isInPackage(specifier, name));
-      if (isPeer) imports.add(specifier);
-      return isPeer || isBuiltin(specifier);
+      const peer = knownPeers.find((name) => isInPackage(specifier, name));
+      if (peer !== undefined) peers.add(peer);
+      return peer !== undefined || isBuiltin(specifier);
     },
   });
   const { output } = await bundle.generate({
@@ -114,11 +109,19 @@ async function bundleScripts(
   const files = new Map(chunks.map(({ fileName, code }) => [fileName, code]))
     .set(VERSION_CHECK_FILE, readModule(combined.files, `${CLIENT}/${VERSION_CHECK_FILE}`))
     .set("licenses.txt", licencesOf(root, sources));
-  return { files, imports };
+  return { files, peers };
 }
 
-/** Returns the declarations that the entry points refer to, directly or indirectly. */
-function collectDeclarations(entries: readonly string[], combined: PackageFiles): Output {
+/**
+ * Returns the declarations that the entry points refer to, directly or indirectly. This includes the declarations of
+ * bundled libraries, because installing those libraries only for their types would double the package's size.
+ */
+function collectDeclarations(
+  root: string,
+  manifest: Manifest,
+  entries: readonly string[],
+  combined: PackageFiles,
+): PackageFiles {
   const toDeclaration = (path: string) => path.replace(/\.js$/, ".d.ts");
   const files = new Map(
     entries.map((path) => [
@@ -126,17 +129,27 @@ function collectDeclarations(entries: readonly string[], combined: PackageFiles)
       `export * from "${pathTo(`${TYPES_DIRECTORY}/${CLIENT}/${path}`, path)}";\n`,
     ]),
   );
-  const imports = new Set<string>();
+  const libraries = Object.keys(manifest.dependencies ?? {});
+  const locate = (specifier: string, importer: string): string | undefined => {
+    if (specifier.startsWith(".")) return posix.join(posix.dirname(importer), specifier);
+    if (!libraries.some((name) => isInPackage(specifier, name))) return undefined;
+    return import.meta.resolve(specifier).replace(/^.*\/node_modules\//, LIBRARY_PREFIX);
+  };
   const reached = new Set(entries.map((path) => `${CLIENT}/${path}`));
-  for (const path of reached) {
-    const text = readModule(combined, toDeclaration(path));
-    files.set(`${TYPES_DIRECTORY}/${toDeclaration(path)}`, text);
-    for (const specifier of listImports(text)) {
-      if (specifier.startsWith(".")) reached.add(posix.join(posix.dirname(path), specifier));
-      else imports.add(specifier);
-    }
+  for (const module of reached) {
+    const path = toDeclaration(module);
+    const text = path.startsWith(LIBRARY_PREFIX)
+      ? readFileSync(join(root, "node_modules", path.slice(LIBRARY_PREFIX.length)), "utf8")
+      : readModule(combined, path);
+    const linked = relinkImports(text.replace(/ from '([^']+)';$/gm, ' from "$1";'), (specifier) => {
+      const target = locate(specifier, path);
+      if (target === undefined) return specifier;
+      reached.add(target);
+      return pathTo(target, path);
+    });
+    files.set(`${TYPES_DIRECTORY}/${path}`, linked);
   }
-  return { files, imports };
+  return files;
 }
 
 function readModule(files: PackageFiles, path: string): string {

@@ -102,7 +102,7 @@ export function packedManifest(
   own: WorkspacePackage,
   root: Manifest,
   { namesNodeTypes }: { readonly namesNodeTypes: boolean },
-): object {
+): { readonly exports: Entries | undefined; readonly [field: string]: unknown } {
   const { name, version, description, license, type, sideEffects, exports, bin, dependencies } = own.manifest;
   const built = (entries: Entries | undefined): Entries | undefined =>
     entries &&

@@ -110,18 +110,23 @@ export function namesNodeTypes(files: PackageFiles): boolean {
 }
 
 /** Returns the specifiers that a built module or declaration file imports. */
-export function listImports(text: string): string[] {
+function listImports(text: string): string[] {
   return [...text.matchAll(LINK)].map(([, , specifier = ""]) => specifier);
 }
 
 type Relink = (specifier: string) => string;
 
-function published(path: string, text: string, relink: Relink): string {
-  const linked = text.replace(
+/** Returns a module with each import specifier replaced by the result of `relink`. Relative `.ts` paths become `.js` first. */
+export function relinkImports(text: string, relink: Relink): string {
+  return text.replace(
     LINK,
     (_, start: string, specifier: string) =>
       `${start}"${relink(specifier.replace(/^(\..*)\.ts$/, "$1.js"))}"`,
   );
+}
+
+function published(path: string, text: string, relink: Relink): string {
+  const linked = relinkImports(text, relink);
   return path.endsWith(".d.ts") ? publishedDeclaration(linked) : publishedScript(path, linked);
 }
 
