@@ -120,13 +120,16 @@ export async function startNetwork(directory: string, node: string): Promise<Ins
 /**
  * Runs the README's first program against a network, and returns its output.
  *
- * @param scope The prefix of the package names.
+ * @param packageName The installed package from which the program imports.
  */
 export async function payOver(
   { url }: InstalledNetwork,
-  { folder, node, scope = "mobilecoin-ts/" }: { folder: string; node: string; scope?: string },
+  { folder, node, packageName = "mobilecoin-ts" }: { folder: string; node: string; packageName?: string },
 ): Promise<string> {
-  writeFileSync(join(folder, "pay.mjs"), programFor(url).replaceAll('"mobilecoin-ts/', `"${scope}`));
+  writeFileSync(
+    join(folder, "pay.mjs"),
+    programFor(url).replaceAll('"@mobilecoin-ts/client"', JSON.stringify(packageName)),
+  );
   return (await run(join(node, "node"), ["pay.mjs"], { cwd: folder })).stdout;
 }
 

@@ -28,7 +28,10 @@ function readQuickStart(): QuickStart {
  * Returns the README's program with `url`, which the devnet printed, because the devnet may not be on the default port.
  */
 export function programFor(url: string | undefined): string {
-  return readQuickStart().program.replace("localNetwork()", `localNetwork({ url: ${JSON.stringify(url)} })`);
+  const options = JSON.stringify({ url });
+  return readQuickStart()
+    .program.replace("localNetwork()", `localNetwork(${options})`)
+    .replace(/requestTestFunds\(([\w.]+)\)/, `requestTestFunds($1, ${options})`);
 }
 
 /**
