@@ -34,6 +34,7 @@ export {
   type Token,
   testnet,
   type UpdatedNetworkOptions,
+  updatedNetwork,
 } from "@mobilecoin-ts/sdk";
 export { LOCAL_NETWORK } from "@mobilecoin-ts/sdk/internal/values";
 export * from "./shared.ts";

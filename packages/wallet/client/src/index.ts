@@ -1,2 +1,2 @@
-export { openWallet, updatedNetwork } from "@mobilecoin-ts/sdk";
+export { openWallet } from "@mobilecoin-ts/sdk";
 export * from "./basics.ts";

@@ -8,6 +8,3 @@ export * from "./basics.ts";
 
 export const openWallet: typeof root.openWallet = async (...args) =>
   (await import("./index.ts")).openWallet(...args);
-
-export const updatedNetwork: typeof root.updatedNetwork = async (...args) =>
-  (await import("./index.ts")).updatedNetwork(...args);
