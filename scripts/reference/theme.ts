@@ -2,6 +2,7 @@
 import {
   type Comment,
   type DeclarationReflection,
+  type ReferenceReflection,
   type Reflection,
   ReflectionKind,
   type SignatureReflection,
@@ -38,6 +39,14 @@ class ReferenceContext extends MarkdownThemeContext {
       ...standard,
       inheritance: () => "",
       hierarchy: () => "",
+      members: (models, options) =>
+        paragraphs(
+          this.#listReexports(models.filter((model) => model.isReference())),
+          standard.members(
+            models.filter((model) => !model.isReference()),
+            options,
+          ),
+        ),
       signature: (model) =>
         paragraphs(
           codeBlock(declarationOf(model)),
@@ -55,6 +64,19 @@ class ReferenceContext extends MarkdownThemeContext {
           : paragraphs(codeBlock(source), this.#textOf(model.comment));
       },
     } as typeof standard;
+  }
+
+  /** Returns a table that links to the names that another page documents, with the first sentence of each comment. */
+  #listReexports(references: readonly ReferenceReflection[]): string {
+    const rows = references.map((reference) => {
+      const target = reference.getTargetReflectionDeep();
+      const comment =
+        target.comment ?? (target.isDeclaration() ? target.signatures?.[0]?.comment : undefined);
+      const summary = this.helpers.getCommentParts(comment?.summary ?? []).replace(/\s+/g, " ");
+      const sentence = summary.replace(/\. .*/, ".").replaceAll("|", "\\|");
+      return `| [\`${reference.name}\`](${this.urlTo(target)}) | ${sentence} |`;
+    });
+    return rows.length === 0 ? "" : `| Name | Description |\n|---|---|\n${rows.join("\n")}`;
   }
 
   #textOf(comment: Comment | undefined): string {

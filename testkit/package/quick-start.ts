@@ -28,10 +28,15 @@ function readQuickStart(): QuickStart {
  * Returns the README's program with `url`, which the devnet printed, because the devnet may not be on the default port.
  */
 export function programFor(url: string | undefined): string {
-  const options = JSON.stringify({ url });
-  return readQuickStart()
-    .program.replace("localNetwork()", `localNetwork(${options})`)
-    .replace(/requestTestFunds\(([\w.]+)\)/, `requestTestFunds($1, ${options})`);
+  return pointAtDevnet(readQuickStart().program, url);
+}
+
+/** Returns an example that passes `url` to each call that would use the devnet's default URL. */
+export function pointAtDevnet(example: string, url: string | undefined): string {
+  const option = `url: ${JSON.stringify(url)}`;
+  return example
+    .replaceAll("localNetwork()", `localNetwork({ ${option} })`)
+    .replace(/requestTestFunds\(([\w.]+)(?:, \{(.*?)\})?\)/g, `requestTestFunds($1, { ${option},$2 })`);
 }
 
 /**
