@@ -22,8 +22,8 @@ const TASKS: readonly (readonly [title: string, names: RegExp])[] = [
   ["Recover funds", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],
   ["Sign without the spend key", /Signer|Unsigned|ViewKeys|Unverified/],
   ["Read and write key files", /KeyFile|PubFile/],
-  ["Create and restore keys", /Mnemonic|AccountKey|PrivateKeys|RootIdentity/i],
-  ["Share addresses", /Address|Printable/i],
+  ["Create and restore keys", /Mnemonic|AccountKey(?!sOf)|PrivateKeys|RootIdentity/i],
+  ["Share addresses", /(?<!FogOf)Address|Printable/i],
   ["Low-level building blocks", /./],
 ];
 
@@ -33,7 +33,7 @@ const SHORT_PAGE = 24;
 /** The exports and members that precede all others, in order. */
 const EVERYDAY = `
   openWallet OpenWalletOptions OpenWallet PageWallet generateMnemonic Snapshot Payee PayOptions Payment
-  parseAmount formatAmount SdkError HistoryEntry localNetwork mainnet testnet fileStore AccountKey ledgerSigner
+  parseAmount formatAmount SdkError HistoryEntry localNetwork mainnet testnet fileStore indexedDbStore memoryStore AccountKey ledgerSigner
   useWallet useBalance useHistory usePayment createServiceClient ServiceClient verifyWebhook
   address snapshot sync events pay history paymentRequest addressAt quote prepare submit confirmed amounts balance close`
   .trim()
@@ -59,7 +59,6 @@ export function groupByTask(module: DeclarationReflection): void {
     for (const { children } of groups) children.sort((a, b) => rank(a) - rank(b));
   }
   const isShort = exports.length <= SHORT_PAGE;
-  // TypeDoc numbers duplicate anchors in this order, so it has to be the order of the page.
   exports.sort(
     (a, b) =>
       (isShort ? 0 : findTask(a) - findTask(b)) || rank(a) - rank(b) || Number(isType(a)) - Number(isType(b)),

@@ -39,6 +39,10 @@ class ReferenceContext extends MarkdownThemeContext {
       ...standard,
       inheritance: () => "",
       hierarchy: () => "",
+      memberContainer: (model, options) => {
+        const anchor = formatExportAnchor(model);
+        return paragraphs(anchor ? `<a id="${anchor}"></a>` : "", standard.memberContainer(model, options));
+      },
       members: (models, options) =>
         paragraphs(
           this.#listReexports(models.filter((model) => model.isReference())),
@@ -64,6 +68,12 @@ class ReferenceContext extends MarkdownThemeContext {
           : paragraphs(codeBlock(source), this.#textOf(model.comment));
       },
     } as typeof standard;
+  }
+
+  override urlTo(reflection: Reflection): string {
+    const target = reflection.isReference() ? reflection.getTargetReflectionDeep() : reflection;
+    const anchor = formatExportAnchor(target);
+    return anchor ? super.urlTo(target).replace(/#.*/, `#${anchor}`) : super.urlTo(target);
   }
 
   /** Returns a table that links to the names that another page documents, with the first sentence of each comment. */
@@ -98,6 +108,14 @@ class ReferenceContext extends MarkdownThemeContext {
       )
       .join("\n");
   }
+}
+
+/**
+ * Returns an export's anchor, or undefined for a member. TypeDoc's own anchors point to the wrong heading if names
+ * differ only in case, as `OpenWallet` and `openWallet` do.
+ */
+function formatExportAnchor({ parent, kind, name }: Reflection): string | undefined {
+  return parent?.kindOf(ReflectionKind.Module) ? `${ReflectionKind[kind]}-${name}`.toLowerCase() : undefined;
 }
 
 function declarationOf({ kind, name, parameters = [], type }: SignatureReflection): string {
