@@ -23,18 +23,18 @@ interface Page {
   readonly examples: readonly string[];
 }
 
-/** The guides whose examples build on their first one. */
 const guides = [
-  guide("sdk", ["packages/wallet/sdk/README.md"], { wallets: ["alice", "bob"], values: ["network"] }),
+  guide("sdk", ["packages/wallet/sdk/README.md"], ["alice", "bob"]),
   ...["receive", "send", "gifts", "swaps"].map((name) =>
-    guide(name, [`docs/sdk/${name}.md`], { wallets: ["shop", "customer"] }),
+    guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"]),
   ),
-  guide("history", ["docs/sdk/history.md"], { values: ["wallet"] }),
-  guide("react-native", ["docs/sdk/react-native.md", "docs/reference/react-native.md"], {
-    wallets: ["wallet"],
-    values: ["phrase", "address"],
-    setup: `import "${NATIVE_LIBRARIES}";\n`,
-  }),
+  guide("history", ["docs/sdk/history.md"], []),
+  guide(
+    "react-native",
+    ["docs/sdk/react-native.md", "docs/reference/react-native.md"],
+    ["wallet"],
+    `import "${NATIVE_LIBRARIES}";`,
+  ),
 ];
 /** The pages whose examples are independent programs. */
 const independent: readonly Page[] = [
@@ -57,20 +57,10 @@ function examplesOf(page: string): string[] {
   return [...text.matchAll(/```ts\n([\s\S]*?)```/g)].map((match) => match[1]!);
 }
 
-/** Returns a guide whose first example defines `wallets` and `values` for the others. The wallets are closed at the end. */
-function guide(
-  name: string,
-  files: readonly string[],
-  { wallets = [], values = [], setup = "" }: { wallets?: string[]; values?: string[]; setup?: string },
-): Page {
-  const names = [...wallets, ...values].join(", ");
-  const cleanup = wallets.map((wallet) => `await ${wallet}.close();\n`).join("");
-  const examples = [...files.flatMap(examplesOf), cleanup].map((example, index) =>
-    index === 0
-      ? `${setup}${example}export { ${names} };\n`
-      : `import { ${names} } from "./${name}-0.ts";\n${example}`,
-  );
-  return { name, examples };
+/** Joins a guide's examples into one program, as a reader would, and closes the wallets that they leave open. */
+function guide(name: string, files: readonly string[], openWallets: readonly string[], setup = ""): Page {
+  const cleanup = openWallets.map((wallet) => `await ${wallet}.close();`);
+  return { name, examples: [[setup, ...files.flatMap(examplesOf), ...cleanup].join("\n")] };
 }
 
 /**
