@@ -1,4 +1,5 @@
 /** A program for an app that has installed both packages. It takes a devnet's URL, and throws if they do not work together. */
+/// <reference types="node" />
 import assert from "node:assert/strict";
 import * as client from "@mobilecoin-ts/client";
 import { fileStore } from "@mobilecoin-ts/client/files";

@@ -71,7 +71,9 @@ export async function followQuickStart(
     const devnet = others.pop() ?? "";
     await type(build, root);
     for (const line of others) await type(line, directory);
-    await using network = startShell(devnet, { cwd: directory, env });
+    // Leave the clone's own devnet data untouched.
+    const devnetEnv = { ...env, MOBILECOIN_DATA_DIR: join(parent, "devnet-data") };
+    await using network = startShell(devnet, { cwd: directory, env: devnetEnv });
     const [, url] = await step(devnet, () => network.says(NETWORK_READY));
     writeFileSync(join(directory, "pay.mjs"), programFor(url));
     const paid = await type("node pay.mjs", directory);

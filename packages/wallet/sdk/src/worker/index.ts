@@ -12,3 +12,4 @@ export { openWallet } from "./open-wallet.ts";
 export type { PageSnapshot } from "./page-snapshot.ts";
 export type { FromWorker, PageWallet, PageWalletOptions } from "./page-wallet.ts";
 export type { ReadCode } from "./read-code.ts";
+export type * from "./result-types.ts";
