@@ -1,5 +1,5 @@
 import { type AccountKey, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
-import { type AmountInput, localNetwork, type Network, parseAmount } from "@mobilecoin-ts/sdk";
+import { type AmountLike, localNetwork, type Network, parseAmount } from "@mobilecoin-ts/sdk";
 import { commandDevnet, devnetStatus } from "../command-devnet.ts";
 import { DevnetError } from "../error.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "../fog/fog-accounts.ts";
@@ -70,7 +70,7 @@ export class TestNetwork implements AsyncDisposable {
    */
   async fund(
     to: PublicAddress | string,
-    amount: AmountInput = DEFAULT_AMOUNT,
+    amount: AmountLike = DEFAULT_AMOUNT,
     tokenId?: bigint,
   ): Promise<bigint> {
     if (typeof amount === "string") return this.fund(to, parseAmount(amount), tokenId);

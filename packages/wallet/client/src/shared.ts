@@ -3,7 +3,7 @@ export type { PaymentRequest, PublicAddress } from "@mobilecoin-ts/account";
 export type {
   AccountOutput,
   ActivityEntry,
-  AmountInput,
+  AmountLike,
   CancelOptions,
   ClaimOptions,
   ConnectOptions,
@@ -11,7 +11,7 @@ export type {
   Credentials,
   EnclaveCheck,
   EventOptions,
-  FeeLimit,
+  FeeOptions,
   Freshness,
   GiftOptions,
   GiftStatus,

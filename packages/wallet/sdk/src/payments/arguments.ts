@@ -12,7 +12,7 @@ import { SdkError } from "../error.ts";
  * `parseAmount`. A bare bigint is also accepted: it counts smallest units of the token that the call otherwise uses, so
  * the SDK cannot detect that it was meant for another token.
  */
-export type AmountInput = string | bigint | Amount;
+export type AmountLike = string | bigint | Amount;
 
 const U64_LIMIT = 1n << 64n;
 
@@ -23,7 +23,7 @@ const U64_LIMIT = 1n << 64n;
  * @throws SdkError `InvalidPayment`.
  */
 export function amountWithToken(
-  input: AmountInput | undefined,
+  input: AmountLike | undefined,
   tokenId?: bigint,
   defaultTokenId = 0n,
 ): Amount {
@@ -49,7 +49,7 @@ export function positiveAmount(...input: Parameters<typeof amountWithToken>): Am
  *
  * @throws SdkError `InvalidPayment`.
  */
-export function readValue(input: AmountInput | undefined, tokenId: bigint, name: string): bigint | undefined {
+export function readValue(input: AmountLike | undefined, tokenId: bigint, name: string): bigint | undefined {
   const amount = toAmount(input);
   if (!amount) return optionalU64(input, name);
   if (u64(amount.tokenId, `${name}.tokenId`) === tokenId) return u64(amount.value, name);
@@ -60,7 +60,7 @@ export function readValue(input: AmountInput | undefined, tokenId: bigint, name:
 }
 
 /** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
-function toAmount(input: AmountInput | undefined): Amount | undefined {
+function toAmount(input: AmountLike | undefined): Amount | undefined {
   if (typeof input !== "string") return typeof input === "object" ? input : undefined;
   try {
     return parseAmount(input);

@@ -10,10 +10,10 @@ import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { withChangeIndex } from "../sync/change-index.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
+import { type AmountLike, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import type { PaymentOutput } from "./outputs.ts";
-import type { FeeLimit } from "./prepared-payment.ts";
+import type { FeeOptions } from "./prepared-payment.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /** A recipient and an amount. */
@@ -28,7 +28,7 @@ export interface Payee {
    * request can be paid only in its own token. If a request is not in MOB, an amount that differs from the requested one
    * must specify its token.
    */
-  readonly amount?: AmountInput;
+  readonly amount?: AmountLike;
   /** The token to pay in. Defaults to the token specified by `amount` or by the payment request, and otherwise to 0. */
   readonly tokenId?: bigint;
   /**
@@ -38,7 +38,7 @@ export interface Payee {
   readonly paymentRequestId?: bigint;
 }
 
-export interface PayOptions extends FeeLimit {
+export interface PayOptions extends FeeOptions {
   /**
    * A unique key for the payment. The payment is made at most once, no matter how often or on which device it is
    * retried. The key must not be empty. Defaults to `generated-` followed by 32 random hex digits. Do not use that
@@ -54,7 +54,7 @@ export interface PayOptions extends FeeLimit {
    */
   readonly series?: string;
   /** The fee, in the payment's token. Defaults to the network's minimum. */
-  readonly fee?: AmountInput;
+  readonly fee?: AmountLike;
   /**
    * The memos to attach. By default, memos identify the sender to the recipient. They also record the recipient, so
    * that the account's history survives a restore from the recovery phrase. `none` omits both kinds of memo.
@@ -67,7 +67,7 @@ export interface PayOptions extends FeeLimit {
   /** Spends exactly the outputs that have these 32-byte public keys. */
   readonly inputs?: readonly Uint8Array[];
   /** Excludes outputs that are worth more than this from coin selection. */
-  readonly maxInputValue?: AmountInput;
+  readonly maxInputValue?: AmountLike;
   /**
    * The index of the block at which the payment expires. Only earlier blocks can contain it. Defaults to 50 blocks
    * ahead.
