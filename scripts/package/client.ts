@@ -86,6 +86,8 @@ async function bundleScripts(
     platform: "neutral",
     preserveEntrySignatures: "strict",
     treeshake: { moduleSideEffects: false },
+    // Entry points keep their `"use client"` directive, and no other module needs one.
+    checks: { moduleLevelDirective: false, pluginTimings: false },
     external(specifier, importer, isResolved) {
       if (isResolved) return Boolean(importer) && replaceable.some((path) => join(built, path) === specifier);
       const peer = knownPeers.find((name) => isInPackage(specifier, name));
