@@ -8,7 +8,7 @@ const TASKS: readonly (readonly [title: string, names: RegExp])[] = [
   ["Receive payments", /PaymentRequest|RequestedPayment|Receipt|TestFunds|^(Subaddresses|IndexRange)$/],
   [
     "Send payments",
-    /^Pay(?!mentAccess|mentReads)|Payment$|IdempotencyKey|^(read|Error)Outcome|^(Quote|MaxSpendable|FeeLimit|FeeOptions|PaidOutput|Merge)|^(Cancel|Submit|Sweep|Wait|Memo)Options/,
+    /^Pay(?!mentAccess|mentReads)|Payment$|IdempotencyKey|^(read|Error)Outcome|^(Quote|MaxSpendable|FeeLimit|FeeOptions|PaidOutput|Merge)|^(Cancel|Fee|Submit|Sweep|Wait|Memo)Options/,
   ],
   ["Parse and format amounts", /Amount|^Token$/],
   ["Read the history", /History|Activity|Counterparty/i],
