@@ -8,7 +8,6 @@ import {
   type UnsignedTx,
   type UnsyncedTxo,
 } from "@mobilecoin-ts/transaction/offline";
-import { bindToCopy } from "../package-copy.ts";
 import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
 export interface SignerCallOptions {
@@ -56,7 +55,7 @@ const localSigners = new WeakSet<TransactionSigner>();
  */
 export function markLocal(signer: TransactionSigner): TransactionSigner {
   localSigners.add(signer);
-  return bindToCopy(signer);
+  return signer;
 }
 
 /** Returns whether a signer is local, meaning that the transactions it signs do not leave the wallet. */

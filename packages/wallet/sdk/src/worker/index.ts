@@ -1,4 +1,3 @@
-export { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 export type { Amount } from "@mobilecoin-ts/transaction";
 export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
@@ -12,4 +11,3 @@ export { openWallet } from "./open-wallet.ts";
 export type { PageSnapshot } from "./page-snapshot.ts";
 export type { FromWorker, PageWallet, PageWalletOptions } from "./page-wallet.ts";
 export type { ReadCode } from "./read-code.ts";
-export type * from "./result-types.ts";

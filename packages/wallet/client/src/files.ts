@@ -1,1 +1,0 @@
-export { fileStore } from "@mobilecoin-ts/sdk/internal/file-store";

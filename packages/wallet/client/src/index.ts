@@ -1,2 +1,0 @@
-export { openWallet } from "@mobilecoin-ts/sdk";
-export * from "./basics.ts";

@@ -1,2 +1,0 @@
-export * from "@mobilecoin-ts/sdk/react-native";
-export * from "./shared.ts";
