@@ -101,6 +101,7 @@ export class ScriptedEngine {
         }),
     };
     Object.defineProperty(engine, "lastDepositCursor", { get: () => this.#deposits.at(-1)?.cursor });
+    Object.defineProperty(engine, "ledger", { value: { isOverFog: false } });
     return engine as WalletEngine;
   }
 
