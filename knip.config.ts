@@ -51,6 +51,7 @@ const config: KnipConfig = {
         "bench/browser/{main,page}.ts",
         "bench/apps/main.ts",
         "bench/react-native/main.ts",
+        "testkit/package/both-packages.ts",
         "testkit/ledger/part-worker.ts",
         "testkit/react-native/native/main.ts",
         "scripts/package/node-22.ts",

@@ -28,10 +28,10 @@ export default defineConfig({
   },
   themeConfig: {
     nav: [
-      { text: "Get started", link: "/getting-started" },
-      { text: "SDK", link: "/packages/wallet/sdk/" },
-      { text: "Operators", link: "/docs/operators/" },
-      { text: "Protocol", link: "/docs/protocol/" },
+      { text: "Start", link: "/getting-started" },
+      { text: "Build an app", link: "/packages/wallet/sdk/" },
+      { text: "Operate", link: "/docs/operators/" },
+      { text: "Reference", link: "/docs/sdk/api/" },
     ],
     sidebar,
     outline: [2, 3],

@@ -5,61 +5,52 @@ export interface Section {
 }
 
 /**
- * The sidebar, ordered by audience. A page that is not named here appears under the first pattern that matches it, and the
+ * The sidebar, ordered by task. A page that is not named here appears under the first pattern that matches it, and the
  * last pattern matches every page. A page's default label is its heading.
  */
 export const SECTIONS: readonly Section[] = [
   {
-    title: "Introduction",
-    entries: [["README.md", "Getting started"], "docs/overview.md", "docs/glossary.md"],
+    title: "Start",
+    entries: [["README.md", "Getting started"], "docs/overview.md", "docs/glossary.md", "examples/**"],
+  },
+  {
+    title: "Build an app",
+    entries: [
+      "packages/wallet/sdk/README.md",
+      "docs/sdk/react.md",
+      "docs/sdk/browser.md",
+      "docs/sdk/react-native.md",
+      "docs/sdk/receive.md",
+      "docs/sdk/send.md",
+      "docs/sdk/history.md",
+      "docs/sdk/*.md",
+      ["packages/devnet/README.md", "Devnet and test kit"],
+      "docs/devnet-controls.md",
+    ],
+  },
+  {
+    title: "Accept payments",
+    entries: [
+      "docs/wallet-service/accept-payments.md",
+      "docs/wallet-service/client.md",
+      "docs/wallet-service/invoices.md",
+      "docs/wallet-service/deposits.md",
+      "docs/wallet-service/withdrawals.md",
+      "docs/wallet-service/*.md",
+    ],
   },
   {
     title: "Use a wallet",
     entries: [
       "docs/web-wallet.md",
+      "docs/web-wallet-*.md",
       ["apps/cli/README.md", "Command line"],
       "docs/payouts.md",
-      "docs/fog-privacy.md",
+      "docs/proxy.md",
     ],
   },
   {
-    title: "Build an app",
-    entries: [
-      ["packages/wallet/sdk/README.md", "SDK guide"],
-      "docs/sdk/recipes.md",
-      "docs/sdk/large-wallets.md",
-      "docs/sdk/round-trips.md",
-      "docs/sdk/*.md",
-      ["packages/devnet/README.md", "Devnet and test kit"],
-      "docs/devnet-controls.md",
-      "examples/**",
-      {
-        title: "API reference",
-        entries: [
-          ["docs/sdk/api/README.md", "Entry points"],
-          ["docs/sdk/api/sdk.md", "Wallets and payments"],
-          ["docs/sdk/api/account.md", "Accounts and addresses"],
-          ["docs/sdk/api/sdk-files.md", "File stores and local ledgers"],
-          ["docs/sdk/api/sdk-proxy.md", "Proxies"],
-          ["docs/sdk/api/sdk-worker.md", "Browser workers"],
-          ["docs/sdk/api/sdk-react-native.md", "React Native"],
-          ["docs/sdk/api/sdk-ledger-device.md", "Ledger hardware wallets"],
-          "docs/sdk/api/*.md",
-        ],
-      },
-    ],
-  },
-  {
-    title: "Run an exchange or a shop",
-    entries: [
-      ["docs/operators/wallet-service.md", "Wallet service"],
-      "docs/wallet-service/deposits.md",
-      "docs/wallet-service/withdrawals.md",
-      "docs/wallet-service/**/*.md",
-    ],
-  },
-  {
-    title: "Run validators or Fog",
+    title: "Operate",
     entries: [
       ["docs/operators/README.md", "Operator manual"],
       "docs/operators/first-hour.md",
@@ -76,6 +67,14 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/gateway.md",
           ["docs/operators/explorer.md", "Explorer"],
           ["docs/web-apps.md", "Hosting the web apps"],
+        ],
+      },
+      {
+        title: "Wallet service",
+        entries: [
+          "docs/operators/wallet-service.md",
+          "docs/wallet-service/backup.md",
+          "docs/wallet-service/standby.md",
         ],
       },
       {
@@ -117,11 +116,55 @@ export const SECTIONS: readonly Section[] = [
         ],
       },
       "docs/operators/**",
+      "docs/upgrading.md",
     ],
   },
   {
-    title: "Study the internals",
+    title: "Reference",
     entries: [
+      {
+        title: "API reference",
+        entries: [
+          ["docs/sdk/api/README.md", "Entry points"],
+          ["docs/sdk/api/client.md", "Client package"],
+          "docs/sdk/api/client-*.md",
+          ["docs/sdk/api/sdk.md", "Wallets and payments"],
+          ["docs/sdk/api/account.md", "Accounts and addresses"],
+          ["docs/sdk/api/sdk-files.md", "File stores and local ledgers"],
+          ["docs/sdk/api/sdk-proxy.md", "Proxies"],
+          ["docs/sdk/api/sdk-worker.md", "Browser workers"],
+          ["docs/sdk/api/sdk-react-native.md", "React Native"],
+          ["docs/sdk/api/sdk-ledger-device.md", "Ledger hardware wallets"],
+          "docs/sdk/api/*.md",
+        ],
+      },
+      {
+        title: "SDK",
+        entries: [
+          "docs/reference/entry-points.md",
+          "docs/reference/payments.md",
+          "docs/reference/wallets.md",
+          "docs/reference/history.md",
+          "docs/reference/networks.md",
+          "docs/reference/react-native.md",
+          "docs/reference/ledger-device.md",
+          "docs/reference/low-level-wallet.md",
+          "docs/reference/mobile-sdks.md",
+          "docs/sdk/round-trips.md",
+        ],
+      },
+      {
+        title: "Wallet service",
+        entries: [
+          "docs/reference/wallet-service.md",
+          "docs/reference/deposits.md",
+          "docs/reference/invoices.md",
+          "docs/reference/restores.md",
+          "docs/wallet-service/compatibility.md",
+        ],
+      },
+      "docs/reference/*.md",
+      "docs/fog-privacy.md",
       "docs/architecture.md",
       ["docs/rules.md", "Validation rules"],
       "docs/byzantine-peers.md",
@@ -170,18 +213,19 @@ export const SECTIONS: readonly Section[] = [
           },
         ],
       },
+      { title: "Releases", entries: ["CHANGELOG.md", "docs/releases.md"] },
+      {
+        title: "Contribute",
+        entries: [
+          "CONTRIBUTING.md",
+          "SECURITY.md",
+          "conformance/**",
+          "docs/*-testing.md",
+          "docs/rehearsal.md",
+          "simulations/**",
+        ],
+      },
+      "**",
     ],
-  },
-  {
-    title: "Releases",
-    entries: ["CHANGELOG.md", "docs/upgrading.md", "docs/releases.md"],
-  },
-  {
-    title: "Contribute",
-    entries: ["CONTRIBUTING.md", "SECURITY.md", "conformance/**", "docs/*-testing.md", "simulations/**"],
-  },
-  {
-    title: "More",
-    entries: ["**"],
   },
 ];

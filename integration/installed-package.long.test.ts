@@ -4,17 +4,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { encodePrintable } from "@mobilecoin-ts/account";
+import { gzipSync } from "node:zlib";
 import { consensusEnclaveBundle } from "@mobilecoin-ts/consensus/enclave";
-import { devnetFogAccount } from "@mobilecoin-ts/devnet";
-import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import { connectNetwork, localNetwork } from "@mobilecoin-ts/sdk";
 import { build as buildWithEsbuild } from "esbuild";
-import { build as buildWithVite, preview } from "vite";
+import { build as buildWithVite } from "vite";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findChromium } from "../scripts/find-program.ts";
 import { oldestBrowsers, readManifest } from "../scripts/package/workspace.ts";
 import { Pages } from "../testkit/browser/pages.ts";
 import { startShell } from "../testkit/cli/mobilecoin.ts";
+import { installClient } from "../testkit/package/client-checks.ts";
 import {
   buildPackages,
   type InstalledNetwork,
@@ -24,21 +24,24 @@ import {
   onNode,
   payOver,
   startNetwork,
+  type Tarballs,
 } from "../testkit/package/installed-package.ts";
 import { makePayment } from "./browser/payment.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const run = promisify(execFile);
 
+const CLIENT = "@mobilecoin-ts/client";
+
 let directory: string;
+let tarballs: Tarballs;
 let node: NodeVersions;
 let network: InstalledNetwork;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "installed-"));
-  const [versions, { whole }] = await Promise.all([nodeVersions(), buildPackages()]);
-  node = versions;
-  await installIn(directory, [whole], node.oldest);
+  [node, tarballs] = await Promise.all([nodeVersions(), buildPackages()]);
+  await installIn(directory, [tarballs.whole, tarballs.client], node.oldest);
   network = await startNetwork(directory, node.oldest);
 });
 
@@ -48,6 +51,15 @@ afterAll(async () => {
 });
 
 const builtDirectory = () => join(directory, "node_modules/mobilecoin-ts/lib");
+
+/** Returns a strict compiler's errors for a file in a project. */
+async function typeCheck(project: string, file: string): Promise<string> {
+  const compilerOptions = { strict: true, noEmit: true, module: "nodenext", skipLibCheck: false };
+  writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, files: [file] }));
+  const compiler = join(root, "node_modules/typescript/bin/tsc");
+  const { stdout } = await run(process.execPath, [compiler, "-p", project]).catch((failure) => failure);
+  return stdout;
+}
 
 describe("the installed package", () => {
   test("runs a network and pays on the oldest and newest Node.js versions", async () => {
@@ -82,41 +94,74 @@ describe("the installed package", () => {
     const entries = globSync("**/*.d.ts", { cwd: join(builtDirectory(), "entries") });
     const imports = entries.map((path) => `import "mobilecoin-ts/${path.replace(/\.d\.ts$/, "")}";\n`);
     writeFileSync(join(directory, "entries.ts"), imports.join(""));
-    const compilerOptions = { strict: true, noEmit: true, module: "nodenext", skipLibCheck: false };
-    writeFileSync(
-      join(directory, "tsconfig.json"),
-      JSON.stringify({ compilerOptions, files: ["entries.ts"] }),
-    );
-    const compiler = join(root, "node_modules/typescript/bin/tsc");
-    const { stdout } = await run(process.execPath, [compiler, "-p", directory]).catch((failure) => failure);
-    expect(stdout).toBe("");
+    expect(await typeCheck(directory, "entries.ts")).toBe("");
   });
 });
 
-describe("the examples", () => {
-  test("the till requests a payment and pays wages exactly once", async () => {
-    cpSync(join(root, "examples/till/till.ts"), join(directory, "till.ts"));
-    const env = { ...onNode(node.pinned), TILL_NETWORK: network.url };
-    const till = (words: string) => startShell(`node till.ts ${words}`, { cwd: directory, env });
-    const local = await localNetwork({ url: network.url });
-    await using customer = await openWallet({ network: local, account: devnetFogAccount(1, local.fog!) });
+describe("the client package", () => {
+  /** A directory outside `directory`, so that the app cannot resolve the combined package's dependencies. */
+  let parent: string;
+  let app: string;
 
-    await using charge = till("charge 3.5 two coffees");
-    const [request] = await charge.says(/mob:\S+/);
-    await customer.pay({ to: request });
-    expect(await charge.ended).toMatchObject({ status: 0, out: expect.stringContaining("3.5 MOB paid") });
+  beforeAll(async () => {
+    parent = mkdtempSync(join(tmpdir(), "client-"));
+    app = await installClient("npm", tarballs.client, parent);
+  });
 
-    const address = encodePrintable({ kind: "publicAddress", address: customer.address });
-    writeFileSync(join(directory, "wages.csv"), `2026-12/ann,${address},1.5\n`);
-    for (let run = 0; run < 2; run++) {
-      await using wages = till("pay-wages wages.csv");
-      expect(await wages.ended).toMatchObject({
-        status: 0,
-        out: expect.stringContaining("1.5 MOB in block"),
-      });
-    }
-    await using takings = till("takings");
-    expect((await takings.ended).out).toContain("Balance: 1.9996 MOB\n");
+  afterAll(() => rmSync(parent, { recursive: true, force: true }));
+
+  test("installs within its limits, and pays on the oldest Node.js version", async () => {
+    expect(await payOver(network, { folder: app, node: node.oldest, packageName: CLIENT })).toBe(
+      "12.5 MOB\n",
+    );
+  });
+
+  test("has declarations that need no other package", async () => {
+    const entries = ["", "/files", "/react-native", "/service", "/worker"];
+    writeFileSync(join(app, "entries.ts"), entries.map((entry) => `import "${CLIENT}${entry}";\n`).join(""));
+    expect(await typeCheck(app, "entries.ts")).toBe("");
+  });
+
+  test("exchanges values, errors and stores with the combined package", async () => {
+    cpSync(join(root, "testkit/package/both-packages.ts"), join(directory, "both.ts"));
+    await run(process.execPath, ["both.ts", network.url], { cwd: directory });
+    expect(await typeCheck(directory, "both.ts")).toBe("");
+  });
+
+  // The amount of code stands in for CPU time, which depends on the machine.
+  test.each([
+    ["", 650_000],
+    ["/service", 50_000],
+    ["/react-native", 130_000],
+  ])("loads little code when Node.js imports client%s", async (entry, limit) => {
+    const script = `let length = 0;
+      require("node:module").registerHooks({ load(url, context, next) {
+        const loaded = next(url, context);
+        length += loaded.source?.length ?? 0;
+        return loaded;
+      } });
+      import("${CLIENT}${entry}").then(() => process.stdout.write(String(length)));`;
+    const length = Number((await run(process.execPath, ["-e", script], { cwd: app })).stdout);
+    expect(length).toBeGreaterThan(0);
+    expect(length).toBeLessThan(limit);
+  });
+
+  test.each([
+    ["parseAmount", "", 3_000],
+    ["openWallet", "", 300_000],
+    ["openWallet", "/worker", 255_000],
+  ])("bundles %s from client%s for a browser in under %i gzipped bytes", async (name, entry, limit) => {
+    const input = join(app, "page.js");
+    writeFileSync(input, `import { ${name} } from "${CLIENT}${entry}"; console.log(${name});`);
+    await buildWithVite({
+      root: app,
+      configFile: false,
+      logLevel: "silent",
+      build: { rolldownOptions: { input } },
+    });
+    const scripts = globSync(join(app, "dist/assets/*.js")).map((path) => readFileSync(path));
+    expect(scripts).not.toEqual([]);
+    expect(gzipSync(Buffer.concat(scripts), { level: 9 }).length).toBeLessThan(limit);
   });
 });
 
@@ -161,27 +206,5 @@ describe("the installed package in a browser", () => {
         ),
       ).toEqual(makePayment(new Uint8Array(32).fill(7)));
     }
-  });
-
-  test("the example's wallet receives and pays", async () => {
-    const source = join(directory, "browser-wallet");
-    cpSync(join(root, "examples/browser-wallet"), source, { recursive: true });
-    const define = { "import.meta.env.VITE_NETWORK": JSON.stringify(network.url) };
-    const options = { root: source, configFile: false, logLevel: "silent", define } as const;
-    await buildWithVite(options);
-    const server = await preview({ ...options, preview: { host: "127.0.0.1", port: 0 } });
-    await using pages = await Pages.open(chromiumPath, {});
-    const page = await pages.visit(server.resolvedUrls!.local[0]!);
-    await page.click("#new");
-    await page.waitForSelector("#new-words:not([hidden])");
-    await page.click("#open button");
-    await page.click("#faucet");
-    await page.getByText("100 MOB", { exact: true }).waitFor();
-
-    await page.fill("#to", (await page.textContent("#address"))!);
-    await page.fill("#amount", "2.5");
-    await page.click("#pay button");
-    await page.getByText("99.9996 MOB", { exact: true }).waitFor();
-    await server.close();
   });
 });

@@ -7,6 +7,7 @@ import { promisify } from "node:util";
 import { createDevnet } from "@mobilecoin-ts/devnet/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { packagesOf } from "../scripts/checks/layers.ts";
+import { pointAtDevnet } from "../testkit/package/quick-start.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 // The directory is inside the repository so that the examples' imports resolve to the workspace.
@@ -23,20 +24,29 @@ interface Page {
 }
 
 const guides = [
-  guide("recipes", ["network", "shop", "customer"], "await shop.close();\nawait customer.close();\n"),
-  guide("history", ["wallet"], ""),
+  guide("sdk", ["packages/wallet/sdk/README.md"], ["alice", "bob"]),
+  ...["receive", "send", "gifts", "swaps"].map((name) =>
+    guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"]),
+  ),
+  guide("history", ["docs/sdk/history.md"], []),
   guide(
     "react-native",
-    ["phrase", "wallet", "address"],
-    "await wallet.close();\n",
-    `import "${NATIVE_LIBRARIES}";\n`,
+    ["docs/sdk/react-native.md", "docs/reference/react-native.md"],
+    ["wallet"],
+    `import "${NATIVE_LIBRARIES}";`,
   ),
 ];
+/** The pages whose examples are independent programs. */
+const independent: readonly Page[] = [
+  ...["browser", "ledger", "local-ledger", "offline-signing", "recover", "testing"].map(
+    (name) => `sdk/${name}`,
+  ),
+  ...["low-level-wallet", "networks", "payments", "wallets"].map((name) => `reference/${name}`),
+].map((page) => ({ name: page.replace("/", "-"), examples: examplesOf(`docs/${page}.md`) }));
 const readmes: readonly Page[] = packagesOf(root)
-  .filter(({ layer }) => layer !== "apps")
+  .filter(({ layer, name }) => layer !== "apps" && name !== "sdk")
   .map(({ name, folder: own }) => ({ name, examples: examplesOf(join(own, "README.md")) }));
-const ledgerDevice: Page = { name: "ledger-device", examples: examplesOf("docs/sdk/ledger.md") };
-const pages = [...readmes, ...guides, ledgerDevice];
+const pages = [...readmes, ...guides, ...independent];
 
 const fileOf = (name: string, index: number) => join(directory, `${name}-${index}.ts`);
 const urlOf = (name: string, index: number) => pathToFileURL(fileOf(name, index)).href;
@@ -47,22 +57,17 @@ function examplesOf(page: string): string[] {
   return [...text.matchAll(/```ts\n([\s\S]*?)```/g)].map((match) => match[1]!);
 }
 
-/** Returns a page in docs/sdk whose examples all build on the first one, which defines the variables in `shared`. */
-function guide(name: string, shared: readonly string[], cleanup: string, setup = ""): Page {
-  const names = shared.join(", ");
-  const examples = [...examplesOf(`docs/sdk/${name}.md`), cleanup].map((example, index) =>
-    index === 0
-      ? `${setup}${example}export { ${names} };\n`
-      : `import { ${names} } from "./${name}-0.ts";\n${example}`,
-  );
-  return { name, examples };
+/** Joins a guide's examples into one program, as a reader would, and closes the wallets that they leave open. */
+function guide(name: string, files: readonly string[], openWallets: readonly string[], setup = ""): Page {
+  const cleanup = openWallets.map((wallet) => `await ${wallet}.close();`);
+  return { name, examples: [[setup, ...files.flatMap(examplesOf), ...cleanup].join("\n")] };
 }
 
 /**
  * The pages for app developers, where comments show an example's output. On other pages, comments are only
  * explanations.
  */
-const EXACT = ["recipes", "history", "ledger-device", "react-native", "sdk", "devnet"];
+const EXACT = ["client", "devnet", ...[...guides, ...independent].map(({ name }) => name)];
 
 function promisedOutput(example: string): string[] {
   return [...example.matchAll(/console\.log\(.*\/\/ (.+)$/gm)].map((match) => match[1]!);
@@ -106,8 +111,7 @@ describe("documentation examples", () => {
     copyFileSync(join(root, "package.json"), join(cwd, "package.json"));
     for (const { name, examples } of pages) {
       for (const [index, example] of examples.entries()) {
-        const onNetwork = example
-          .replaceAll("localNetwork()", `localNetwork({ url: "${url}" })`)
+        const onNetwork = pointAtDevnet(example, url)
           .replaceAll("http://localhost:3100", new URL(url).origin)
           .replaceAll("http://127.0.0.1:3101", new URL(url).origin)
           .replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');

@@ -1,13 +1,14 @@
 /**
- * `npm run package` writes tarballs to `dist/`: the combined `mobilecoin-ts` package and each scoped package. npm runs
- * this script with `--prepare` before packing the repository, including for installs from git. That mode only builds
- * `lib/`.
+ * `npm run package` writes tarballs to `dist/`: the combined `mobilecoin-ts` package, the self-contained client package
+ * and the other scoped packages. npm runs this script with `--prepare` before packing the repository, including for
+ * installs from git. That mode only builds `lib/`.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { buildClientPackage, CLIENT } from "./package/client.ts";
 import { compileWorkspace } from "./package/compile.ts";
 import {
   COMMANDS_FOLDER,
@@ -23,7 +24,7 @@ import {
   type PackageFiles,
   scopedPackageFiles,
 } from "./package/published.ts";
-import { readManifest, readWorkspace } from "./package/workspace.ts";
+import { readManifest, readWorkspace, type WorkspacePackage } from "./package/workspace.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const staging = join(root, ".state/package");
@@ -45,11 +46,21 @@ if (options.prepare) {
   cpSync(join(root, COMMANDS_FOLDER), join(directory, COMMANDS_FOLDER), { recursive: true });
   const directories = [directory];
   for (const own of packages) {
-    const files = scopedPackageFiles(built, own);
-    const packed = packedManifest(own, manifest, { namesNodeTypes: namesNodeTypes(files) });
+    const { files, manifest: packed } =
+      own.name === CLIENT
+        ? await buildClientPackage(root, own, { files: all, directory })
+        : buildScopedPackage(own);
     directories.push(stage(join("each", own.name), join(root, own.folder), files, packed));
   }
   pack(directories, join(root, "dist"));
+}
+
+function buildScopedPackage(own: WorkspacePackage): { files: PackageFiles; manifest: object } {
+  const files = scopedPackageFiles(built, own);
+  return {
+    files,
+    manifest: packedManifest(own, readManifest(root), { namesNodeTypes: namesNodeTypes(files) }),
+  };
 }
 
 /** Stages a package's files and returns the directory to pack. */

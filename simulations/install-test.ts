@@ -5,9 +5,10 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { installClient, lintPackage, PACKAGE_MANAGERS } from "../testkit/package/client-checks.ts";
 import {
   buildPackages,
   type InstalledNetwork,
@@ -25,20 +26,22 @@ const USAGE = `usage: npm run -s simulate -- install [--only FORM]
 
 Follows the README's quick start and reports how long each step takes. Then installs each form of the package in an empty
 directory, starts a devnet with its command, and pays with the README's first program. Finally, installs Bun, Deno and workerd
-(Cloudflare Workers) from npm and pays from each, and checks that Node.js 20 is rejected with a clear error.
+(Cloudflare Workers) from npm and pays from each, and checks that Node.js 20 is rejected with a clear error. The client form installs the
+client package with npm, pnpm, Yarn and Bun, and runs publint and arethetypeswrong on both packages.
 
-  --only FORM  quick-start, file, git (the last commit), scoped or runtimes (default: all)
+  --only FORM  quick-start, file, git (the last commit), scoped, client or runtimes (default: all)
 `;
 
 const { values } = parseArgs({
   options: { only: { type: "string" }, help: { type: "boolean", short: "h", default: false } },
 });
-const FORMS = ["quick-start", "file", "git", "scoped", "runtimes"];
+const FORMS = ["quick-start", "file", "git", "scoped", "client", "runtimes"];
 if (values.help || !FORMS.includes(values.only ?? "file")) {
   process.stdout.write(USAGE);
   process.exit(values.help ? 0 : 2);
 }
 
+const CLIENT = "@mobilecoin-ts/client";
 const PAID = "12.5 MOB\n";
 if (values.only === undefined || values.only === "quick-start") {
   const steps: number[] = [];
@@ -52,11 +55,11 @@ if (values.only === undefined || values.only === "quick-start") {
   if (values.only !== undefined) process.exit();
 }
 
-const { whole, scoped } = await buildPackages();
+const { whole, client, scoped } = await buildPackages();
 const forms = [
   { name: "file", packages: [whole] },
   { name: "git", packages: [`git+${pathToFileURL(fileURLToPath(new URL("..", import.meta.url)))}`] },
-  { name: "scoped", packages: scoped, scope: "@mobilecoin-ts/" },
+  { name: "scoped", packages: scoped, packageName: CLIENT },
 ];
 const wanted = forms.filter(({ name }) => name === (values.only ?? name));
 
@@ -72,14 +75,32 @@ for (const { name, packages, ...options } of wanted) {
     );
   }
 }
-if (values.only === undefined || values.only === "runtimes") {
+if (values.only === undefined || values.only === "client") {
   await withDevnet([whole], versions.pinned, async (directory, network) => {
-    for (const runtime of RUNTIMES) {
-      await check(runtime, async () => {
-        const { version, output } = await payOnRuntime(runtime, directory, new URL(network.url).origin);
-        expectPaid(output);
-        process.stdout.write(`${runtime} ${version} paid ${output}`);
+    for (const manager of PACKAGE_MANAGERS) {
+      await check(`client with ${manager}`, async () => {
+        const folder = await installClient(manager, client, directory);
+        expectPaid(await payOver(network, { folder, node: versions.oldest, packageName: CLIENT }));
       });
+    }
+    for (const tarball of [client, whole])
+      await check(`linters on ${basename(tarball)}`, () => lintPackage(tarball, directory));
+  });
+}
+if (values.only === undefined || values.only === "runtimes") {
+  await withDevnet([whole, client], versions.pinned, async (directory, network) => {
+    for (const runtime of RUNTIMES) {
+      for (const name of ["mobilecoin-ts", CLIENT])
+        await check(`${name} on ${runtime}`, async () => {
+          const { version, output } = await payOnRuntime(
+            runtime,
+            directory,
+            new URL(network.url).origin,
+            name,
+          );
+          expectPaid(output);
+          process.stdout.write(`${runtime} ${version} paid ${output}`);
+        });
     }
     await check("version error on Node.js 20", async () => {
       const output = await payOver(network, { folder: directory, node: await installNode("20.19") }).catch(

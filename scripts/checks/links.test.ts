@@ -14,7 +14,7 @@ const PAGES = [
   "{bench,testkit}/*.md",
 ];
 
-/** Returns the anchors of a page's headings. Duplicate headings get a numeric suffix. */
+/** Returns a page's explicit anchors and those of its headings. Duplicate headings get a numeric suffix. */
 function anchorsOf(page: string): ReadonlySet<string> {
   const seen = new Map<string, number>();
   const anchors = [...page.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => {
@@ -23,7 +23,7 @@ function anchorsOf(page: string): ReadonlySet<string> {
     seen.set(anchor, count + 1);
     return count === 0 ? anchor : `${anchor}-${count}`;
   });
-  return new Set(anchors);
+  return new Set([...anchors, ...Array.from(page.matchAll(/<a id="(.+?)">/g), ([, id = ""]) => id)]);
 }
 
 test("links between pages resolve", () => {

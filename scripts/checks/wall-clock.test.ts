@@ -71,6 +71,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/sdk/src/network/connect/network-services.ts": 2,
   "packages/wallet/sdk/src/network/signed-network.ts": 1,
   "packages/wallet/sdk/src/scan/plan-scan.ts": 1,
+  "packages/wallet/client/src/service/verify-webhook.ts": 1,
   "packages/wallet/service/src/feed/webhooks/signature.ts": 1,
 
   // Daily limits and deadlines that must outlast the process.

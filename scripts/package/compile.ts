@@ -18,7 +18,7 @@ import { licencesOf } from "../apps/licences.ts";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import type { Build } from "./build.ts";
 import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
-import { builtPath as builtPathInPackage, pathTo } from "./published.ts";
+import { addPrelude, builtPath as builtPathInPackage, pathTo } from "./published.ts";
 import { REACT_NATIVE_MODULES } from "./react-native.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -130,7 +130,7 @@ function addVersionChecks(
       const path = `${own.name}/${builtPathInPackage(source)}`;
       const text = modules.get(path);
       if (text === undefined) throw new Error(`the entry point ${path} was not built`);
-      modules.set(checkPath, check).set(path, `import "${pathTo(checkPath, path)}";\n${text}`);
+      modules.set(checkPath, check).set(path, addPrelude(text, `import "${pathTo(checkPath, path)}";\n`));
     }
   }
 }

@@ -102,8 +102,8 @@ export function packedManifest(
   own: WorkspacePackage,
   root: Manifest,
   { namesNodeTypes }: { readonly namesNodeTypes: boolean },
-): object {
-  const { name, version, license, type, sideEffects, exports, bin, dependencies } = own.manifest;
+): { readonly exports: Entries | undefined; readonly [field: string]: unknown } {
+  const { name, version, description, license, type, sideEffects, exports, bin, dependencies } = own.manifest;
   const built = (entries: Entries | undefined): Entries | undefined =>
     entries &&
     Object.fromEntries(
@@ -111,7 +111,7 @@ export function packedManifest(
     );
   const nodeTypes = namesNodeTypes ? { [NODE_TYPES]: root.dependencies?.[NODE_TYPES] } : {};
   return {
-    ...{ name, version, license, type, engines: root.engines, sideEffects },
+    ...{ name, version, description, license, type, engines: root.engines, sideEffects },
     ...{ bin: built(bin), exports: built(exports), "react-native": builtReplacements(own) },
     dependencies: { ...dependencies, ...nodeTypes },
     ...peersOf(own.manifest),

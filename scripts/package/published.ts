@@ -22,9 +22,9 @@ const INTERNAL_ENTRIES_DIRECTORY = "internal-entries";
 
 /**
  * Matches double-quoted import specifiers. The compiler emits double quotes in JavaScript, and declaration files keep
- * the quote style of the source files.
+ * the quote style of the source files. Examples in documentation comments do not match.
  */
-const LINK = /(\bfrom |^import |\bimport\()"([^"\n]+)"/gm;
+const LINK = /(\bfrom |^import |\bimport\()"(?<!^ *\* .{0,200})([^"\n]+)"/gm;
 const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 
 /** Matches the classes that `node-22.ts` provides. */
@@ -109,21 +109,29 @@ export function namesNodeTypes(files: PackageFiles): boolean {
   return [...files.values()].some((text) => typeof text === "string" && text.includes(NODE_TYPES));
 }
 
+/** Returns the specifiers that a built module or declaration file imports. */
+function listImports(text: string): string[] {
+  return [...text.matchAll(LINK)].map(([, , specifier = ""]) => specifier);
+}
+
 type Relink = (specifier: string) => string;
 
-function published(path: string, text: string, relink: Relink): string {
-  const linked = text.replace(
+/** Returns a module with each import specifier replaced by the result of `relink`. Relative `.ts` paths become `.js` first. */
+export function relinkImports(text: string, relink: Relink): string {
+  return text.replace(
     LINK,
     (_, start: string, specifier: string) =>
       `${start}"${relink(specifier.replace(/^(\..*)\.ts$/, "$1.js"))}"`,
   );
+}
+
+function published(path: string, text: string, relink: Relink): string {
+  const linked = relinkImports(text, relink);
   return path.endsWith(".d.ts") ? publishedDeclaration(linked) : publishedScript(path, linked);
 }
 
 function publishedDeclaration(text: string): string {
-  const needsNode =
-    GLOBALS_OF_NODE.test(text) ||
-    [...text.matchAll(LINK)].some(([, , specifier = ""]) => isBuiltin(specifier));
+  const needsNode = GLOBALS_OF_NODE.test(text) || listImports(text).some(isBuiltin);
   const types = `${DISPOSABLE_TYPES.test(text) ? DISPOSABLE_LIBRARY : ""}${needsNode ? NODE_TYPES : ""}`;
   const lmdb = (names: string): string =>
     `import type {${names.replaceAll("type ", "")}} from "lmdb" with { "resolution-mode": "require" };`;
@@ -137,7 +145,12 @@ function publishedScript(path: string, text: string): string {
   if (missingClasses.size > 0)
     prelude += `import { ${[...missingClasses].join(", ")} } from "${pathTo(POLYFILL_FILE, path)}";\n`;
   if (USES_DISPOSE_SYMBOLS.test(text)) prelude += `${DISPOSE_SYMBOLS}\n`;
-  return script.replace(/^(?:#!.*\n)?/, (start) => start + prelude);
+  return addPrelude(script, prelude);
+}
+
+/** Inserts code at the start of a script, after any shebang or `"use client"` directive, which must stay first. */
+export function addPrelude(script: string, prelude: string): string {
+  return script.replace(/^(?:#!.*\n|"use client";\n)?/, (start) => start + prelude);
 }
 
 /** Returns the relative specifier by which the module `from` imports `target`. */

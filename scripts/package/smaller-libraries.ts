@@ -4,6 +4,7 @@ import { Visitor } from "rolldown/utils";
 
 const WORDLIST = /[/\\]@scure[/\\]bip39[/\\]wordlists[/\\]english\.js$/;
 const CURVE_25519 = /[/\\]@noble[/\\]curves[/\\]ed25519\.js$/;
+const INT64 = /[/\\]@bufbuild[/\\].*[/\\]proto-int64\.js$/;
 const DESCRIPTOR = /[/\\]wkt[/\\]gen[/\\]google[/\\]protobuf[/\\]descriptor_pb\.js$/;
 
 /** The messages of `descriptor.proto` that only compilers and code generators read, as long as every schema is proto3. */
@@ -12,7 +13,14 @@ const COMPILER_MESSAGES =
 
 /** Returns the plugins that reduce the size of libraries in browser bundles, without changing their results. */
 export function shrinkLibraries(): Plugin[] {
-  return [compactWordlist(), dropX25519Tables(), dropCompilerFields()];
+  return [compactWordlist(), dropX25519Tables(), dropCompilerFields(), dropInt64Fallback()];
+}
+
+/** Returns a plugin that omits the protobuf runtime's fallback for engines without `BigInt`, which the SDK requires anyway. */
+function dropInt64Fallback(): Plugin {
+  const handler = (source: string) =>
+    source.replace(/const ok = typeof BigInt[^;]*;\s*if \(ok\)/, "if (true)");
+  return { name: "int64-fallback", transform: { filter: { id: INT64 }, handler } };
 }
 
 /** Returns a plugin that omits the fields of `COMPILER_MESSAGES`. The protobuf runtime then skips them as unknown fields. */

@@ -10,76 +10,80 @@ import { parseArgs } from "node:util";
 import { Application, Converter, OptionDefaults, type ProjectReflection, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
 import { errorPage } from "./errors.ts";
+import { groupByTask } from "./tasks.ts";
 import { ReferenceTheme, sourcesOfTypes } from "./theme.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const directory = join(root, "docs/sdk/api");
 
-/** The documented entry points, by TypeDoc module name. */
-const ENTRIES: ReadonlyMap<string, { readonly name: string; readonly path: string; readonly intro: string }> =
-  new Map([
-    [
-      "wallet/sdk/src",
-      { name: "sdk", path: "packages/wallet/sdk/src/index.ts", intro: "wallets, payments, networks, stores" },
-    ],
-    [
-      "wallet/sdk/src/files",
-      {
-        name: "sdk-files",
-        path: "packages/wallet/sdk/src/files/index.ts",
-        intro: "Node.js-only features: file stores and local ledgers",
-      },
-    ],
-    [
-      "wallet/sdk/src/worker",
-      {
-        name: "sdk-worker",
-        path: "packages/wallet/sdk/src/worker/index.ts",
-        intro: "a browser wallet that runs in a worker",
-      },
-    ],
-    [
-      "wallet/sdk/src/files/proxy",
-      {
-        name: "sdk-proxy",
-        path: "packages/wallet/sdk/src/files/proxy.ts",
-        intro: "SOCKS5 and HTTP proxies on Node.js",
-      },
-    ],
-    [
-      "wallet/sdk/src/react-native",
-      {
-        name: "sdk-react-native",
-        path: "packages/wallet/sdk/src/react-native/index.ts",
-        intro: "a wallet in a React Native app",
-      },
-    ],
-    [
-      "wallet/sdk/src/ledger-device",
-      {
-        name: "sdk-ledger-device",
-        path: "packages/wallet/sdk/src/ledger-device/index.ts",
-        intro: "signing with a Ledger hardware wallet",
-      },
-    ],
-    [
-      "protocol/account/src",
-      {
-        name: "account",
-        path: "packages/protocol/account/src/index.ts",
-        intro: "keys, mnemonics, addresses, printable codes",
-      },
-    ],
-  ]);
+/** The entry points of each package, with their page names and their paths in `packages`. */
+const CLIENT_ENTRIES = [
+  { name: "client", path: "wallet/client/src/index.ts", intro: "Wallets, payments and networks for apps" },
+  {
+    name: "client-worker",
+    path: "wallet/client/src/worker.ts",
+    intro: "A browser wallet that runs in a worker",
+  },
+  { name: "client-react", path: "wallet/client/src/react/index.ts", intro: "React hooks" },
+  {
+    name: "client-react-native",
+    path: "wallet/client/src/react-native.ts",
+    intro: "A wallet in a React Native app",
+  },
+  { name: "client-files", path: "wallet/client/src/files.ts", intro: "A wallet store for Node.js" },
+  {
+    name: "client-service",
+    path: "wallet/client/src/service/index.ts",
+    intro: "The wallet service's client and webhook verification",
+  },
+];
+const SDK_ENTRIES = [
+  {
+    name: "sdk",
+    path: "wallet/sdk/src/index.ts",
+    intro: "The whole SDK, including its low-level building blocks",
+  },
+  {
+    name: "sdk-files",
+    path: "wallet/sdk/src/files/index.ts",
+    intro: "Node.js-only features: file stores and local ledgers",
+  },
+  {
+    name: "sdk-worker",
+    path: "wallet/sdk/src/worker/index.ts",
+    intro: "A browser wallet that runs in a worker",
+  },
+  { name: "sdk-proxy", path: "wallet/sdk/src/files/proxy.ts", intro: "SOCKS5 and HTTP proxies on Node.js" },
+  {
+    name: "sdk-react-native",
+    path: "wallet/sdk/src/react-native/index.ts",
+    intro: "A wallet in a React Native app",
+  },
+  {
+    name: "sdk-ledger-device",
+    path: "wallet/sdk/src/ledger-device/index.ts",
+    intro: "Signing with a Ledger hardware wallet",
+  },
+  {
+    name: "account",
+    path: "protocol/account/src/index.ts",
+    intro: "Keys, mnemonics, addresses and printable codes",
+  },
+];
+
+/** All entry points, by TypeDoc module name. The first that exports a name documents it, and later ones link to it. */
+const ENTRIES = new Map(
+  [...SDK_ENTRIES, ...CLIENT_ENTRIES].map((entry) => [entry.path.replace(/(\/index)?\.ts$/, ""), entry]),
+);
 
 /** Returns the import path of the entry point with this page name. */
 function formatImportPath(name: string): string {
-  return `mobilecoin-ts/${name.replace("-", "/")}`;
+  return `${name.startsWith("client") ? "@" : ""}mobilecoin-ts/${name.replace("-", "/")}`;
 }
 
 const options: TypeDocOptions & PluginOptions = {
   plugin: ["typedoc-plugin-markdown"],
-  entryPoints: [...ENTRIES.values()].map(({ path }) => join(root, path)),
+  entryPoints: [...ENTRIES.values()].map(({ path }) => join(root, "packages", path)),
   tsconfig: fileURLToPath(new URL("tsconfig.json", import.meta.url)),
   // Skip type checking, because `npm test` already runs it.
   skipErrorChecking: true,
@@ -117,7 +121,10 @@ async function readCode(): Promise<{ readonly app: Application; readonly project
   });
   const project = await app.convert();
   if (project === undefined) throw new Error("TypeDoc failed to convert the sources");
-  for (const module of project.children ?? []) module.name = ENTRIES.get(module.name)?.name ?? module.name;
+  for (const module of project.children ?? []) {
+    module.name = ENTRIES.get(module.name)?.name ?? module.name;
+    groupByTask(module);
+  }
   return { app, project };
 }
 
@@ -128,12 +135,12 @@ async function write(output: string): Promise<void> {
   app.options.setValue("markdown", output);
   await app.generateOutputs(project);
   writeFileSync(join(output, "errors.md"), errorPage(project));
-  const rows = [...ENTRIES.values()].map(
+  const rows = [...CLIENT_ENTRIES, ...SDK_ENTRIES].map(
     ({ name, intro }) => `| [\`${formatImportPath(name)}\`](${name}.md) | ${intro} |`,
   );
   writeFileSync(
     join(output, "README.md"),
-    `# API reference\n\nGenerated from the code by \`npm run reference\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | every error and how to handle it |\n`,
+    `# API reference\n\nGenerated from the code by \`npm run reference\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | Every error and how to handle it |\n`,
   );
 }
 

@@ -2,6 +2,7 @@
 import {
   type Comment,
   type DeclarationReflection,
+  type ReferenceReflection,
   type Reflection,
   ReflectionKind,
   type SignatureReflection,
@@ -38,6 +39,18 @@ class ReferenceContext extends MarkdownThemeContext {
       ...standard,
       inheritance: () => "",
       hierarchy: () => "",
+      memberContainer: (model, options) => {
+        const anchor = formatExportAnchor(model);
+        return paragraphs(anchor ? `<a id="${anchor}"></a>` : "", standard.memberContainer(model, options));
+      },
+      members: (models, options) =>
+        paragraphs(
+          this.#listReexports(models.filter((model) => model.isReference())),
+          standard.members(
+            models.filter((model) => !model.isReference()),
+            options,
+          ),
+        ),
       signature: (model) =>
         paragraphs(
           codeBlock(declarationOf(model)),
@@ -55,6 +68,25 @@ class ReferenceContext extends MarkdownThemeContext {
           : paragraphs(codeBlock(source), this.#textOf(model.comment));
       },
     } as typeof standard;
+  }
+
+  override urlTo(reflection: Reflection): string {
+    const target = reflection.isReference() ? reflection.getTargetReflectionDeep() : reflection;
+    const anchor = formatExportAnchor(target);
+    return anchor ? super.urlTo(target).replace(/#.*/, `#${anchor}`) : super.urlTo(target);
+  }
+
+  /** Returns a table that links to the names that another page documents, with the first sentence of each comment. */
+  #listReexports(references: readonly ReferenceReflection[]): string {
+    const rows = references.map((reference) => {
+      const target = reference.getTargetReflectionDeep();
+      const comment =
+        target.comment ?? (target.isDeclaration() ? target.signatures?.[0]?.comment : undefined);
+      const summary = this.helpers.getCommentParts(comment?.summary ?? []).replace(/\s+/g, " ");
+      const sentence = summary.replace(/\. .*/, ".").replaceAll("|", "\\|");
+      return `| [\`${reference.name}\`](${this.urlTo(target)}) | ${sentence} |`;
+    });
+    return rows.length === 0 ? "" : `| Name | Description |\n|---|---|\n${rows.join("\n")}`;
   }
 
   #textOf(comment: Comment | undefined): string {
@@ -76,6 +108,14 @@ class ReferenceContext extends MarkdownThemeContext {
       )
       .join("\n");
   }
+}
+
+/**
+ * Returns an export's anchor, or undefined for a member. TypeDoc's own anchors point to the wrong heading if names
+ * differ only in case, as `OpenWallet` and `openWallet` do.
+ */
+function formatExportAnchor({ parent, kind, name }: Reflection): string | undefined {
+  return parent?.kindOf(ReflectionKind.Module) ? `${ReflectionKind[kind]}-${name}`.toLowerCase() : undefined;
 }
 
 function declarationOf({ kind, name, parameters = [], type }: SignatureReflection): string {

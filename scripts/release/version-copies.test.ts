@@ -12,7 +12,7 @@ test.each([
   ["packages/base/runtime/src/version.ts", `VERSION = "${NEXT}";`],
   ["package.json", `"version": "${NEXT}"`],
   ["apps/wallet/package.json", `"@mobilecoin-ts/sdk": "${NEXT}"`],
-  ["examples/till/package.json", `mobilecoin-ts-${NEXT}.tgz`],
+  ["examples/shop/package.json", `mobilecoin-ts-client-${NEXT}.tgz`],
   ["deploy/container/Containerfile", `mobilecoin-ts-${NEXT}.tgz`],
   ["deploy/helm/Chart.yaml", `version: ${NEXT}\nappVersion: ${NEXT}\n`],
   ["deploy/helm/values.yaml", `mobilecoin-ts:${NEXT}\n`],

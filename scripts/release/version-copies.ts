@@ -21,7 +21,7 @@ const LOCATIONS = [
       "deploy/container/Containerfile*",
       "deploy/{helm,kubernetes}/**/*.yaml",
     ],
-    prefix: /\bmobilecoin-ts[-:]/,
+    prefix: /\bmobilecoin-ts(?:-client)?[-:]/,
   },
 ];
 

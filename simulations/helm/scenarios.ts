@@ -1,4 +1,4 @@
-/** The procedures of docs/operators/kubernetes.md and docs/operators/kubernetes-upgrades.md. */
+/** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrades.md and docs/upgrading.md. */
 import { equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";

@@ -1,7 +1,8 @@
 /** Installs the published package in its own directory and runs it on the Node.js versions that users have. */
 import { execFile } from "node:child_process";
-import { existsSync, globSync, mkdirSync, writeFileSync } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { cpSync, existsSync, globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { readManifest } from "../../scripts/package/workspace.ts";
@@ -38,14 +39,53 @@ export async function installNode(version: string): Promise<string> {
   return bin;
 }
 
-/** Builds the packages and returns the tarball paths of the combined package and the scoped packages. */
-export async function buildPackages(): Promise<{ readonly whole: string; readonly scoped: string[] }> {
-  await run(process.execPath, ["scripts/package.ts"], { cwd: root });
-  const files = globSync("dist/*.tgz", { cwd: root }).map((path) => join(root, path));
-  const isWhole = (path: string): boolean => /mobilecoin-ts-\d[^/\\]*$/.test(path);
-  const whole = files.find(isWhole);
-  if (whole === undefined) throw new Error(`the combined package is not among ${files.join(", ")}`);
-  return { whole, scoped: files.filter((path) => !isWhole(path)) };
+/** The paths of the packed packages. */
+export interface Tarballs {
+  readonly whole: string;
+  readonly client: string;
+  /** All scoped packages, including the client. */
+  readonly scoped: readonly string[];
+}
+
+/** Builds the packages, unless `MOBILECOIN_TEST_PACKAGES` names a directory that already has their tarballs. */
+export async function buildPackages(): Promise<Tarballs> {
+  const prebuilt = process.env.MOBILECOIN_TEST_PACKAGES;
+  if (prebuilt === undefined) await run(process.execPath, ["scripts/package.ts"], { cwd: root });
+  const directory = resolve(root, prebuilt ?? "dist");
+  const { version } = readManifest(root);
+  return {
+    whole: join(directory, `mobilecoin-ts-${version}.tgz`),
+    client: join(directory, `mobilecoin-ts-client-${version}.tgz`),
+    scoped: globSync("mobilecoin-ts-[a-z]*.tgz", { cwd: directory }).map((name) => join(directory, name)),
+  };
+}
+
+/**
+ * Copies an example to a temporary directory, and installs its dependencies and the packed client package there.
+ * Returns the directory, which the caller must remove.
+ */
+export async function installExample(name: string): Promise<string> {
+  const { client } = await buildPackages();
+  const directory = mkdtempSync(join(tmpdir(), `${name}-`));
+  try {
+    const filter = (path: string) =>
+      !["node_modules", "package-lock.json", "dist", ".next"].includes(basename(path));
+    cpSync(join(root, "examples", name), directory, { recursive: true, filter });
+    const args = [
+      "install",
+      "--prefix",
+      directory,
+      "--prefer-offline",
+      "--no-audit",
+      "--include=dev",
+      `@mobilecoin-ts/client@file:${client}`,
+    ];
+    await run("npm", args, { cwd: directory, env: onNode(dirname(process.execPath)) });
+    return directory;
+  } catch (error) {
+    rmSync(directory, { recursive: true, force: true });
+    throw error;
+  }
 }
 
 /** Installs packages in an empty directory. */
@@ -80,13 +120,16 @@ export async function startNetwork(directory: string, node: string): Promise<Ins
 /**
  * Runs the README's first program against a network, and returns its output.
  *
- * @param scope The prefix of the package names.
+ * @param packageName The installed package from which the program imports.
  */
 export async function payOver(
   { url }: InstalledNetwork,
-  { folder, node, scope = "mobilecoin-ts/" }: { folder: string; node: string; scope?: string },
+  { folder, node, packageName = "mobilecoin-ts" }: { folder: string; node: string; packageName?: string },
 ): Promise<string> {
-  writeFileSync(join(folder, "pay.mjs"), programFor(url).replaceAll('"mobilecoin-ts/', `"${scope}`));
+  writeFileSync(
+    join(folder, "pay.mjs"),
+    programFor(url).replaceAll('"@mobilecoin-ts/client"', JSON.stringify(packageName)),
+  );
   return (await run(join(node, "node"), ["pay.mjs"], { cwd: folder })).stdout;
 }
 

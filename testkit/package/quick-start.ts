@@ -28,7 +28,15 @@ function readQuickStart(): QuickStart {
  * Returns the README's program with `url`, which the devnet printed, because the devnet may not be on the default port.
  */
 export function programFor(url: string | undefined): string {
-  return readQuickStart().program.replace("localNetwork()", `localNetwork({ url: ${JSON.stringify(url)} })`);
+  return pointAtDevnet(readQuickStart().program, url);
+}
+
+/** Returns an example that passes `url` to each call that would use the devnet's default URL. */
+export function pointAtDevnet(example: string, url: string | undefined): string {
+  const option = `url: ${JSON.stringify(url)}`;
+  return example
+    .replaceAll("localNetwork()", `localNetwork({ ${option} })`)
+    .replace(/requestTestFunds\(([\w.]+)(?:, \{(.*?)\})?\)/g, `requestTestFunds($1, { ${option},$2 })`);
 }
 
 /**
@@ -63,7 +71,9 @@ export async function followQuickStart(
     const devnet = others.pop() ?? "";
     await type(build, root);
     for (const line of others) await type(line, directory);
-    await using network = startShell(devnet, { cwd: directory, env });
+    // Leave the clone's own devnet data untouched.
+    const devnetEnv = { ...env, MOBILECOIN_DATA_DIR: join(parent, "devnet-data") };
+    await using network = startShell(devnet, { cwd: directory, env: devnetEnv });
     const [, url] = await step(devnet, () => network.says(NETWORK_READY));
     writeFileSync(join(directory, "pay.mjs"), programFor(url));
     const paid = await type("node pay.mjs", directory);

@@ -1,6 +1,6 @@
 /** Runs a payment with the installed package on Bun, Deno and workerd, the runtime of Cloudflare Workers. */
 import { execFile } from "node:child_process";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { build } from "esbuild";
@@ -39,11 +39,13 @@ export async function payOnRuntime(
   runtime: Runtime,
   directory: string,
   origin: string,
+  packageName: string,
 ): Promise<{ readonly version: string; readonly output: string }> {
-  const options = { cwd: directory, env: await install(runtime, join(directory, runtime)) };
+  const options = { cwd: directory, env: await installTool(runtime, join(directory, runtime)) };
   const { stdout } = await run(runtime, ["--version"], options);
   const version = /\d[\d.-]+/.exec(stdout)?.[0] ?? stdout;
-  cpSync(new URL("pay.ts", import.meta.url), join(directory, "pay.ts"));
+  const source = readFileSync(new URL("pay.ts", import.meta.url), "utf8");
+  writeFileSync(join(directory, "pay.ts"), source.replace('"mobilecoin-ts"', JSON.stringify(packageName)));
   const program = (code: string) => `import { pay } from "./pay.ts";\n${code}\n`;
   const payment = `await pay(${JSON.stringify(origin)})`;
 
@@ -64,22 +66,24 @@ export async function payOnRuntime(
   return { version, output: (await run(runtime, ["run", ...flags, "main.mjs"], options)).stdout };
 }
 
-/** Installs a runtime. Returns an environment that has it on `PATH`, with telemetry and update checks turned off. */
-async function install(runtime: Runtime, directory: string): Promise<NodeJS.ProcessEnv> {
+/** Installs a command from npm. Returns an environment that has it on `PATH`, with telemetry and update checks turned off. */
+export async function installTool(name: string, directory: string): Promise<NodeJS.ProcessEnv> {
   const env = {
     ...process.env,
     PATH: `${join(directory, "node_modules/.bin")}${delimiter}${process.env.PATH}`,
     DO_NOT_TRACK: "1",
+    YARN_DISABLE_SELF_UPDATE_CHECK: "true",
+    pnpm_config_update_notifier: "false",
     BUN_RUNTIME_TRANSPILER_CACHE_PATH: "0",
     DENO_NO_UPDATE_CHECK: "1",
     DENO_DIR: join(directory, "cache"),
   };
-  mkdirSync(directory);
+  mkdirSync(directory, { recursive: true });
   writeFileSync(
     join(directory, "package.json"),
-    JSON.stringify({ private: true, allowScripts: { [runtime]: true } }),
+    JSON.stringify({ private: true, allowScripts: { [name]: true } }),
   );
-  await run("npm", ["install", "--prefix", directory, "--no-audit", runtime], { cwd: directory, env });
+  await run("npm", ["install", "--prefix", directory, "--no-audit", name], { cwd: directory, env });
   return env;
 }
 

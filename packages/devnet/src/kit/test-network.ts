@@ -1,5 +1,5 @@
 import { type AccountKey, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
-import { type AmountInput, localNetwork, type Network } from "@mobilecoin-ts/sdk";
+import { type AmountLike, localNetwork, type Network, parseAmount } from "@mobilecoin-ts/sdk";
 import { commandDevnet, devnetStatus } from "../command-devnet.ts";
 import { DevnetError } from "../error.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "../fog/fog-accounts.ts";
@@ -64,15 +64,16 @@ export class TestNetwork implements AsyncDisposable {
   /**
    * Pays an address or a printable code. Returns the block index once a syncing wallet can find the funds.
    *
-   * @param amount An amount from `parseAmount`, or smallest units of `tokenId`. Defaults to 1000 MOB.
+   * @param amount An amount such as `"12.5 MOB"`, or smallest units of `tokenId`. Defaults to 1000 MOB.
    * @throws RangeError if `amount` and `tokenId` specify different tokens.
    * @throws DevnetError `NodeRefused` with the reason.
    */
   async fund(
     to: PublicAddress | string,
-    amount: AmountInput = DEFAULT_AMOUNT,
+    amount: AmountLike = DEFAULT_AMOUNT,
     tokenId?: bigint,
   ): Promise<bigint> {
+    if (typeof amount === "string") return this.fund(to, parseAmount(amount), tokenId);
     if (typeof amount === "object") {
       if (amount.tokenId === (tokenId ?? amount.tokenId)) return this.fund(to, amount.value, amount.tokenId);
       throw new RangeError(

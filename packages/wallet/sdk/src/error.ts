@@ -29,7 +29,8 @@ export interface SdkErrorData {
    */
   readonly AmountTooLarge: ErrorData;
   /**
-   * The payment's amount, recipient or options are invalid.
+   * The payment's amount or options are invalid, or its recipient cannot be paid, such as a gift code. A recipient
+   * string that cannot be decoded throws an `AccountError` instead.
    * @remedy Show the message.
    * @retryable no
    */
@@ -393,4 +394,19 @@ export class SdkError extends CodedError<SdkErrorCode, SdkErrorData> {
   constructor(code: SdkErrorCode, message: string, options?: CodedErrorOptions) {
     super("SdkError", code, message, options);
   }
+
+  /** Makes `instanceof SdkError` also accept the errors of another copy of the SDK, such as the client package's. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    // biome-ignore lint/complexity/noThisInStatic: subclasses inherit this method, and need the standard check.
+    return super[Symbol.hasInstance](value) || (this === SdkError && isNamedSdkError(value));
+  }
+}
+
+function isNamedSdkError(value: unknown): boolean {
+  return value instanceof Error && value.name === "SdkError" && "is" in value;
+}
+
+/** Returns whether an error has a code. This includes the errors of a store or ledger from another copy of the SDK. */
+export function isCodedError(error: unknown): error is CodedError<string> {
+  return error instanceof CodedError || error instanceof SdkError;
 }

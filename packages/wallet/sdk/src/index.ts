@@ -1,6 +1,7 @@
 export type { Clock } from "@mobilecoin-ts/runtime";
 export type { Amount } from "@mobilecoin-ts/transaction";
 export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "./amounts.ts";
+export type { AmountInput, FeeLimit } from "./compat/amount-types.ts";
 export { SdkError, type SdkErrorCode, type SdkErrorData, type ServiceFailure } from "./error.ts";
 export type { Gift } from "./gifts/gift.ts";
 export type { ClaimOptions, GiftOptions, GiftStatus, Gifts } from "./gifts/gifts.ts";
@@ -68,7 +69,7 @@ export {
   updatedNetwork,
 } from "./network/signed-network.ts";
 export { testnet } from "./network/testnet.ts";
-export type { AmountInput } from "./payments/arguments.ts";
+export type { AmountLike } from "./payments/arguments.ts";
 export type { CancelOptions } from "./payments/cancel.ts";
 export type { PaymentQuery } from "./payments/find-payment.ts";
 export { hasIdempotencyKey } from "./payments/lock.ts";
@@ -81,7 +82,7 @@ export type { PaymentRequestOptions, RequestedPayment } from "./payments/payment
 export { chooseMixins } from "./payments/plan/mixins.ts";
 export type { MaxSpendable, Quote } from "./payments/plan/quote.ts";
 export type {
-  FeeLimit,
+  FeeOptions,
   PaymentOptions,
   PreparedPayment,
   SubmitOptions,

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { depositJson } from "./feed/deposit-source.ts";
 import { feedQuery, pageQuery } from "./feed/feeds.ts";
 import { uncertainDepositJson } from "./feed/uncertain-deposit-routes.ts";
+import { settingsRequest } from "./feed/webhooks/webhook-routes.ts";
 import { withdrawalJson } from "./feed/withdrawal-source.ts";
 import { describeInvoiceApi } from "./invoices/openapi.ts";
 import { describeBody, describeParameters, describeRoute } from "./pages/describe-route.ts";
@@ -54,6 +55,17 @@ export function describeHttpApi(): object {
           summary: "Returns an account's balances and movements for a range of dates or blocks.",
           parameters: describeParameters(statementQuery),
           ...describeRoute("GET /statement", statementJson, { "text/csv": text }),
+        },
+      },
+      "/webhooks": {
+        post: {
+          operationId: "createWebhook",
+          summary: "Adds a webhook, and returns its secret.",
+          requestBody: { required: true, content: describeBody(settingsRequest) },
+          ...describeRoute(
+            "POST /webhooks",
+            z.object({ webhook: z.object({ id: z.string() }), secret: z.string() }),
+          ),
         },
       },
       ...invoices.paths,

@@ -1,5 +1,6 @@
 import { open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { DirectoryLock, syncDirectory } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
@@ -7,10 +8,12 @@ import { diskFailure } from "./disk-failure.ts";
 const EXTENSION = ".record";
 /** The name of the temporary file used for atomic writes. The lock holder writes a record to it and then renames it. */
 const NEXT_FILE = "next";
+const LMDB_FILE = "data.mdb";
 
 /**
  * Returns a store that uses one file per record in a directory. Files are replaced atomically. Several processes or
- * containers can share the store if the file system supports locks.
+ * containers can share the store if the file system supports locks. If the directory holds an `lmdbStore` instead, the
+ * methods throw SdkError `StoreUnavailable`.
  *
  * @example
  * ```ts
@@ -31,6 +34,7 @@ export function fileStore(directory: string): Store {
 class FileStore implements Store {
   readonly #directory: string;
   readonly #lock: DirectoryLock;
+  #isFormatChecked = false;
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -39,6 +43,7 @@ class FileStore implements Store {
 
   async get(name: string): Promise<Uint8Array | undefined> {
     requireStoreName(name);
+    if (!this.#isFormatChecked) await this.#listFiles();
     try {
       const { buffer, byteOffset, length } = await readFile(this.#path(name));
       return new Uint8Array(buffer, byteOffset, length);
@@ -63,20 +68,36 @@ class FileStore implements Store {
   }
 
   async names(prefix: string): Promise<readonly string[]> {
-    try {
-      return (await readdir(this.#directory))
-        .filter((file) => file.startsWith(prefix) && file.endsWith(EXTENSION))
-        .map((file) => file.slice(0, -EXTENSION.length))
-        .filter((name) => name.startsWith(prefix))
-        .sort();
-    } catch (cause) {
-      if (isMissing(cause)) return [];
-      throw diskFailure(this.#directory, cause);
-    }
+    return (await this.#listFiles())
+      .filter((file) => file.startsWith(prefix) && file.endsWith(EXTENSION))
+      .map((file) => file.slice(0, -EXTENSION.length))
+      .filter((name) => name.startsWith(prefix))
+      .sort();
   }
 
   close(): Promise<void> {
     return this.#lock.close();
+  }
+
+  /** Returns the directory's file names. Throws for an LMDB store, which would look like a wallet without pending payments. */
+  async #listFiles(): Promise<string[]> {
+    const files = await readdir(this.#directory).catch((cause): string[] => {
+      if (isMissing(cause)) return [];
+      throw diskFailure(this.#directory, cause);
+    });
+    if (
+      !this.#isFormatChecked &&
+      files.includes(LMDB_FILE) &&
+      !files.some((file) => file.endsWith(EXTENSION))
+    ) {
+      throw new SdkError(
+        "StoreUnavailable",
+        `${this.#directory} contains an LMDB database, which fileStore cannot read: open it with lmdbStore from mobilecoin-ts/sdk/files, or use another directory`,
+        { data: { folder: this.#directory } },
+      );
+    }
+    this.#isFormatChecked = true;
+    return files;
   }
 
   #path(name: string): string {

@@ -69,3 +69,16 @@ test("rejects a corrupt or unrelated LMDB file without modifying it", async () =
   await expect(lmdbStore(directory).get("a")).rejects.toMatchObject({ code: "StoreDamaged" });
   expect(readdirSync(directory)).toEqual(before);
 });
+
+test("a file store rejects the directory of an LMDB store", async () => {
+  const original = lmdbStore(directory);
+  await countUp(original);
+  await original.close();
+  const store = fileStore(directory);
+  for (const call of [() => store.get("count"), () => store.names(""), () => countUp(store)])
+    await expect(call()).rejects.toMatchObject({
+      code: "StoreUnavailable",
+      message: expect.stringContaining("lmdbStore"),
+    });
+  await store.close();
+});

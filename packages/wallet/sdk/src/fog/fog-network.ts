@@ -23,6 +23,7 @@ import type {
   ProposeOutcome,
 } from "../network/ledger-access.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
+import { bindToCopy } from "../package-copy.ts";
 import type { AccountSource, AccountSourceOptions } from "../sync/account-source.ts";
 import { FogSource, type FogSourceServices } from "../sync/fog-source.ts";
 import { readFogBlock } from "../sync/read-block.ts";
@@ -83,6 +84,7 @@ export class FogNetwork implements FogAccess {
   };
 
   constructor(options: FogNetworkOptions) {
+    bindToCopy(this);
     this.#options = options;
     this.revertibleBlockCount = options.revertibleBlockCount;
   }

@@ -9,7 +9,7 @@ import {
 import { SdkError } from "../error.ts";
 import { missingBlock } from "../network/call-failure.ts";
 import {
-  type AmountInput,
+  type AmountLike,
   idempotencyKeyOf,
   isGeneratedKey,
   positiveAmount,
@@ -18,13 +18,13 @@ import {
 import type { PaymentContext } from "../payments/context.ts";
 import { type Intent, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
-import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeOptions, WaitOptions } from "../payments/prepared-payment.ts";
 import { idOfSpending, type RepeatOptions } from "../payments/terms.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import { type Gift, isGift, readGift, readGiftState } from "./gift.ts";
 import { findGift, readGiftCode } from "./gift-output.ts";
 
-export interface GiftOptions extends FeeLimit, WaitOptions {
+export interface GiftOptions extends FeeOptions, WaitOptions {
   /** The token of the gift. Defaults to the token of the amount, and otherwise to 0 (MOB). */
   readonly tokenId?: bigint;
   /**
@@ -38,7 +38,7 @@ export interface GiftOptions extends FeeLimit, WaitOptions {
   readonly idempotencyKey?: string;
 }
 
-export interface ClaimOptions extends FeeLimit, WaitOptions {
+export interface ClaimOptions extends FeeOptions, WaitOptions {
   /**
    * A private note of at most 57 UTF-8 bytes. It is stored encrypted in the ledger, and only the account can read it.
    */
@@ -83,12 +83,12 @@ export class Gifts {
    * await navigator.clipboard.writeText(gift.code); // Treat the code like cash: never log it.
    * ```
    */
-  async create(amount: AmountInput, options: GiftOptions = {}): Promise<Gift> {
+  async create(amount: AmountLike, options: GiftOptions = {}): Promise<Gift> {
     const id = idempotencyKeyOf(options.idempotencyKey, this.#core.random);
     return this.#core.spend({ id, signal: options.signal }, () => this.#create(id, amount, options));
   }
 
-  async #create(id: string, amount: AmountInput, options: GiftOptions): Promise<Gift> {
+  async #create(id: string, amount: AmountLike, options: GiftOptions): Promise<Gift> {
     const { tokenId: token, note = "", idempotencyKey: _, maxFee, ...waiting } = options;
     const { discardsAtStart }: GiftOptions & RepeatOptions = options;
     const { value, tokenId } = positiveAmount(amount, token);
@@ -237,13 +237,13 @@ export class Gifts {
    * }
    * ```
    */
-  async cancel(gift: Gift | string, options: FeeLimit & WaitOptions = {}): Promise<Payment> {
+  async cancel(gift: Gift | string, options: FeeOptions & WaitOptions = {}): Promise<Payment> {
     const code = typeof gift === "string" ? gift : gift.code;
     const id = () => this.paymentId(code, "cancelGift");
     return this.#core.spend({ id, signal: options.signal }, () => this.#cancel(code, options));
   }
 
-  async #cancel(code: string, { maxFee, ...waiting }: FeeLimit & WaitOptions): Promise<Payment> {
+  async #cancel(code: string, { maxFee, ...waiting }: FeeOptions & WaitOptions): Promise<Payment> {
     const found = await findGift(this.#core, code);
     if (found === undefined) throw unavailable("pending");
     await this.#core.sync();

@@ -38,7 +38,7 @@ export type HistoryKind =
  * - `unsettled`: the block has the inputs and the change of an open payment in this store, but the wallet has not
  * verified the payees' outputs yet. The next successful sync decides.
  * - `unknown`: the evidence fits several origins. The entry is change without any known input, whose memo may be forged, or a
- * spend without a memo that release 0.2 or 0.3 synced, which may be an offer that this store made and deleted.
+ * spend without a memo in a migrated store, which may be an offer that this store made and deleted.
  */
 export type HistoryOrigin = "thisStore" | "otherDevice" | "thirdParty" | "unsettled" | "unknown";
 

@@ -10,6 +10,7 @@ import { CurveError, Point, type RandomBytes, Scalar, systemRandom } from "@mobi
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../error.ts";
+import { bindToCopy } from "../package-copy.ts";
 import { FogViewAccountKey } from "../signing/account-keys.ts";
 import type { SignerCallOptions, TransactionSigner } from "../signing/transaction-signer.ts";
 import { AppSession } from "./app-session.ts";
@@ -142,7 +143,7 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
     await queue.run(() => connection.close());
   }
 
-  return {
+  return bindToCopy<LedgerSigner>({
     viewKeys: (call) =>
       withDevice(call, async (session, account) => {
         if (call?.fog === undefined) return account;
@@ -175,7 +176,7 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
     },
     close,
     [Symbol.asyncDispose]: close,
-  };
+  });
 }
 
 function isSameAccount(expected: ViewAccountKey, found: ViewAccountKey): boolean {

@@ -1,4 +1,4 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountError, AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { Wallet } from "../wallet/wallet.ts";
@@ -16,7 +16,7 @@ async function setUp() {
 /** Passes a value as a JavaScript caller could. */
 const untyped = (value: unknown) => value as never;
 
-test.each([5, "5", null, -1n, { value: 5 }, { value: 5n, tokenId: 1 }])(
+test.each([5, "5", "5 BTC", null, -1n, { value: 5 }, { value: 5n, tokenId: 1 }])(
   "the amount %o is rejected everywhere",
   async (bad) => {
     const { ledger, wallet } = await setUp();
@@ -29,7 +29,9 @@ test.each([5, "5", null, -1n, { value: 5 }, { value: 5n, tokenId: 1 }])(
       wallet.merge({ amount }).next(),
       new Wallet({ account: shop, ledger }).send({ to, amount }),
     ];
-    const rejection = { reason: { code: "InvalidPayment", message: expect.stringContaining("bigint") } };
+    const rejection = {
+      reason: { code: "InvalidPayment", message: expect.stringMatching(/12\.5 MOB|tokenId/) },
+    };
     expect(await Promise.allSettled(calls)).toMatchObject(calls.map(() => rejection));
   },
 );
@@ -41,6 +43,35 @@ test("payments, gifts and swaps accept a number of smallest units or a value wit
   expect(await wallet.gifts.create(amount, QUICKLY)).toMatchObject(amount);
   expect((await wallet.swaps.offer(MOB, amount)).terms.gives).toEqual({ value: MOB, tokenId: 0n });
   await expect(wallet.pay({ to, amount, tokenId: 0n })).rejects.toMatchObject({ code: "InvalidPayment" });
+});
+
+test("amounts and fees can be strings with a symbol", async () => {
+  await using wallet = (await setUp()).wallet;
+  for (const call of [
+    () => wallet.pay({ to, amount: "1 eUSD", tokenId: 0n }),
+    () => wallet.pay({ to, amount: "1 MOB" }, { maxFee: "1 eUSD" }),
+    () => wallet.pay({ to, amount: "1,5 MOB" }),
+    () => wallet.pay({ to, amount: "0 MOB" }),
+  ])
+    await expect(call()).rejects.toMatchObject({ code: "InvalidPayment", data: { outcome: "unpaid" } });
+  expect(await wallet.pay({ to, amount: "0.5 MOB" }, { fee: "0.01 MOB" })).toMatchObject({
+    amount: MOB / 2n,
+    fee: MOB / 100n,
+  });
+  expect(await wallet.gifts.create("1.5 eUSD", QUICKLY)).toMatchObject({ value: 1_500_000n, tokenId: 1n });
+});
+
+test.each([
+  ["ann", "InsufficientBytes"],
+  ["ann@example.com", "B58"],
+  ["annabeth", "ChecksumMismatch"],
+  [undefined, "InvalidPayment"],
+  [{ name: "ann" }, "InvalidPayment"],
+])("the recipient %j is rejected with a message for users", async (bad, code) => {
+  await using wallet = (await setUp()).wallet;
+  const error = await wallet.pay({ to: untyped(bad), amount: "1 MOB" }).catch((error: unknown) => error);
+  expect(error).toMatchObject({ code, message: expect.stringContaining("not a valid MobileCoin address") });
+  expect(error instanceof AccountError).toBe(typeof bad === "string");
 });
 
 test.each(["", "\ud800", 42])("the idempotency key %j is rejected", async (key) => {

@@ -4,13 +4,15 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
+import { parseAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 
 /**
- * An amount with its token, as returned by `parseAmount`. A bare bigint is also accepted: it counts smallest units of
- * the token that the call otherwise uses, so the SDK cannot detect that it was meant for another token.
+ * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of
+ * `parseAmount`. A bare bigint is also accepted: it counts smallest units of the token that the call otherwise uses, so
+ * the SDK cannot detect that it was meant for another token.
  */
-export type AmountInput = bigint | Amount;
+export type AmountLike = string | bigint | Amount;
 
 const U64_LIMIT = 1n << 64n;
 
@@ -21,16 +23,12 @@ const U64_LIMIT = 1n << 64n;
  * @throws SdkError `InvalidPayment`.
  */
 export function amountWithToken(
-  input: AmountInput | undefined,
+  input: AmountLike | undefined,
   tokenId?: bigint,
   defaultTokenId = 0n,
 ): Amount {
-  const amount = typeof input === "object" && input !== null ? input : { value: input, tokenId };
-  const value = nonNegative(
-    amount.value,
-    "the amount",
-    ' in smallest units, or the result of parseAmount("12.5 MOB")',
-  );
+  const amount = toAmount(input) ?? { value: input, tokenId };
+  const value = nonNegative(amount.value, "the amount", 'a string such as "12.5 MOB" or ');
   const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
   if (token === (tokenId ?? token)) return { value, tokenId: token };
   throw new SdkError(
@@ -51,13 +49,25 @@ export function positiveAmount(...input: Parameters<typeof amountWithToken>): Am
  *
  * @throws SdkError `InvalidPayment`.
  */
-export function readValue(input: AmountInput | undefined, tokenId: bigint, name: string): bigint | undefined {
-  if (typeof input !== "object" || input === null) return optionalU64(input, name);
-  if (u64(input.tokenId, `${name}.tokenId`) === tokenId) return u64(input.value, name);
+export function readValue(input: AmountLike | undefined, tokenId: bigint, name: string): bigint | undefined {
+  const amount = toAmount(input);
+  if (!amount) return optionalU64(input, name);
+  if (u64(amount.tokenId, `${name}.tokenId`) === tokenId) return u64(amount.value, name);
   throw new SdkError(
     "InvalidPayment",
-    `expected ${name} to be in token ${tokenId}, got token ${input.tokenId}`,
+    `expected ${name} to be in token ${tokenId}, got token ${amount.tokenId}`,
   );
+}
+
+/** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
+function toAmount(input: AmountLike | undefined): Amount | undefined {
+  if (typeof input !== "string") return typeof input === "object" ? input : undefined;
+  try {
+    return parseAmount(input);
+  } catch (cause) {
+    if (!(cause instanceof SdkError)) throw cause;
+    throw new SdkError("InvalidPayment", cause.message, { cause });
+  }
 }
 
 /**
@@ -65,7 +75,7 @@ export function readValue(input: AmountInput | undefined, tokenId: bigint, name:
  *
  * @throws SdkError `InvalidPayment` unless the value is undefined or an unsigned 64-bit integer.
  */
-export function optionalU64(value: bigint | undefined, name: string): bigint | undefined {
+export function optionalU64(value: unknown, name: string): bigint | undefined {
   return value === undefined || value === null ? undefined : u64(value, name);
 }
 
@@ -78,7 +88,7 @@ function u64(value: unknown, name: string): bigint {
 function nonNegative(value: unknown, name: string, hint: string): bigint {
   if (typeof value === "bigint" && value >= 0n) return value;
   const got = typeof value === "bigint" ? "a negative value" : typeof value;
-  throw new SdkError("InvalidPayment", `expected ${name} to be a non-negative bigint${hint}, got ${got}`);
+  throw new SdkError("InvalidPayment", `expected ${name} to be ${hint}a non-negative bigint, got ${got}`);
 }
 
 /**

@@ -4,7 +4,7 @@ import { decryptMemo, type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/tr
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, readValue } from "./arguments.ts";
+import { type AmountLike, readValue } from "./arguments.ts";
 import { prefixOf, spentKeyImages } from "./journal/attempt.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import type { PaymentOutput } from "./outputs.ts";
@@ -113,7 +113,7 @@ export function hasRequestedMemos(
 export function sweepIntent(
   purpose: PaymentPurpose,
   input: WalletTxOut | GiftOutput,
-  maxFee: AmountInput | undefined,
+  maxFee: AmountLike | undefined,
   memoBuilder: () => MemoBuilder,
 ): Intent {
   const { tokenId, value } = input.amount;

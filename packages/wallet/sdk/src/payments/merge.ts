@@ -2,7 +2,7 @@ import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, amountWithToken, readValue } from "./arguments.ts";
+import { type AmountLike, amountWithToken, readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds } from "./errors.ts";
 import type { Intent } from "./intent.ts";
@@ -12,12 +12,12 @@ import { sumOf } from "./plan/inputs.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
 import { planMerges } from "./plan/output-planner.ts";
 import { requireAcceptableFee } from "./plan/planner.ts";
-import type { FeeLimit, WaitOptions } from "./prepared-payment.ts";
+import type { FeeOptions, WaitOptions } from "./prepared-payment.ts";
 import type { PaymentTerms } from "./terms.ts";
 
 export interface MergeGoal {
   /** The amount to be paid once merging is complete, excluding the fee for that payment. */
-  readonly amount: AmountInput;
+  readonly amount: AmountLike;
   /** The token to merge. Defaults to the token of `amount`, or 0 if `amount` does not specify one. */
   readonly tokenId?: bigint;
   /**
@@ -49,7 +49,7 @@ export interface MergeStep {
 export async function* mergeSteps(
   core: PaymentContext,
   goal: MergeGoal,
-  { maxFee, ...waiting }: FeeLimit & WaitOptions,
+  { maxFee, ...waiting }: FeeOptions & WaitOptions,
 ): AsyncGenerator<MergeStep, void> {
   const defragId = readU64le(core.random(8));
   for (;;) {
@@ -101,7 +101,7 @@ export async function waitForPending(
 }
 
 interface MergeOptions {
-  readonly maxFee: AmountInput | undefined;
+  readonly maxFee: AmountLike | undefined;
   readonly signal: AbortSignal | undefined;
   /** Whether to spend the inputs of prepared payments if that saves a merge. By default, they are the last resort. */
   readonly isCheapest?: boolean;

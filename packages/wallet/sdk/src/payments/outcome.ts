@@ -47,8 +47,17 @@ export function findOutcome({ state, attempts }: Pick<PaymentSummary, "state" | 
 
 const UNKNOWN: ErrorOutcome = { outcome: "unknown", idempotencyKey: undefined };
 
-/** The outcomes of errors that must be thrown unchanged, such as a signal's reason or the error of a callback. */
-const attached = new WeakMap<object, ErrorOutcome>();
+const OUTCOMES = Symbol.for("mobilecoin-ts.outcomes");
+
+/**
+ * Returns the outcomes of errors that must be thrown unchanged, such as a signal's reason or the error of a callback. All
+ * copies of the SDK share them, because calls in different copies can throw the same error.
+ */
+function getAttached(): WeakMap<object, ErrorOutcome> {
+  const scope: typeof globalThis & { [OUTCOMES]?: WeakMap<object, ErrorOutcome> } = globalThis;
+  scope[OUTCOMES] ??= new WeakMap();
+  return scope[OUTCOMES];
+}
 
 /**
  * Returns what the error of a spending call, or of `Payment.confirmed`, means for its payment. The outcome is `unknown`
@@ -74,7 +83,7 @@ export function readOutcome(error: unknown): ErrorOutcome {
 /** Works like `readOutcome`, but returns undefined if the error has no outcome. */
 export function findErrorOutcome(error: unknown): ErrorOutcome | undefined {
   if (typeof error !== "object" || error === null) return undefined;
-  return attached.get(error) ?? findStatedOutcome(error);
+  return getAttached().get(error) ?? findStatedOutcome(error);
 }
 
 /** Returns the outcome in an error's `data`. Unlike an attached outcome, it never belongs to an earlier call. */
@@ -105,9 +114,9 @@ export function withOutcome(error: unknown, result: ErrorOutcome): unknown {
 /** Works like `withOutcome`, but returns the same object. If several calls throw it, it keeps only what they agree on. */
 export function attachOutcome<Thrown>(error: Thrown, result: ErrorOutcome): Thrown {
   if (typeof error !== "object" || error === null) return error;
-  const { outcome, idempotencyKey } = attached.get(error) ?? result;
+  const { outcome, idempotencyKey } = getAttached().get(error) ?? result;
   const isSamePayment = idempotencyKey === result.idempotencyKey;
-  attached.set(
+  getAttached().set(
     error,
     isSamePayment ? { idempotencyKey, outcome: outcome === result.outcome ? outcome : "unknown" } : UNKNOWN,
   );

@@ -1,4 +1,4 @@
-import { type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
+import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import {
   type BlockIndex,
   BurnRedemptionMemoBuilder,
@@ -10,10 +10,10 @@ import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { withChangeIndex } from "../sync/change-index.ts";
 import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountInput, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
+import { type AmountLike, isGeneratedKey, optionalU64, positiveAmount, readValue } from "./arguments.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import type { PaymentOutput } from "./outputs.ts";
-import type { FeeLimit } from "./prepared-payment.ts";
+import type { FeeOptions } from "./prepared-payment.ts";
 import type { UnsignedPayment } from "./unsigned-payment.ts";
 
 /** A recipient and an amount. */
@@ -24,11 +24,11 @@ export interface Payee {
    */
   readonly to: PublicAddress | string;
   /**
-   * The amount to pay, such as `parseAmount("12.5 MOB")`. Defaults to the amount of the payment request. A payment
+   * The amount to pay, such as `"12.5 MOB"`. Defaults to the amount of the payment request. A payment
    * request can be paid only in its own token. If a request is not in MOB, an amount that differs from the requested one
    * must specify its token.
    */
-  readonly amount?: AmountInput;
+  readonly amount?: AmountLike;
   /** The token to pay in. Defaults to the token specified by `amount` or by the payment request, and otherwise to 0. */
   readonly tokenId?: bigint;
   /**
@@ -38,7 +38,7 @@ export interface Payee {
   readonly paymentRequestId?: bigint;
 }
 
-export interface PayOptions extends FeeLimit {
+export interface PayOptions extends FeeOptions {
   /**
    * A unique key for the payment. The payment is made at most once, no matter how often or on which device it is
    * retried. The key must not be empty. Defaults to `generated-` followed by 32 random hex digits. Do not use that
@@ -54,7 +54,7 @@ export interface PayOptions extends FeeLimit {
    */
   readonly series?: string;
   /** The fee, in the payment's token. Defaults to the network's minimum. */
-  readonly fee?: AmountInput;
+  readonly fee?: AmountLike;
   /**
    * The memos to attach. By default, memos identify the sender to the recipient. They also record the recipient, so
    * that the account's history survives a restore from the recovery phrase. `none` omits both kinds of memo.
@@ -67,7 +67,7 @@ export interface PayOptions extends FeeLimit {
   /** Spends exactly the outputs that have these 32-byte public keys. */
   readonly inputs?: readonly Uint8Array[];
   /** Excludes outputs that are worth more than this from coin selection. */
-  readonly maxInputValue?: AmountInput;
+  readonly maxInputValue?: AmountLike;
   /**
    * The index of the block at which the payment expires. Only earlier blocks can contain it. Defaults to 50 blocks
    * ahead.
@@ -196,7 +196,7 @@ function resolveInputs(
 }
 
 function resolvePayee({ to, amount, tokenId, paymentRequestId }: Payee): ResolvedPayee {
-  const requested = typeof to === "string" ? readTarget(to) : { address: to };
+  const requested = typeof to === "string" ? readTarget(to) : { address: requireAddress(to) };
   const resolved = positiveAmount(amount ?? requested.value, tokenId, requested.tokenId);
   if (resolved.tokenId !== (requested.tokenId ?? resolved.tokenId)) {
     const message = `the payment request is for token ${requested.tokenId}, but the payment is in token ${resolved.tokenId}; pay in the requested token, or ask for a new request`;
@@ -223,9 +223,27 @@ interface Target {
   readonly paymentId?: bigint | undefined;
 }
 
+const INVALID_RECIPIENT = "the recipient is not a valid MobileCoin address; copy the full address";
+
+/** Returns `to`. @throws SdkError `InvalidPayment` if a JavaScript caller passed something other than an address. */
+function requireAddress(to: PublicAddress | undefined): PublicAddress {
+  if (ArrayBuffer.isView(to?.viewPublicKey)) return to;
+  throw new SdkError("InvalidPayment", INVALID_RECIPIENT);
+}
+
+/** Works like `readPrintable`, but throws a message for the person who entered the text. `cause` has the details. */
+function decodeRecipient(text: string): Printable {
+  try {
+    return readPrintable(text);
+  } catch (cause) {
+    if (!(cause instanceof AccountError)) throw cause;
+    throw Object.assign(new AccountError(cause.code, INVALID_RECIPIENT, { cause }), { data: cause.data });
+  }
+}
+
 /** Decodes a payee's code. @throws SdkError `InvalidPayment`; AccountError if it cannot be decoded. */
 export function readTarget(text: string): Target {
-  const content = readPrintable(text);
+  const content = decodeRecipient(text);
   if (content.kind === "publicAddress") return { address: content.address };
   if (content.kind === "paymentRequest") {
     const { address, value, tokenId, paymentId } = content.request;

@@ -2,11 +2,11 @@ import { DEFAULT_SUBADDRESS, encodePrintable, type PublicAddress } from "@mobile
 import { readU64le } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { formatMobUri } from "@mobilecoin-ts/wire";
-import { type AmountInput, amountWithToken, requireFitsOutput } from "./arguments.ts";
+import { type AmountLike, amountWithToken, requireFitsOutput } from "./arguments.ts";
 
 export interface PaymentRequestOptions {
   /** The amount to request. If it is omitted, the payer chooses it. */
-  readonly amount?: AmountInput;
+  readonly amount?: AmountLike;
   /** The token to request. Defaults to the token of `amount`, and otherwise to 0 (MOB). */
   readonly tokenId?: bigint;
   /** A note that is shown to the payer. */

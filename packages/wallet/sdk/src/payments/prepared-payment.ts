@@ -1,25 +1,25 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Tx } from "@mobilecoin-ts/transaction";
-import type { AmountInput } from "./arguments.ts";
+import type { AmountLike } from "./arguments.ts";
 
 /** The fee limit, which every call that builds a transaction accepts. */
-export interface FeeLimit {
+export interface FeeOptions {
   /**
    * The maximum acceptable fee per transaction, in the token that pays the fee. If the fee would be higher, the call
    * throws `FeeTooHigh`. The limit also applies if the transaction is rebuilt because the network's fee has changed.
    */
-  readonly maxFee?: AmountInput;
+  readonly maxFee?: AmountLike;
 }
 
-export interface PaymentOptions extends FeeLimit {
+export interface PaymentOptions extends FeeOptions {
   readonly to: PublicAddress;
   /** The amount to pay, either in smallest units or as a value with a token id. */
-  readonly amount: AmountInput;
+  readonly amount: AmountLike;
   readonly tokenId?: bigint;
   /** The id of the payment request that is being paid. It is sent to the recipient in a memo. */
   readonly paymentRequestId?: bigint;
   /** The fee, in the payment's token. It defaults to the network's minimum, and must not be lower. */
-  readonly fee?: AmountInput;
+  readonly fee?: AmountLike;
 }
 
 /** A payment that is built and signed, but not yet proposed. */

@@ -12,7 +12,7 @@ import {
   walletOf,
 } from "../testing/people.ts";
 import { Wallet } from "../wallet/wallet.ts";
-import type { FeeLimit } from "./prepared-payment.ts";
+import type { FeeOptions } from "./prepared-payment.ts";
 
 const account = AccountKey.random();
 const to = AccountKey.random().defaultSubaddress;
@@ -78,7 +78,7 @@ test("every spend enforces maxFee", async () => {
   await using wallet = await walletOf(account, ledger);
   const gift = await wallet.gifts.create(mob, { ...QUICKLY, maxFee: FEE });
   const offer = await wallet.swaps.offer(mob, eusd);
-  const spends: ((limit: FeeLimit) => Promise<unknown>)[] = [
+  const spends: ((limit: FeeOptions) => Promise<unknown>)[] = [
     (limit) => wallet.pay({ to, amount: mob }, limit),
     (limit) => wallet.prepareUnsigned({ to, amount: mob }, limit),
     (limit) => wallet.merge({ amount: 6n * MOB, outputs: 1 }, limit).next(),

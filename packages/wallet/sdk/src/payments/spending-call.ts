@@ -1,4 +1,4 @@
-import { CodedError } from "@mobilecoin-ts/runtime";
+import { isCodedError } from "../error.ts";
 import { isReusedInLedger, sweepKeyReused } from "./errors.ts";
 import type { Journal } from "./journal/journal.ts";
 import { attachOutcome, type ErrorOutcome, findOutcome, findStatedOutcome, withOutcome } from "./outcome.ts";
@@ -49,7 +49,7 @@ async function examineFailure(
   try {
     id = typeof findId === "string" ? findId : await findId();
   } catch (cause) {
-    const isInvalid = cause instanceof CodedError && !cause.retryable;
+    const isInvalid = isCodedError(cause) && !cause.retryable;
     return { outcome: isInvalid ? "unpaid" : "unknown", idempotencyKey: undefined };
   }
   // An error states its own outcome if the journal's record does not describe the request.

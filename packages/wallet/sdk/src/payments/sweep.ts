@@ -10,7 +10,7 @@ import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { type AmountInput, amountWithToken } from "./arguments.ts";
+import { type AmountLike, amountWithToken } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds, isReusedInLedger, keyStoredWithOtherTerms, sweepKeyReused } from "./errors.ts";
 import type { Intent } from "./intent.ts";
@@ -33,7 +33,7 @@ export interface SweepOptions
   /** The token to sweep. Defaults to the token of `reserve`, and otherwise to 0. */
   readonly tokenId?: bigint;
   /** The spendable balance that remains after all fees. Defaults to 0. Only the call that fixes the amount uses it. */
-  readonly reserve?: AmountInput;
+  readonly reserve?: AmountLike;
   /**
    * A callback that receives the amount and all remaining fees before anything is stored or sent. Throw to stop the
    * sweep. The call never exceeds the quote's fee or number of merges. The callback runs again for each retry of an

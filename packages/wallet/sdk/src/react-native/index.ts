@@ -1,4 +1,6 @@
 // Metro does not remove unused code, so nothing that this file imports statically may load cryptography.
+
+export { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 export type { Amount } from "@mobilecoin-ts/transaction";
 export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
@@ -10,6 +12,7 @@ export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments
 export type { Store } from "../store/store.ts";
 export type { PageSnapshot } from "../worker/page-snapshot.ts";
 export type { FromWorker } from "../worker/page-wallet.ts";
+export type * from "../worker/result-types.ts";
 export type { EngineChoice, EngineKind } from "./choose-engine.ts";
 export { type KeyStore, type KeyStoreOptions, secureKeyStore } from "./key-store.ts";
 export { createIdempotencyKey } from "./native-random.ts";

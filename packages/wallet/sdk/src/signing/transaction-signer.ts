@@ -8,6 +8,7 @@ import {
   type UnsignedTx,
   type UnsyncedTxo,
 } from "@mobilecoin-ts/transaction/offline";
+import { bindToCopy } from "../package-copy.ts";
 import { type AccountKeys, viewKeyOf } from "./account-keys.ts";
 
 export interface SignerCallOptions {
@@ -55,7 +56,7 @@ const localSigners = new WeakSet<TransactionSigner>();
  */
 export function markLocal(signer: TransactionSigner): TransactionSigner {
   localSigners.add(signer);
-  return signer;
+  return bindToCopy(signer);
 }
 
 /** Returns whether a signer is local, meaning that the transactions it signs do not leave the wallet. */

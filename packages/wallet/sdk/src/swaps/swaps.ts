@@ -8,12 +8,12 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { deriveLegacySwapId } from "../compat/swaps.ts";
 import { SdkError } from "../error.ts";
-import { type AmountInput, positiveAmount, readValue, requireFitsOutput } from "../payments/arguments.ts";
+import { type AmountLike, positiveAmount, readValue, requireFitsOutput } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { historyMemos, sweepIntent } from "../payments/intent.ts";
 import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
-import type { FeeLimit, WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeOptions, WaitOptions } from "../payments/prepared-payment.ts";
 import { idOfSpending } from "../payments/terms.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { readTombstone } from "./offer-log.ts";
@@ -30,7 +30,7 @@ export interface SwapOffer {
 
 export interface OfferOptions {
   /** Allows partial fills of at least `minFill`, in the offered token. */
-  readonly partial?: { readonly minFill: AmountInput };
+  readonly partial?: { readonly minFill: AmountLike };
   /** The address that receives the requested amount. Defaults to the account's own address. */
   readonly payTo?: PublicAddress;
   /**
@@ -98,8 +98,8 @@ export class Swaps {
    * ```
    */
   async offer(
-    offerAmount: AmountInput,
-    requestAmount: AmountInput,
+    offerAmount: AmountLike,
+    requestAmount: AmountLike,
     options: OfferOptions = {},
   ): Promise<SwapOffer> {
     const [give, want] = [positiveAmount(offerAmount), positiveAmount(requestAmount)];
@@ -177,7 +177,7 @@ export class Swaps {
    * if (status.state === "open") console.log("You pay", status.terms.wants, "and receive", status.terms.gives);
    * ```
    */
-  async inspect(bytes: Uint8Array, { fill }: { readonly fill?: AmountInput } = {}): Promise<SwapStatus> {
+  async inspect(bytes: Uint8Array, { fill }: { readonly fill?: AmountLike } = {}): Promise<SwapStatus> {
     try {
       const offer = readOffer(bytes);
       const terms = termsOf(offer, typeof fill === "bigint" ? fill : readFill(offer, fill));
@@ -206,7 +206,7 @@ export class Swaps {
    */
   async accept(
     offer: SwapOffer | Uint8Array,
-    options: FeeLimit & WaitOptions & { readonly fill?: AmountInput } = {},
+    options: FeeOptions & WaitOptions & { readonly fill?: AmountLike } = {},
   ): Promise<Payment> {
     const id = () => this.paymentId(offer, "swap", options);
     return this.#core.spend({ id, signal: options.signal }, () => this.#accept(offer, options));
@@ -214,7 +214,7 @@ export class Swaps {
 
   async #accept(
     offer: SwapOffer | Uint8Array,
-    { fill: wanted, maxFee, ...waiting }: FeeLimit & WaitOptions & { readonly fill?: AmountInput },
+    { fill: wanted, maxFee, ...waiting }: FeeOptions & WaitOptions & { readonly fill?: AmountLike },
   ): Promise<Payment> {
     const taken = readOffer(bytesOf(offer));
     const fill = readFill(taken, wanted);
@@ -257,14 +257,14 @@ export class Swaps {
    * for (const offer of await wallet.swaps.list()) await wallet.swaps.cancel(offer);
    * ```
    */
-  async cancel(offer: SwapOffer | Uint8Array, options: FeeLimit & WaitOptions = {}): Promise<Payment> {
+  async cancel(offer: SwapOffer | Uint8Array, options: FeeOptions & WaitOptions = {}): Promise<Payment> {
     const id = () => this.paymentId(offer, "cancelSwap");
     return this.#core.spend({ id, signal: options.signal }, () => this.#cancel(offer, options));
   }
 
   async #cancel(
     offer: SwapOffer | Uint8Array,
-    { maxFee, ...waiting }: FeeLimit & WaitOptions,
+    { maxFee, ...waiting }: FeeOptions & WaitOptions,
   ): Promise<Payment> {
     const withdrawn = readOffer(bytesOf(offer));
     const { account, source, sync, pay } = this.#core;
@@ -300,7 +300,7 @@ export class Swaps {
   async paymentId(
     offer: SwapOffer | Uint8Array,
     purpose: "swap" | "cancelSwap",
-    options: { readonly fill?: AmountInput } = {},
+    options: { readonly fill?: AmountLike } = {},
   ): Promise<string> {
     const input = readOffer(bytesOf(offer));
     if (purpose === "cancelSwap") return idOfSpending(purpose, sciKeyImage(input));
@@ -332,7 +332,7 @@ export class Swaps {
   }
 }
 
-function readFill(offer: SignedContingentInput, fill: AmountInput | undefined): bigint | undefined {
+function readFill(offer: SignedContingentInput, fill: AmountLike | undefined): bigint | undefined {
   return readValue(fill, offer.pseudoOutputAmount.tokenId, "fill");
 }
 

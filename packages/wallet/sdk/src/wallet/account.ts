@@ -28,6 +28,10 @@ export async function accountKeysOf(account: WalletAccount, fog?: FogOfAddresses
   if (typeof account === "string") return AccountKey.derive(account, 0, fog);
   if ("viewPrivate" in account) return viewAccountKeyOf(account);
   if ("rootEntropy" in account) return AccountKey.fromRootEntropy(account.rootEntropy, fog);
+  if (!("mnemonic" in account || "entropy" in account))
+    throw new TypeError(
+      "expected the account to be a recovery phrase, or keys from the same package and thread",
+    );
   const mnemonic = "mnemonic" in account ? account.mnemonic : mnemonicFromEntropy(account.entropy);
   return AccountKey.derive(mnemonic, account.accountIndex ?? 0, fog);
 }

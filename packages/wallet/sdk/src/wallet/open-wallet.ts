@@ -9,6 +9,7 @@ import {
 } from "../network/connect/connect-network.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
+import { requireSameCopy } from "../package-copy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { localSigner, type TransactionSigner } from "../signing/transaction-signer.ts";
 import { memoryStore } from "../store/memory-store.ts";
@@ -101,7 +102,8 @@ export interface OpenWalletOptions {
  * finish. If no payments are pending, the wallet does not contact the network until a call requires it.
  *
  * @throws AccountError if the recovery phrase is invalid. SdkError `SpendKeyNeeded` if the account is view-only and the
- * network does not serve blocks. Also throws the same errors as the store and `connectNetwork`.
+ * network does not serve blocks. TypeError if a key, connection or signer comes from another copy of the SDK.
+ * Also throws the same errors as the store and `connectNetwork`.
  * @example
  * ```ts
  * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk";
@@ -112,7 +114,9 @@ export interface OpenWalletOptions {
  * console.log(formatAmount(snapshot.amounts().total));
  * ```
  */
-export function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
+export async function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
+  const { account, network, signer } = options;
+  requireSameCopy({ account, network, signer });
   return openWalletWith(options, new EventHub());
 }
 

@@ -10,7 +10,7 @@ import type { Payment } from "../payments/payment.ts";
 import { computeMaxPayment, planSweep } from "../payments/plan/output-planner.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { type MaxSpendable, type Quote, quoteOf } from "../payments/plan/quote.ts";
-import type { FeeLimit, SubmitOptions, WaitOptions } from "../payments/prepared-payment.ts";
+import type { FeeOptions, SubmitOptions, WaitOptions } from "../payments/prepared-payment.ts";
 import { type SweepOptions, Sweeps } from "../payments/sweep.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import { OfflineMethods } from "./offline-methods.ts";
@@ -197,7 +197,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
    * }
    * ```
    */
-  async *merge(goal: MergeGoal, options: FeeLimit & WaitOptions = {}): AsyncGenerator<MergeStep, void> {
+  async *merge(goal: MergeGoal, options: FeeOptions & WaitOptions = {}): AsyncGenerator<MergeStep, void> {
     try {
       yield* mergeSteps(this.#core.context, goal, options);
     } catch (error) {

@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { CodedError } from "@mobilecoin-ts/runtime";
+import { isCodedError } from "../error.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../sync/account-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
@@ -54,7 +54,7 @@ async function openStored(
     else source.outputs.history.startPaging(archive, paging.chunkSize);
     return source;
   } catch (error) {
-    const isDamaged = error instanceof CodedError && ["StoredState", "StoreDamaged"].includes(error.code);
+    const isDamaged = isCodedError(error) && ["StoredState", "StoreDamaged"].includes(error.code);
     if (stored === undefined || !isDamaged) throw error;
     damaged.add(ACCOUNT_STATE);
     return openStored(options, undefined);

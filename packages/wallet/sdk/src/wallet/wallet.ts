@@ -5,6 +5,7 @@ import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import { isGift } from "../gifts/gift.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
+import { requireSameCopy } from "../package-copy.ts";
 import { amountWithToken, readValue } from "../payments/arguments.ts";
 import { historyMemos, type Intent } from "../payments/intent.ts";
 import { attachOutcome, findOutcome } from "../payments/outcome.ts";
@@ -67,6 +68,7 @@ export class Wallet {
    */
   constructor(options: WalletOptions) {
     const { account, ledger, subaddresses = [], gapLimit, stored } = options;
+    requireSameCopy({ account, ledger });
     this.#account = account;
     this.#source = openSource(ledger, { account, subaddresses, gapLimit, stored });
     const random = options.random ?? systemRandom;

@@ -1,3 +1,4 @@
+export { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 export type { Amount } from "@mobilecoin-ts/transaction";
 export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
@@ -11,3 +12,4 @@ export { openWallet } from "./open-wallet.ts";
 export type { PageSnapshot } from "./page-snapshot.ts";
 export type { FromWorker, PageWallet, PageWalletOptions } from "./page-wallet.ts";
 export type { ReadCode } from "./read-code.ts";
+export type * from "./result-types.ts";

@@ -1,3 +1,4 @@
+import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../error.ts";
 import { attachOutcome, type ErrorOutcome, findErrorOutcome } from "../payments/outcome.ts";
@@ -12,7 +13,7 @@ export interface PackedError<Packed> {
   readonly outcome?: ErrorOutcome;
 }
 
-/** A copy of a `CodedError` thrown by a package other than the SDK. It keeps the original name, code and data. */
+/** A copy of a `CodedError` whose class the page does not load. It keeps the original name, code and data. */
 class RemoteError extends CodedError<string> {}
 
 export function packError<Packed>(error: Error, pack: (part: unknown) => Packed): PackedError<Packed> {
@@ -39,6 +40,8 @@ function recreateError<Packed>(
 ): Error {
   const cause = packed === undefined ? {} : { cause: unpack(packed) };
   if (coded !== undefined) {
+    if (name === "AccountError")
+      return Object.assign(new AccountError(coded.code as AccountErrorCode, message, cause), coded);
     const options: CodedErrorOptions = { ...coded, ...cause };
     return name === "SdkError"
       ? new SdkError(coded.code as SdkErrorCode, message, options)

@@ -1,4 +1,10 @@
-import { AccountKey, encodePrintable, generateMnemonic, shortAddressHash } from "@mobilecoin-ts/account";
+import {
+  AccountError,
+  AccountKey,
+  encodePrintable,
+  generateMnemonic,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import { mainnet } from "../network/mainnet.ts";
@@ -171,6 +177,7 @@ test("errors retain their code and data, and an abort rejects with the page's ow
   await expect(rejected).rejects.toBeInstanceOf(SdkError);
   await expect(rejected).rejects.toMatchObject({ code: "InsufficientFunds", retryable: false });
   await expect(open({ account: "no phrase" })).rejects.toMatchObject({ code: "InvalidMnemonic" });
+  await expect(wallet.pay({ to: "ann", amount: "1 MOB" })).rejects.toBeInstanceOf(AccountError);
 
   ledger.fate = "neverHeard";
   const stop = new AbortController();

@@ -41,17 +41,19 @@ export function accountSource(engine: WalletEngine): FeedSource {
   };
 }
 
-export const depositJson = z.object({
-  cursor: z.string(),
-  account_id: z.string(),
-  txo_id: z.string(),
-  subaddress_index: decimalSchema,
-  comment: z.string(),
-  amount: amountJson,
-  block_index: decimalSchema,
-  received_at: decimalSchema.nullable().describe("The block's timestamp in Unix seconds."),
-  public_key: hexSchema.describe("Identifies the deposit on every service."),
-});
+export const depositJson = z
+  .object({
+    cursor: z.string(),
+    account_id: z.string(),
+    txo_id: z.string(),
+    subaddress_index: decimalSchema,
+    comment: z.string(),
+    amount: amountJson,
+    block_index: decimalSchema,
+    received_at: decimalSchema.nullable().describe("The block's timestamp in Unix seconds."),
+    public_key: hexSchema.describe("Identifies the deposit on every service."),
+  })
+  .meta({ title: "Deposit" });
 
 /** Returns the JSON form of a deposit. As in full-service, 64-bit integers are strings. */
 export function depositModel(deposit: Deposit): z.output<typeof depositJson> {

@@ -8,27 +8,31 @@ import { amountJson, toAmountJson } from "../pages/amount-json.ts";
 import { printableAddress } from "../records/shapes.ts";
 import type { FeedSource } from "./feed-source.ts";
 
-export const withdrawalJson = z.object({
-  id: z
-    .string()
-    .describe("Identifies a withdrawal's success or one failed attempt. It stays the same after a restore."),
-  cursor: z.string(),
-  account_id: z.string(),
-  idempotency_key: z.string(),
-  transaction_log_id: z.string(),
-  status: z.enum(["succeeded", "failed"]),
-  outcome: z.enum(["paid", "unpaid"]),
-  failure_reason: z.enum(FAILURE_REASONS).nullable(),
-  payees: z.array(z.object({ address: z.string(), amount: amountJson, public_key: hexSchema })),
-  fee: amountJson
-    .nullable()
-    .describe("The fee that was paid, or null if the withdrawal failed or the fee is unknown."),
-  block_index: decimalSchema.nullable(),
-  comment: z.string(),
-  created_at: logTime,
-  submitted_at: logTime,
-  finalized_at: logTime,
-});
+export const withdrawalJson = z
+  .object({
+    id: z
+      .string()
+      .describe(
+        "Identifies a withdrawal's success or one failed attempt. It stays the same after a restore.",
+      ),
+    cursor: z.string(),
+    account_id: z.string(),
+    idempotency_key: z.string(),
+    transaction_log_id: z.string(),
+    status: z.enum(["succeeded", "failed"]),
+    outcome: z.enum(["paid", "unpaid"]),
+    failure_reason: z.enum(FAILURE_REASONS).nullable(),
+    payees: z.array(z.object({ address: z.string(), amount: amountJson, public_key: hexSchema })),
+    fee: amountJson
+      .nullable()
+      .describe("The fee that was paid, or null if the withdrawal failed or the fee is unknown."),
+    block_index: decimalSchema.nullable(),
+    comment: z.string(),
+    created_at: logTime,
+    submitted_at: logTime,
+    finalized_at: logTime,
+  })
+  .meta({ title: "WithdrawalEvent" });
 
 /** Returns the feed of the outcomes of an engine's withdrawals. */
 export function withdrawalSource({ withdrawals }: WalletEngine): FeedSource {

@@ -75,52 +75,56 @@ export const invoiceListQuery = z.strictObject({
 const digits = z.string().regex(/^[0-9]+$/);
 const amount = z.object({ value: digits, token_id: digits });
 
-export const invoiceJson = z.object({
-  id: z.string().describe("The invoice's id, which is also the path of its checkout page."),
-  state: z.enum(INVOICE_STATES),
-  account_id: z.string(),
-  idempotency_key: z.string(),
-  reference: z.string(),
-  amount,
-  received: amount.describe("The sum of the counted deposits, including late ones."),
-  expires_at: digits,
-  cancelled_at: digits
-    .nullable()
-    .describe("The time at which the shop cancelled the invoice. It does not affect `state`."),
-  first_block_index: digits,
-  is_watched: z.boolean().describe("Whether the service would find a new payment without a recheck."),
-  checkout_url: z
-    .string()
-    .nullable()
-    .describe("The invoice's checkout page, if the service serves those pages."),
-  return_url: z.string().nullable(),
-  subaddress_index: digits,
-  address: z.string(),
-  payment_request: z.string(),
-  link: z.string().describe("The payment request as a mob: URI."),
-  deposits: z.array(
-    z.object({
-      public_key: z.string(),
-      amount,
-      block_index: digits,
-      received_at: digits.nullable(),
-      is_counted: z.boolean().describe("False for a deposit in another token."),
-      is_late: z.boolean(),
-    }),
-  ),
-});
+export const invoiceJson = z
+  .object({
+    id: z.string().describe("The invoice's id, which is also the path of its checkout page."),
+    state: z.enum(INVOICE_STATES),
+    account_id: z.string(),
+    idempotency_key: z.string(),
+    reference: z.string(),
+    amount,
+    received: amount.describe("The sum of the counted deposits, including late ones."),
+    expires_at: digits,
+    cancelled_at: digits
+      .nullable()
+      .describe("The time at which the shop cancelled the invoice. It does not affect `state`."),
+    first_block_index: digits,
+    is_watched: z.boolean().describe("Whether the service would find a new payment without a recheck."),
+    checkout_url: z
+      .string()
+      .nullable()
+      .describe("The invoice's checkout page, if the service serves those pages."),
+    return_url: z.string().nullable(),
+    subaddress_index: digits,
+    address: z.string(),
+    payment_request: z.string(),
+    link: z.string().describe("The payment request as a mob: URI."),
+    deposits: z.array(
+      z.object({
+        public_key: z.string(),
+        amount,
+        block_index: digits,
+        received_at: digits.nullable(),
+        is_counted: z.boolean().describe("False for a deposit in another token."),
+        is_late: z.boolean(),
+      }),
+    ),
+  })
+  .meta({ title: "Invoice" });
 
 export const invoicePageJson = z.object({
   invoices: z.array(invoiceJson),
   cursor: z.string().nullable().describe("The `after` value for the next page, or null after the last page."),
 });
 
-export const invoiceEventJson = z.object({
-  id: z.string().describe("The id by which receivers detect duplicates."),
-  cursor: z.string(),
-  cause: z.enum(["deposit", "expiry"]),
-  invoice: invoiceJson.describe("The invoice at the time of delivery."),
-});
+export const invoiceEventJson = z
+  .object({
+    id: z.string().describe("The id by which receivers detect duplicates."),
+    cursor: z.string(),
+    cause: z.enum(["deposit", "expiry"]),
+    invoice: invoiceJson.describe("The invoice at the time of delivery."),
+  })
+  .meta({ title: "InvoiceEvent" });
 
 /** Returns the JSON form of an invoice. As in deposits, 64-bit integers are strings. */
 export function formatInvoice(

@@ -36,13 +36,15 @@ const movementJson = z.object({
   comment: z.string(),
 }) satisfies z.ZodType<ReturnType<typeof toMovementJson>>;
 
-export const statementJson = z.object({
-  first_block_index: decimalSchema,
-  next_block_index: decimalSchema.describe("The block at which the next statement starts."),
-  opening_balances: z.array(amountJson),
-  movements: z.array(movementJson),
-  closing_balances: z.array(amountJson),
-});
+export const statementJson = z
+  .object({
+    first_block_index: decimalSchema,
+    next_block_index: decimalSchema.describe("The block at which the next statement starts."),
+    opening_balances: z.array(amountJson),
+    movements: z.array(movementJson),
+    closing_balances: z.array(amountJson),
+  })
+  .meta({ title: "Statement" });
 
 /** Returns the route that streams an account's statement. A failure after the first byte breaks the connection. */
 export function statementRoutes(engine: WalletEngine): GuardedRoutes {

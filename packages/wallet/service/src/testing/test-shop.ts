@@ -17,7 +17,7 @@ export const SHOP = AccountKey.fromRootEntropy(new Uint8Array(32).fill(9));
 /** The expiry of test invoices, in Unix seconds. */
 export const EXPIRY = 1_800_000_000;
 
-const API_KEY = "the shop's key";
+export const API_KEY = "the shop's key";
 const CHECKOUT = { port: 0, shopName: "Tea & <Cake>", walletUrl: "https://wallet.invalid/app/" };
 
 /** A wallet service on SQLite and an in-memory ledger, with one account and a clock that the test sets. */

@@ -14,6 +14,7 @@ import { fibonacciDelays, type RetryPolicy, retry, systemClock } from "@mobileco
 import type { BlockIndex, FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import { FogNetwork, type FogNetworkOptions } from "../../fog/fog-network.ts";
+import { bindToCopy } from "../../package-copy.ts";
 import type { AccountSource, AccountSourceOptions } from "../../sync/account-source.ts";
 import type { WalletState } from "../../sync/wallet-state.ts";
 import { nodeUnavailable } from "../call-failure.ts";
@@ -95,6 +96,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     network: Network,
     { onProblem, compareNodes, detectReverts = true, ...options }: ConnectOptions,
   ) {
+    bindToCopy(this);
     this.network = network;
     this.#services = new NetworkServices(network, options);
     this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));

@@ -4,8 +4,10 @@
  *
  * One step obtains a transaction, proposes it if it is due, and then checks the ledger.
  */
-import { CodedError, growingPause } from "@mobilecoin-ts/runtime";
-import { SdkError } from "../../error.ts";
+
+import type { CodedError } from "@mobilecoin-ts/runtime";
+import { growingPause } from "@mobilecoin-ts/runtime";
+import { isCodedError, SdkError } from "../../error.ts";
 import { outcomeUnknown, rejected } from "../errors.ts";
 import { holdsTicket, liveAttempts, type PaymentRecord } from "../journal/state.ts";
 import type { Draft } from "../plan/drafter.ts";
@@ -280,7 +282,7 @@ function handleFailedRepair(
   const { blockedSince = context.now } = state;
   if (isBlocked && context.now - blockedSince < CHANGE_TIMEOUT_MS)
     return retry({ ...state, blockedSince }, { error }, context);
-  const deviceFailure = error instanceof CodedError && error.code.startsWith("Device") ? error : undefined;
+  const deviceFailure = isCodedError(error) && error.code.startsWith("Device") ? error : undefined;
   return verifyRejection({ ...state, builds: { ...state.builds, deviceFailure } }, setback, context);
 }
 
@@ -306,7 +308,7 @@ function withdraw(state: SubmissionState, { error, rejectedId }: Setback): Decis
   if (intent?.hasGeneratedId === true && rejection !== undefined) {
     // The node that rejected the transaction may still have forwarded it. In that case, a retry without an idempotency
     // key would pay twice, so the submission retries by itself. It cannot do that after a device failure.
-    if (error instanceof CodedError && error.retryable && error !== deviceFailure) return undefined;
+    if (isCodedError(error) && error.retryable && error !== deviceFailure) return undefined;
     // To recover from a failed rebuild, the caller would reconnect the device or change an option such as `maxFee`, and
     // retry. That retry could also pay twice.
     const cause = error instanceof SdkError ? error : deviceFailure;
@@ -337,7 +339,7 @@ function handleStop(
 function retry(state: SubmissionState, { error, rejectedId }: Setback, context: StepContext): Decision {
   if (hasEnded(state) || context.isAborted) return { state };
   // Without an error, the caller of a replacement that can never be accepted would wait until it expires.
-  const isFinal = rejectedId !== undefined && !(error instanceof CodedError && error.retryable);
+  const isFinal = rejectedId !== undefined && !(isCodedError(error) && error.retryable);
   const replacement =
     isFinal && state.replacement !== undefined
       ? {

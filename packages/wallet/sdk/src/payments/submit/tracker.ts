@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { abortable, CodedError, pause } from "@mobilecoin-ts/runtime";
+import { abortable, pause } from "@mobilecoin-ts/runtime";
+import { isCodedError } from "../../error.ts";
 import { outcomeUnknown } from "../errors.ts";
 import type { Intent } from "../intent.ts";
 import type { WaitOptions } from "../prepared-payment.ts";
@@ -180,7 +181,7 @@ export class Tracker {
     const submission = this.submission(intent.id, { isResumed: true });
     await abortable(submission.replace(intent, signal), signal).catch((error: unknown) => {
       options.signal?.throwIfAborted();
-      const reason = error instanceof CodedError ? ` (${error.code})` : "";
+      const reason = isCodedError(error) ? ` (${error.code})` : "";
       throw outcomeUnknown(
         `the pending transaction could not be replaced${reason} and can still land`,
         error,

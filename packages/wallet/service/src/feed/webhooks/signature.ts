@@ -35,16 +35,23 @@ export function signWebhook(secret: string, id: string, now: number, body: strin
  * Returns whether a webhook message was signed with `secret` and has a timestamp within five minutes of `now`. A
  * receiver should then check whether it has already processed the message's id.
  *
- * @param headers The request headers with lowercase names, as Node.js provides them.
+ * @param headers The request headers, as standard `Headers` or as an object with names in any letter case.
  * @param now The current time in Unix seconds.
  */
 export function isWebhookGenuine(
   secret: string,
-  headers: Readonly<Record<string, string | readonly string[] | undefined>>,
+  headers:
+    | Iterable<readonly [string, string]>
+    | Readonly<Record<string, string | readonly string[] | undefined>>,
   body: string,
   now = Date.now() / 1000,
 ): boolean {
-  const { "webhook-id": id, "webhook-timestamp": time, "webhook-signature": signatures } = headers;
+  // Any sender could sign with the empty key of a secret that is not set.
+  if (secret.length <= PREFIX.length) return false;
+  const entries = Symbol.iterator in headers ? [...headers] : Object.entries(headers);
+  const [id, time, signatures] = ["webhook-id", "webhook-timestamp", "webhook-signature"].map(
+    (wanted) => entries.find(([name]) => name.toLowerCase() === wanted)?.[1],
+  );
   if (typeof id !== "string" || typeof time !== "string" || typeof signatures !== "string") return false;
   if (!(Math.abs(now - Number(time)) <= TOLERANCE_SECONDS)) return false;
   const expected = Buffer.from(signatureOf(secret, id, time, body));

@@ -7,7 +7,7 @@ import type { Webhooks } from "./webhooks.ts";
 
 const webhookId = z.object({ id: z.string() });
 
-const settingsRequest = z
+export const settingsRequest = z
   .object({
     url: z.string().min(1).max(2_000),
     topic: z.enum(TOPICS),

@@ -1,0 +1,50 @@
+import { useHistory } from "@mobilecoin-ts/client/react";
+import { formatAmount, type PageWallet } from "@mobilecoin-ts/client/worker";
+
+const LABELS = {
+  received: "Received",
+  sent: "Sent",
+  selfTransfer: "Sent to yourself",
+  burn: "Burned",
+  merge: "Merged funds",
+  swap: "Swapped",
+  swapCancelled: "Offer canceled",
+  giftFunded: "Gift created",
+  giftClaimed: "Gift claimed",
+  giftCancelled: "Gift canceled",
+  giftReceived: "Gift received",
+};
+
+export function Activity({ wallet }: { wallet: PageWallet }) {
+  const { entries, hasMore, isLoadingMore, loadMore, error } = useHistory(wallet, { pageSize: 10 });
+  return (
+    <section>
+      <h2>Activity</h2>
+      {entries === undefined && <p>Loading…</p>}
+      {entries?.length === 0 && <p>No payments yet. Get test MOB to try the wallet.</p>}
+      <ol>
+        {entries?.map(({ id, kind, isIncomplete, balanceChanges, time, blockIndex }) => (
+          <li key={id}>
+            <span>
+              {isIncomplete ? "Balance changed" : LABELS[kind]}
+              <small>
+                {time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
+              </small>
+            </span>
+            <b>
+              {balanceChanges
+                .map((change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`)
+                .join(", ")}
+            </b>
+          </li>
+        ))}
+      </ol>
+      {error && <p role="alert">{error.message}</p>}
+      {hasMore && (
+        <button type="button" disabled={isLoadingMore} onClick={loadMore}>
+          Show more
+        </button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,17 @@
+import { useBalance } from "@mobilecoin-ts/client/react";
+import { formatAmount, type PageWallet } from "@mobilecoin-ts/client/worker";
+
+export function Balance({ wallet }: { wallet: PageWallet }) {
+  const { balance, isLagging, error } = useBalance(wallet);
+  return (
+    <header>
+      <small>Devnet balance</small>
+      <h1>{balance ? formatAmount(balance.total) : "Syncing…"}</h1>
+      {balance && balance.spendable.value < balance.total.value && (
+        <small>{formatAmount(balance.spendable)} available to send</small>
+      )}
+      {isLagging && <p>Catching up. Recent payments may be missing.</p>}
+      {error && <p role="alert">The balance may be out of date: {error.message}</p>}
+    </header>
+  );
+}

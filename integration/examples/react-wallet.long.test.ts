@@ -1,0 +1,91 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { findChromium } from "../../scripts/find-program.ts";
+import { serveApps } from "../../testkit/apps/running-apps.ts";
+import { launchChromium } from "../../testkit/browser/chromium.ts";
+import { startShell } from "../../testkit/cli/mobilecoin.ts";
+import { installExample } from "../../testkit/package/installed-package.ts";
+
+const chromiumPath = findChromium();
+
+/** Replaces the example's page with the first page of the guide. */
+function writeGuidePage(directory: string, network: string): void {
+  const guide = readFileSync(new URL("../../docs/sdk/react.md", import.meta.url), "utf8");
+  const [, html = "", script = ""] = /^echo '(.*?)' > index.html.*?^```jsx\n(.*?)^```/ms.exec(guide) ?? [];
+  rmSync(join(directory, "tsconfig.json"));
+  writeFileSync(join(directory, "index.html"), html);
+  writeFileSync(
+    join(directory, "main.jsx"),
+    script.replace("= LOCAL_NETWORK", `= ${JSON.stringify(network)}`),
+  );
+}
+
+test.skipIf(chromiumPath === undefined)(
+  "the React wallet and the guide's page pay each other once",
+  { timeout: 900_000 },
+  async () => {
+    await using parts = new AsyncDisposableStack();
+    const cwd = parts.adopt(await installExample("react-wallet"), (path) =>
+      rmSync(path, { recursive: true }),
+    );
+    const network = new URL(parts.use(await serveApps()).wallet).origin;
+    const start = (line: string, mode: string) =>
+      parts.use(
+        startShell(line, {
+          cwd,
+          env: { ...process.env, NODE_ENV: mode, NO_COLOR: "1", VITE_NETWORK: network },
+        }),
+      );
+    const built = await start("npm run build", "production").ended;
+    expect(built.status, built.out + built.err).toBe(0);
+    writeGuidePage(cwd, network);
+
+    const browser = parts.use(await launchChromium(chromiumPath ?? ""));
+    const errors: Error[] = [];
+    async function visit(command: string) {
+      const server = start(`exec node_modules/.bin/vite ${command} --host 127.0.0.1 --port 0`, "development");
+      const [url] = await server.says(/http:\/\/127\.0\.0\.1:\d+\//);
+      const page = await browser.newPage();
+      page.setDefaultTimeout(200_000);
+      page.on("pageerror", (error) => errors.push(error));
+      await page.goto(url);
+      return {
+        page,
+        button: (name: string) => page.getByRole("button", { name }),
+        waitForBalance: (name: string) => page.getByRole("heading", { name, exact: true }).waitFor(),
+      };
+    }
+    const [{ page, button, waitForBalance }, guide] = await Promise.all([visit("preview"), visit("dev")]);
+
+    await button("Create wallet").click();
+    const phrase = (await page.textContent("code")) ?? "";
+    await button("Open wallet").click();
+    await waitForBalance("0 MOB");
+    await button("Get test MOB").click();
+    await waitForBalance("100 MOB");
+    await page.getByLabel("Address").fill("ann");
+    await page.getByLabel("Amount in MOB").fill("2.5");
+    await button("Send").click();
+    await page.getByText("No funds have moved").waitFor();
+    const recipient = await guide.page.getByLabel("Recipient").inputValue();
+    await page.getByLabel("Address").fill(recipient);
+    await button("Send").dblclick();
+    await page.getByText("The recipient has been paid").waitFor();
+    await page.getByText(`2.5 MOB to ${recipient.slice(0, 8)}`).waitFor();
+
+    await guide.button("Get test MOB").click();
+    await guide.waitForBalance("102.5 MOB");
+    await guide.page.getByLabel("Recipient").fill((await page.textContent("code")) ?? "");
+    await guide.button("Send").dblclick();
+    await guide.page.getByText("Status: paid").waitFor();
+
+    await page.reload();
+    await page.getByLabel("Recovery phrase").fill(phrase);
+    await button("Open wallet").click();
+    await waitForBalance("109.9996 MOB");
+    await page.getByText("+12.5 MOB").waitFor();
+    expect(await page.locator("li b").allInnerTexts()).toEqual(["+12.5 MOB", "-2.5004 MOB", "+100 MOB"]);
+    expect(errors).toEqual([]);
+  },
+);

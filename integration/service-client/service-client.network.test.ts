@@ -1,0 +1,175 @@
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import {
+  createIdempotencyKey,
+  createServiceClient,
+  type ServiceClientOptions,
+  verifyWebhook,
+  type WebhookEvent,
+} from "@mobilecoin-ts/client/service";
+import { httpApp, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
+import { isWebhookGenuine } from "@mobilecoin-ts/wallet-service";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { newWebhookSecret, signWebhook } from "../../packages/wallet/service/src/feed/webhooks/signature.ts";
+import { synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { API_KEY, SHOP, TestShop } from "../../packages/wallet/service/src/testing/test-shop.ts";
+import { generateTypes, TYPES_FILE } from "./generate-types.ts";
+
+const MOB = 10n ** 12n;
+const payee = AccountKey.random().defaultSubaddress;
+let shop: TestShop;
+
+beforeAll(async () => {
+  shop = await TestShop.open();
+  shop.ledger.fund(payee, Array<bigint>(200).fill(1n));
+  shop.ledger.fund(SHOP.defaultSubaddress, [5n * MOB, 5n * MOB]);
+  await synced(shop.engine, shop.ledger);
+});
+afterAll(() => shop?.[Symbol.asyncDispose]());
+
+const connect = (options: Partial<ServiceClientOptions> = {}) =>
+  createServiceClient({ url: shop.served.url, apiKey: API_KEY, ...options });
+
+/** Returns a client whose first request reaches the service, but loses its response. */
+function connectUnreliably() {
+  let count = 0;
+  return connect({
+    async fetch(url, init) {
+      const response = await fetch(url, init);
+      return count++ === 0 ? new Response("<html>Bad Gateway</html>", { status: 502 }) : response;
+    },
+  });
+}
+
+const order = (amount: string) => ({
+  account_id: shop.accountId,
+  idempotency_key: createIdempotencyKey(),
+  recipient_public_address: encodePrintable({ kind: "publicAddress", address: payee }),
+  amount,
+});
+
+test("the client's types match the service's schemas", async () => {
+  const [rpc, http] = [await shop.call("/wallet/v2/openrpc.json"), await shop.call("/openapi.json")];
+  await expect(await generateTypes(rpc.body, http.body)).toMatchFileSnapshot(TYPES_FILE);
+});
+
+test("a withdrawal whose response is lost is paid once, and appears in the statement", async () => {
+  const { withdrawals, statements, accounts } = connect();
+  const request = order("1.5 MOB");
+  const { id, fee_amount } = await connectUnreliably().withdrawals.create(request);
+  await expect.poll(() => Array.fromAsync(withdrawals.events())).toMatchObject([{ transaction_log_id: id }]);
+  expect(await Array.fromAsync(withdrawals.list())).toEqual([await withdrawals.get(request)]);
+  await synced(shop.engine, shop.ledger);
+  const value = `${(85n * MOB) / 10n - BigInt(fee_amount?.value ?? 0)}`;
+  const { account_id } = request;
+  expect((await accounts.get(account_id)).balance_per_token[0]?.unspent).toBe(value);
+  expect((await statements.get({ account_id })).closing_balances).toEqual([{ value, token_id: "0" }]);
+  expect(await new Response(await statements.csv({ account_id })).text()).toContain(",-1.5,");
+});
+
+test("an error is unpaid only if the service says so and no request was lost", async () => {
+  const code = "InsufficientFunds";
+  await expect(connect().withdrawals.create(order("99 MOB"))).rejects.toMatchObject({
+    code,
+    outcome: "unpaid",
+  });
+  await expect(connectUnreliably().withdrawals.create(order("99 MOB"))).rejects.toMatchObject({
+    code,
+    outcome: "unknown",
+  });
+  await expect(connect().withdrawals.create({ ...order("1 MOB"), idempotency_key: "" })).rejects.toThrow(
+    "createIdempotencyKey",
+  );
+  await expect(connect({ apiKey: "wrong" }).invoices.get("a")).rejects.toMatchObject({
+    code: "Unauthorized",
+  });
+  await expect(connect().invoices.get("a")).rejects.toMatchObject({ code: "InvoiceNotFound" });
+});
+
+test("a call that is unsafe to repeat is sent once", async () => {
+  await expect(connectUnreliably().accounts.create()).rejects.toMatchObject({ code: "BadResponse" });
+  const [, created, ...others] = await Array.fromAsync(connect().accounts.list());
+  expect(others).toEqual([]);
+  const address = await connectUnreliably().addresses.assign({
+    account_id: created?.id ?? "",
+    subaddress_index: 77,
+  });
+  expect(await Array.fromAsync(connect().addresses.list())).toContainEqual(address);
+});
+
+test("webhook messages of each topic are verified and typed", async () => {
+  const { webhooks, invoices } = connect();
+  shop.now = Math.floor(Date.now() / 1000);
+  const secrets = new Map<string, Promise<{ secret: string }>>();
+  const events: WebhookEvent[] = [];
+  const app = httpApp().post("/:topic", async (c) => {
+    events.push(await verifyWebhook(c.req.raw, (await secrets.get(c.req.param("topic")))?.secret));
+    return sendText(c, 200, "");
+  });
+  await using receiver = await startHttpServer({ host: "127.0.0.1", port: 0, app });
+  for (const topic of ["deposits", "invoices", "withdrawals"] as const)
+    secrets.set(topic, webhooks.create({ url: `${receiver.url}/${topic}`, topic, allow_private: true }));
+  await Promise.all(secrets.values());
+  const invoice = await invoices.create({
+    account_id: shop.accountId,
+    idempotency_key: "a",
+    amount: "2 MOB",
+    expires_in: 900,
+  });
+  await shop.pay(invoice, [2n * MOB]);
+  await connect().withdrawals.create(order("1 MOB"));
+  const [paid] = await Array.fromAsync(invoices.list({ state: "paid" }));
+  await expect
+    .poll(() => events.toSorted((a, b) => a.topic.localeCompare(b.topic)))
+    .toMatchObject([
+      { topic: "deposits", id: paid?.deposits[0]?.public_key },
+      { topic: "invoices", data: { invoice: { id: invoice.id, state: "paid" } } },
+      { topic: "withdrawals", data: { outcome: "paid" } },
+    ]);
+  for (const { webhook } of (await shop.call("/webhooks")).body.webhooks)
+    await shop.call("/webhooks/remove", { id: webhook.id });
+});
+
+test("a feed is read across pages from a stored cursor", async () => {
+  const { deposits } = connect();
+  const after = (await Array.fromAsync(deposits.list())).at(-1)?.cursor;
+  const values = Array.from({ length: 201 }, (_, i) => BigInt(i + 1));
+  await shop.pay({ subaddress_index: "0" }, values);
+  expect(await Array.fromAsync(deposits.list({ after }), ({ amount }) => BigInt(amount.value))).toEqual(
+    values,
+  );
+});
+
+test("both verifiers accept any form of headers, and reject altered, old and unsigned messages", async () => {
+  const [secret, body, now] = [newWebhookSecret(), '{"note":"größer"}', Math.floor(Date.now() / 1000)];
+  const genuine = { ...signWebhook(secret, "a", now, body) };
+  const check = async (headers: Record<string, string>, text = body) => {
+    const request = new Request("https://shop.invalid", { method: "POST", headers, body: text });
+    const verdict = await verifyWebhook(request, secret).then(
+      ({ id }) => id,
+      ({ code }) => code,
+    );
+    return [
+      verdict,
+      isWebhookGenuine(secret, headers, text),
+      isWebhookGenuine(secret, request.headers, text),
+    ];
+  };
+  const upperCase = Object.fromEntries(
+    Object.entries(genuine).map(([name, value]) => [name.toUpperCase(), value]),
+  );
+  expect(await check(upperCase)).toEqual(["a", true, true]);
+  const rejected = ["InvalidWebhook", false, false];
+  expect(await check(genuine, `${body} `)).toEqual(rejected);
+  for (const headers of [
+    {},
+    { ...genuine, "webhook-id": "b" },
+    signWebhook(secret, "a", now - 301, body),
+    signWebhook(newWebhookSecret(), "a", now, body),
+  ])
+    expect(await check({ ...headers })).toEqual(rejected);
+  expect(isWebhookGenuine("", { ...signWebhook("", "a", now, body) }, body)).toBe(false);
+
+  const endless = new ReadableStream({ pull: (stream) => stream.enqueue(new Uint8Array(1 << 20)) });
+  const init = { method: "POST", headers: genuine, body: endless, duplex: "half" };
+  await expect(verifyWebhook(new Request("https://shop.invalid", init), secret)).rejects.toThrow("exceeds");
+});

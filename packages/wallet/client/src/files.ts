@@ -1,0 +1,1 @@
+export { fileStore } from "@mobilecoin-ts/sdk/internal/file-store";

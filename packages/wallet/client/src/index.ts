@@ -1,0 +1,2 @@
+export { openWallet } from "@mobilecoin-ts/sdk";
+export * from "./basics.ts";

@@ -1,0 +1,2 @@
+export * from "@mobilecoin-ts/sdk/react-native";
+export * from "./shared.ts";

@@ -1,0 +1,47 @@
+import { useSyncExternalStore } from "react";
+
+/** State that lives outside React. Creating it has no side effects, so a render that React discards leaks nothing. */
+export abstract class ExternalStore<State> {
+  readonly #listeners = new Set<() => void>();
+  #state: State;
+  #stop: (() => void) | undefined;
+
+  constructor(state: State) {
+    this.#state = state;
+  }
+
+  readonly read = (): State => this.#state;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.#listeners.add(listener);
+    if (this.#listeners.size === 1) this.#stop = this.start();
+    return () => {
+      this.#listeners.delete(listener);
+      if (this.#listeners.size === 0) this.#stop?.();
+    };
+  };
+
+  /** Starts updating the state for the first subscriber. Returns a function that runs after the last one leaves. */
+  protected abstract start(): () => void;
+
+  protected update(change: Partial<State>): void {
+    this.#state = { ...this.#state, ...change };
+    for (const listener of this.#listeners) listener();
+  }
+}
+
+const subscribeToNothing = () => () => {};
+const readNothing = () => undefined;
+
+/** Returns a store's current state, or undefined without a store and during server rendering and hydration. */
+export function useStore<State>(store: ExternalStore<State> | undefined): State | undefined {
+  return useSyncExternalStore<State | undefined>(
+    store?.subscribe ?? subscribeToNothing,
+    store?.read ?? readNothing,
+    readNothing,
+  );
+}
+
+export function toError(thrown: unknown): Error {
+  return thrown instanceof Error ? thrown : new Error(String(thrown), { cause: thrown });
+}

@@ -1,0 +1,208 @@
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { memoryStore } from "@mobilecoin-ts/sdk";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { createIdempotencyKey, mainnet, openWallet } from "@mobilecoin-ts/sdk/worker";
+import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
+import { createElement, StrictMode } from "react";
+import { flushSync } from "react-dom";
+import { createRoot } from "react-dom/client";
+import { renderToString } from "react-dom/server";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { useBalance, useHistory, usePayment, useWallet } from "./index.ts";
+
+const MOB = 10n ** 12n;
+const mnemonic = generateMnemonic();
+const alice = AccountKey.fromMnemonic(mnemonic).defaultSubaddress;
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: "1 MOB" };
+
+let ledger: MemoryLedger;
+let worker: MessagePort;
+const open = vi.fn((account: string) => openWallet({ account, network: mainnet, worker }));
+const poll = <T>(read: () => T) => expect.poll(read, { timeout: 600_000, interval: 5 });
+const countPayments = async () => (await ledger.networkState()).blockCount - 2n;
+
+beforeEach(() => {
+  open.mockClear();
+  ledger = new MemoryLedger();
+  ledger.fund(invoice.to, Array<bigint>(40).fill(1n));
+  ledger.fund(alice, Array<bigint>(5).fill(3n * MOB));
+  const { port1, port2 } = new MessageChannel();
+  serveWallets({ network: ledger, store: memoryStore() }, port2);
+  port2.start();
+  worker = port1;
+  onTestFinished(() => port1.close());
+});
+
+/** Mounts a hook in StrictMode. The component has no elements, so React DOM needs only an empty container. */
+function mount<T>(useHook: () => T) {
+  vi.stubGlobal("window", { HTMLIFrameElement: class {} });
+  const container: unknown = { nodeType: 1, tagName: "div", ownerDocument: null, addEventListener() {} };
+  const root = createRoot(container as Element);
+  const renders: T[] = [];
+  function Probe() {
+    renders.push(useHook());
+    return null;
+  }
+  const render = () => flushSync(() => root.render(createElement(StrictMode, null, createElement(Probe))));
+  render();
+  onTestFinished(() => root.unmount());
+  return {
+    renders,
+    render,
+    unmount: () => root.unmount(),
+    get now() {
+      return renders.at(-1)!;
+    },
+  };
+}
+
+function useApp(account = mnemonic, idempotencyKey?: string) {
+  const opened = useWallet(() => open(account), [account]);
+  const { wallet } = opened;
+  return {
+    ...opened,
+    funds: useBalance(wallet),
+    history: useHistory(wallet, { pageSize: 2 }),
+    send: usePayment(wallet, { idempotencyKey }),
+  };
+}
+
+async function mountApp(idempotencyKey?: string) {
+  const app = mount(() => useApp(mnemonic, idempotencyKey));
+  await poll(() => app.now.history.entries).toBeDefined();
+  return app;
+}
+
+test("server rendering opens no wallet", async () => {
+  function Page() {
+    const { status, funds, history, send } = useApp();
+    return `${status} ${funds.balance} ${history.entries} ${send.status}`;
+  }
+  expect(await renderToString(createElement(Page))).toBe("opening undefined undefined idle");
+  expect(open).not.toHaveBeenCalled();
+});
+
+test("StrictMode opens one wallet, and another account never shows its balance", async () => {
+  let account = mnemonic;
+  const app = mount(() => useApp(account));
+  await poll(() => app.now.funds.balance?.total.value).toBe(15n * MOB);
+  expect(open).toHaveBeenCalledTimes(1);
+  const first = app.now.wallet!;
+  account = "not a phrase";
+  app.renders.length = 0;
+  app.render();
+  await poll(() => app.now.status).toBe("error");
+  expect(app.renders.filter(({ wallet, funds }) => wallet || funds.balance)).toEqual([]);
+  await expect(first.sync()).rejects.toThrow("closed");
+  expect(() => app.now.send.pay(invoice)).toThrow("not open");
+  app.now.retry();
+  await poll(() => open.mock.calls.length).toBe(3);
+});
+
+test("a wallet that opens after its component has unmounted is closed", async () => {
+  const wallet = await open(mnemonic);
+  const close = vi.spyOn(wallet, "close");
+  const app = mount(() =>
+    useWallet(async () => {
+      app.unmount();
+      return wallet;
+    }, []),
+  );
+  await poll(() => close.mock.calls.length).toBe(1);
+});
+
+test("an unsynced wallet has no balance, and an empty one has a balance of 0", async () => {
+  await using wallet = await open(generateMnemonic());
+  const outage = vi.spyOn(ledger, "networkState").mockRejectedValue(new Error("offline"));
+  const useFunds = () => ({ ...useBalance(wallet), entries: useHistory(wallet).entries });
+  const offline = mount(useFunds);
+  await poll(() => offline.now.error).toBeDefined();
+  expect(offline.now).toMatchObject({ balance: undefined, entries: undefined });
+  offline.unmount();
+  outage.mockRestore();
+  const online = mount(useFunds);
+  await poll(() => online.now).toMatchObject({
+    balance: { total: { value: 0n } },
+    entries: [],
+    error: undefined,
+  });
+});
+
+test("paging loses and repeats nothing while new entries arrive", async () => {
+  const app = await mountApp();
+  const listIds = () => app.now.history.entries?.map(({ id }) => id);
+  ledger.fund(alice, [1n, 2n, 3n]);
+  const synced = app.now.wallet!.sync();
+  app.now.history.loadMore();
+  app.now.history.loadMore();
+  await synced;
+  const all = (await app.now.wallet!.history()).entries.map(({ id }) => id);
+  await poll(listIds).toEqual(all.slice(0, 7));
+  app.now.history.loadMore();
+  await poll(listIds).toEqual(all);
+  expect(app.now.history.hasMore).toBe(false);
+});
+
+test("double clicks and a remounted form pay once, until the form is reset", async () => {
+  await using wallet = await open(mnemonic);
+  const first = mount(() => usePayment(wallet));
+  first.now.pay({ ...invoice, to: "ann" });
+  await poll(() => first.now.status).toBe("unpaid");
+  const pay = vi.spyOn(wallet, "pay");
+  first.now.pay(invoice);
+  first.now.pay(invoice);
+  first.unmount();
+  const form = mount(() => usePayment(wallet));
+  form.now.reset();
+  form.now.pay(invoice);
+  await poll(() => form.now.status).toBe("paid");
+  form.now.pay(invoice);
+  expect(pay).toHaveBeenCalledTimes(1);
+  form.now.reset();
+  form.now.pay(invoice);
+  await poll(countPayments).toBe(2n);
+});
+
+test.each(["pay", "retry", "reload"])("an unknown outcome keeps its key: %s", async (action) => {
+  let app = await mountApp();
+  ledger.fate = "rejected";
+  app.now.send.pay(invoice);
+  await poll(() => app.now.send.status).toBe("unknown");
+  const { id } = app.now.send.payment!;
+  app.now.send.reset();
+  app.now.send.pay({ ...invoice, amount: "2 MOB" });
+  await poll(() => app.now.send).toMatchObject({
+    status: "unknown",
+    error: { code: "IdempotencyKeyReused" },
+  });
+  if (action === "reload") {
+    app.unmount();
+    app = await mountApp();
+  }
+  ledger.fate = "appended";
+  if (action === "pay") app.now.send.pay(invoice);
+  else app.now.send.retry();
+  await poll(() => app.now.send).toMatchObject({
+    status: "paid",
+    payment: { id, amount: MOB },
+    error: undefined,
+  });
+  expect(await countPayments()).toBe(1n);
+});
+
+test.each([false, true])("a reload resumes a pending payment (stored key: %s)", async (hasKey) => {
+  const key = hasKey ? createIdempotencyKey() : undefined;
+  const before = await mountApp(key);
+  ledger.fate = "forgotten";
+  before.now.send.pay(invoice);
+  await poll(() => ledger.proposed.length).toBeGreaterThan(0);
+  before.unmount();
+  const app = await mountApp(key);
+  await poll(() => app.now.send.status).toBe("pending");
+  app.now.send.pay(invoice);
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  await app.now.wallet!.sync();
+  await poll(() => app.now.send.status).toBe("paid");
+  expect((await app.now.wallet!.payments()).payments).toHaveLength(1);
+});

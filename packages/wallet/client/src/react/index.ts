@@ -1,0 +1,6 @@
+"use client";
+
+export { type UseBalanceOptions, type UseBalanceResult, useBalance } from "./use-balance.ts";
+export { type UseHistoryOptions, type UseHistoryResult, useHistory } from "./use-history.ts";
+export { type UsePaymentOptions, type UsePaymentResult, usePayment } from "./use-payment.ts";
+export { type UseWalletResult, useWallet } from "./use-wallet.ts";

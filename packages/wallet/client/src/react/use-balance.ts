@@ -1,0 +1,31 @@
+import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { useMemo } from "react";
+import { useStore } from "./external-store.ts";
+import { getFeed } from "./wallet-feed.ts";
+
+export interface UseBalanceOptions {
+  /** The token. Defaults to 0, which is MOB. */
+  readonly tokenId?: bigint | undefined;
+}
+
+export interface UseBalanceResult {
+  /** The balance at the last sync, or undefined if the wallet has never synced. */
+  readonly balance: Readonly<Record<"total" | "spendable" | "unverified", Amount>> | undefined;
+  /** Whether the wallet is known to be behind the network, so that recent payments may be missing. */
+  readonly isLagging: boolean;
+  /** The reason why the last sync failed. The hook keeps the last balance, and retries automatically. */
+  readonly error: Error | undefined;
+}
+
+/** Returns a wallet's balance of one token, and keeps the wallet synced while the component is mounted. */
+export function useBalance(
+  wallet: PageWallet | undefined,
+  { tokenId }: UseBalanceOptions = {},
+): UseBalanceResult {
+  const { snapshot, error } = useStore(wallet && getFeed(wallet)) ?? {};
+  const balance = useMemo(
+    () => (snapshot?.blockCount ? snapshot.amounts(tokenId) : undefined),
+    [snapshot, tokenId],
+  );
+  return { balance, isLagging: snapshot?.freshness.isLagging ?? false, error };
+}

@@ -1,0 +1,98 @@
+import type { HistoryEntry, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { useMemo } from "react";
+import { ExternalStore, toError, useStore } from "./external-store.ts";
+import { getFeed } from "./wallet-feed.ts";
+
+export interface UseHistoryOptions {
+  /** The number of entries on each page. Defaults to 20. */
+  readonly pageSize?: number | undefined;
+}
+
+export interface UseHistoryResult {
+  /** The loaded entries, newest first, or undefined until the wallet has synced and the first page is loaded. */
+  readonly entries: readonly HistoryEntry[] | undefined;
+  readonly hasMore: boolean;
+  readonly isLoadingMore: boolean;
+  /** The reason why the last read failed. The hook keeps its entries, and retries after the next sync. */
+  readonly error: Error | undefined;
+  /** Appends a page of older entries, unless one is already loading. */
+  readonly loadMore: () => void;
+}
+
+const EMPTY = { entries: undefined, hasMore: false, isLoadingMore: false, error: undefined };
+
+class HistoryList extends ExternalStore<Omit<UseHistoryResult, "loadMore">> {
+  readonly #wallet: PageWallet;
+  readonly #limit: number;
+  /** Reads run in sequence, because each one starts from the result of the previous one. */
+  #queue = Promise.resolve();
+  #loadedVersion: string | undefined;
+
+  constructor(wallet: PageWallet, limit: number) {
+    super(EMPTY);
+    this.#wallet = wallet;
+    this.#limit = limit;
+  }
+
+  readonly loadMore = (): void => {
+    if (this.read().isLoadingMore || !this.read().hasMore) return;
+    this.update({ isLoadingMore: true });
+    this.#enqueue(() => this.#appendPage().finally(() => this.update({ isLoadingMore: false })));
+  };
+
+  protected start(): () => void {
+    const refresh = () => this.#enqueue(() => this.#refresh());
+    refresh();
+    return getFeed(this.#wallet).subscribe(refresh);
+  }
+
+  #enqueue(task: () => Promise<void>): void {
+    this.#queue = this.#queue.then(task).catch((error: unknown) => {
+      this.#loadedVersion = undefined;
+      this.update({ error: toError(error) });
+    });
+  }
+
+  async #appendPage(): Promise<void> {
+    const { entries = [] } = this.read();
+    const page = await this.#wallet.history({ before: entries.at(-1)?.id, limit: this.#limit });
+    this.update({
+      entries: [...entries, ...page.entries],
+      hasMore: page.cursor !== undefined,
+      error: undefined,
+    });
+  }
+
+  /** Rereads the history down to the oldest loaded entry, because a sync can also change existing entries. */
+  async #refresh(): Promise<void> {
+    const { snapshot, paymentChanges } = getFeed(this.#wallet).read();
+    const version = `${snapshot.revision} ${paymentChanges}`;
+    if (snapshot.blockCount === 0n || version === this.#loadedVersion) return;
+    const oldest = this.read().entries?.at(-1);
+    const found: HistoryEntry[] = [];
+    let before: string | undefined;
+    let oldestIndex: number;
+    let isComplete: boolean;
+    do {
+      const page = await this.#wallet.history({ before, limit: this.#limit });
+      found.push(...page.entries);
+      before = page.cursor;
+      oldestIndex = oldest
+        ? found.findIndex(({ id, blockIndex }) => id === oldest.id || blockIndex < oldest.blockIndex)
+        : 0;
+      isComplete = before === undefined;
+    } while (oldestIndex < 0 && !isComplete);
+    const entries = oldestIndex < 0 ? found : found.slice(0, Math.max(oldestIndex + 1, this.#limit));
+    this.#loadedVersion = version;
+    this.update({ entries, hasMore: !isComplete || entries.length < found.length, error: undefined });
+  }
+}
+
+/** Returns a wallet's history in pages. New entries appear at the start of the list, and loaded entries stay in it. */
+export function useHistory(
+  wallet: PageWallet | undefined,
+  { pageSize = 20 }: UseHistoryOptions = {},
+): UseHistoryResult {
+  const list = useMemo(() => wallet && new HistoryList(wallet, pageSize), [wallet, pageSize]);
+  return { ...(useStore(list) ?? EMPTY), loadMore: list?.loadMore ?? (() => {}) };
+}

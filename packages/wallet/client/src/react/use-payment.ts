@@ -1,0 +1,171 @@
+/**
+ * A payment's state belongs to the wallet, and not to a component. Its idempotency key is replaced only after the SDK has
+ * reported `paid` or `unpaid`, so no sequence of clicks, renders and remounts pays twice.
+ */
+import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+// Unlike the worker's `createIdempotencyKey`, this one works both with and without Web Crypto.
+import { createIdempotencyKey, readOutcome, SdkError } from "@mobilecoin-ts/sdk/react-native";
+import type { PageWallet, Payment, PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
+import { ExternalStore, toError, useStore } from "./external-store.ts";
+import { getFeed } from "./wallet-feed.ts";
+
+export interface UsePaymentOptions {
+  /** A key that the app has stored, for example with an order. By default, the hook creates a key for each payment. */
+  readonly idempotencyKey?: string | undefined;
+}
+
+export interface UsePaymentResult {
+  /** `idle` before a payment, `pending` while the wallet is sending it, and otherwise the SDK's outcome. */
+  readonly status: "idle" | "pending" | PaymentOutcome;
+  /** The payment, once the wallet has stored it. */
+  readonly payment: Payment | undefined;
+  /** The error of the last call. Only `status` shows whether the payment may still be made. */
+  readonly error: Error | undefined;
+  /**
+   * Sends a payment. It does nothing if the status is `pending` or `paid`, and reuses the key if the status is `unknown`.
+   *
+   * @throws SdkError `WorkerUnavailable` if there is no wallet yet. Payment errors are reported in `error`.
+   */
+  readonly pay: (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
+  /** Sends the same payment with the same key if the status is `unknown`. */
+  readonly retry: () => void;
+  /** Returns to `idle` if the status is `paid` or `unpaid`. It does nothing if the app has specified the key. */
+  readonly reset: () => void;
+}
+
+type PaymentState = Pick<UsePaymentResult, "status" | "payment" | "error">;
+
+const IDLE: PaymentState = { status: "idle", payment: undefined, error: undefined };
+
+function describePayment(payment: Payment, error?: Error): PaymentState {
+  const { outcome, status } = payment;
+  const isSending = status.state === "underWay" || status.state === "waiting";
+  // A request with other terms was not paid, even if the key's payment was.
+  const hasOtherTerms = error instanceof SdkError && error.is("IdempotencyKeyReused");
+  const isResolved = outcome === "paid" && !hasOtherTerms;
+  return {
+    payment,
+    status: isSending && !error ? "pending" : outcome,
+    error: isResolved ? undefined : error,
+  };
+}
+
+class PaymentSender extends ExternalStore<PaymentState> {
+  readonly #wallet: PageWallet;
+  readonly #appKey: string | undefined;
+  #key: string | undefined;
+  /** The call that started the payment, unless that happened before the wallet was opened. */
+  #request: (() => Promise<Payment>) | undefined;
+  #isCalling = false;
+  /** Increases with each read, call and reset, so that the result of an older read is dropped. */
+  #generation = 0;
+
+  constructor(wallet: PageWallet, appKey: string | undefined) {
+    super(IDLE);
+    this.#wallet = wallet;
+    this.#appKey = appKey;
+    this.#key = appKey;
+    if (appKey === undefined) this.#adopt(getFeed(wallet).interrupted[0]);
+  }
+
+  readonly pay: UsePaymentResult["pay"] = (to, options) => {
+    const { status } = this.read();
+    if (status === "pending" || status === "paid") return;
+    const idempotencyKey = (status === "unknown" ? this.#key : this.#appKey) ?? createIdempotencyKey();
+    const request = () => this.#wallet.pay(to, { ...options, idempotencyKey });
+    if (status !== "unknown") this.#request = request;
+    void this.#send(idempotencyKey, request);
+  };
+
+  readonly retry = (): void => {
+    const key = this.#key;
+    if (key === undefined || this.read().status !== "unknown") return;
+    void this.#send(key, this.#request ?? (() => this.#wallet.submit(key)));
+  };
+
+  readonly reset = (): void => {
+    const { status } = this.read();
+    if (this.#appKey !== undefined || status === "pending" || status === "unknown") return;
+    const others = getFeed(this.#wallet).interrupted.filter(({ id }) => id !== this.#key);
+    this.#adopt(this.#wallet.openPayments.find((open) => others.some(({ id }) => id === open.id)));
+  };
+
+  protected start(): () => void {
+    void this.#refresh();
+    return getFeed(this.#wallet).subscribe(() => void this.#refresh());
+  }
+
+  #adopt(payment: Payment | undefined): void {
+    this.#generation++;
+    this.#key = payment?.id;
+    this.#request = undefined;
+    this.update(payment ? describePayment(payment) : IDLE);
+  }
+
+  async #send(key: string, request: () => Promise<Payment>): Promise<void> {
+    this.#generation++;
+    this.#isCalling = true;
+    const payment = key === this.#key ? this.read().payment : undefined;
+    this.#key = key;
+    this.update({ status: "pending", payment, error: undefined });
+    const result = await request().then(describePayment, (error: unknown) =>
+      this.#describeFailure(key, error),
+    );
+    this.#isCalling = false;
+    this.update(result);
+    await this.#refresh();
+  }
+
+  /** Prefers the stored payment's outcome, because the error of a request with other terms describes only that request. */
+  async #describeFailure(key: string, thrown: unknown): Promise<Partial<PaymentState>> {
+    const error = toError(thrown);
+    return this.#wallet.payment(key).then(
+      (payment) =>
+        payment ? describePayment(payment, error) : { status: readOutcome(thrown).outcome, error },
+      () => ({ status: "unknown", error }),
+    );
+  }
+
+  async #refresh(): Promise<void> {
+    if (this.#key === undefined) return;
+    const generation = ++this.#generation;
+    const wasCalling = this.#isCalling;
+    // A failed read leaves the state unchanged, and is repeated after the next sync.
+    const payment = await this.#wallet.payment(this.#key).catch(() => undefined);
+    if (payment === undefined || generation !== this.#generation) return;
+    this.update(wasCalling ? { payment } : describePayment(payment, this.read().error));
+  }
+}
+
+const senders = new WeakMap<PageWallet, Map<string | undefined, PaymentSender>>();
+
+function getSender(wallet: PageWallet, key: string | undefined): PaymentSender {
+  const byKey = senders.get(wallet) ?? new Map<string | undefined, PaymentSender>();
+  const sender = byKey.get(key) ?? new PaymentSender(wallet, key);
+  senders.set(wallet, byKey.set(key, sender));
+  return sender;
+}
+
+const WITHOUT_WALLET = {
+  pay() {
+    throw new SdkError(
+      "WorkerUnavailable",
+      "the wallet is not open; call `pay` only after `useWallet` has returned a wallet",
+    );
+  },
+  retry() {},
+  reset() {},
+};
+
+/**
+ * Sends one payment at a time, and returns its status. Components that pass the same wallet and key share the payment, and
+ * it continues if they unmount. After a reload, the hook shows the unfinished payment from the wallet's store.
+ */
+export function usePayment(
+  wallet: PageWallet | undefined,
+  { idempotencyKey }: UsePaymentOptions = {},
+): UsePaymentResult {
+  const sender = wallet && getSender(wallet, idempotencyKey);
+  const { pay, retry, reset } = sender ?? WITHOUT_WALLET;
+  return { ...(useStore(sender) ?? IDLE), pay, retry, reset };
+}

@@ -1,0 +1,67 @@
+import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { ExternalStore, toError } from "./external-store.ts";
+
+const POLL_INTERVAL_MS = 5_000;
+
+interface FeedState {
+  readonly snapshot: PageSnapshot;
+  /** The number of payment events so far. */
+  readonly paymentChanges: number;
+  readonly error: Error | undefined;
+}
+
+/** The one event stream, and therefore the one polling loop, that all hooks of a wallet share. */
+class WalletFeed extends ExternalStore<FeedState> {
+  /** The payments that could still land when the hooks first saw the wallet. */
+  readonly interrupted: PageWallet["openPayments"];
+  readonly #wallet: PageWallet;
+
+  constructor(wallet: PageWallet) {
+    super({ snapshot: wallet.snapshot, paymentChanges: 0, error: undefined });
+    this.#wallet = wallet;
+    this.interrupted = wallet.openPayments.filter(
+      ({ outcome, purpose, cancels }) => outcome === "unknown" && purpose === "pay" && cancels === undefined,
+    );
+  }
+
+  protected start(): () => void {
+    const stopped = new AbortController();
+    const { signal } = stopped;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const report = (error: Error | undefined) => {
+      if (!signal.aborted && error !== this.read().error) this.update({ error });
+    };
+    // The feed calls `sync` directly, because no event reports a successful sync that found nothing new.
+    const poll = async () => {
+      report(await this.#wallet.sync({ signal }).then(() => undefined, toError));
+      if (signal.aborted) return;
+      this.update({ snapshot: this.#wallet.snapshot });
+      timer = setTimeout(poll, POLL_INTERVAL_MS);
+    };
+    this.#follow(signal).catch((error: unknown) => report(toError(error)));
+    void poll();
+    return () => {
+      stopped.abort();
+      clearTimeout(timer);
+    };
+  }
+
+  async #follow(signal: AbortSignal): Promise<void> {
+    for await (const event of this.#wallet.events({ signal, pollInterval: Number.POSITIVE_INFINITY })) {
+      if (signal.aborted) return;
+      const { snapshot } = this.#wallet;
+      if (event.type === "snapshot") this.update({ snapshot });
+      if (event.type === "payment") this.update({ snapshot, paymentChanges: this.read().paymentChanges + 1 });
+      if (event.type === "unreachable") this.update({ error: toError(event.error) });
+    }
+  }
+}
+
+const feeds = new WeakMap<PageWallet, WalletFeed>();
+
+/** Returns a wallet's feed, and creates it on first use. */
+export function getFeed(wallet: PageWallet): WalletFeed {
+  const feed = feeds.get(wallet) ?? new WalletFeed(wallet);
+  feeds.set(wallet, feed);
+  return feed;
+}

@@ -1,0 +1,114 @@
+import type {
+  Account,
+  Address,
+  Deposit,
+  Invoice,
+  InvoiceEvent,
+  Methods,
+  Routes,
+  Statement,
+  TransactionLog,
+  WithdrawalEvent,
+} from "./api-types.ts";
+import type { RequestOptions } from "./transport.ts";
+
+type Calls = Methods & Routes;
+type Params<Name extends keyof Calls, Omitted extends string = never> = Omit<
+  Calls[Name]["params"],
+  Omitted | "offset" | "limit"
+>;
+type Result<Name extends keyof Calls> = Calls[Name]["result"];
+
+/** An amount such as `"12.5 MOB"`, a result of `parseAmount`, or an amount from a response. */
+export type ServiceAmount = string | { readonly value: bigint; readonly tokenId: bigint } | Invoice["amount"];
+
+/** The start of a feed. */
+export interface FeedPosition {
+  /** The `cursor` of the last event that you have processed. By default, the feed starts at its first event. */
+  readonly after?: string | null | undefined;
+  /** Whether to start at the first event if `after` cannot be resumed, for example after a restore. */
+  readonly redeliver?: boolean | undefined;
+}
+
+interface WithdrawalId {
+  readonly account_id: string;
+  /** The key that you stored before the first call. Each key pays at most once. */
+  readonly idempotency_key: string;
+}
+
+type WithdrawalParams = Params<"build_and_submit_transaction", "amount" | "addresses_and_amounts"> &
+  WithdrawalId & { readonly recipient_public_address: string; readonly amount: ServiceAmount };
+
+/** A client of the wallet service. Each method throws `ServiceClientError` if its request fails. */
+export interface ServiceClient {
+  readonly accounts: {
+    /** Creates an account with a new recovery phrase. The call is not retried. */
+    create(params?: Params<"create_account">, options?: RequestOptions): Promise<Account>;
+    /** Imports an account from its recovery phrase. The call is not retried. */
+    import(params: Params<"import_account">, options?: RequestOptions): Promise<Account>;
+    /** Returns an account with its balances and the block heights that they apply to. */
+    get(accountId: string, options?: RequestOptions): Promise<Result<"get_account_status">>;
+    /** Yields all accounts. */
+    list(options?: RequestOptions): AsyncIterable<Account>;
+  };
+  readonly addresses: {
+    /** Assigns an address. The call is safe to repeat, and is retried, only if it has a `subaddress_index`. */
+    assign(params: Params<"assign_address_for_account">, options?: RequestOptions): Promise<Address>;
+    /** Yields the assigned addresses. */
+    list(params?: Params<"get_addresses">, options?: RequestOptions): AsyncIterable<Address>;
+  };
+  readonly deposits: {
+    /** Yields the deposits after a cursor, up to the current end of the feed. */
+    list(position?: FeedPosition, options?: RequestOptions): AsyncIterable<Deposit>;
+  };
+  readonly withdrawals: {
+    /** Sends a payment, and returns its log, which is usually still pending. Retries use the same idempotency key. */
+    create(params: WithdrawalParams, options?: RequestOptions): Promise<TransactionLog>;
+    /** Merges an account's outputs, pays its balance to one address, and returns the payment's log. */
+    sweep(params: Params<"build_and_submit_sweep">, options?: RequestOptions): Promise<TransactionLog>;
+    /** Returns a withdrawal's log, and never pays. `TransactionLogNotFound` does not prove that it is unpaid. */
+    get(params: WithdrawalId, options?: RequestOptions): Promise<TransactionLog>;
+    /** Starts cancelling a withdrawal, which can still be paid until its outcome is `unpaid`. */
+    cancel(
+      params: Params<"cancel_transaction">,
+      options?: RequestOptions,
+    ): Promise<Result<"cancel_transaction">>;
+    /** Yields transaction logs, newest first. They include the service's own merges and cancellations. */
+    list(params?: Params<"get_transaction_logs">, options?: RequestOptions): AsyncIterable<TransactionLog>;
+    /** Yields the final outcomes after a cursor, up to the current end of the feed. */
+    events(position?: FeedPosition, options?: RequestOptions): AsyncIterable<WithdrawalEvent>;
+  };
+  readonly invoices: {
+    /** Creates an invoice, or returns the one that has this idempotency key. */
+    create(
+      params: Params<"POST /invoices", "amount"> & { readonly amount: ServiceAmount },
+      options?: RequestOptions,
+    ): Promise<Invoice>;
+    /** Returns an invoice in its current state. */
+    get(id: string, options?: RequestOptions): Promise<Invoice>;
+    /** Cancels an invoice that has not been paid in full, and returns it. */
+    cancel(id: string, options?: RequestOptions): Promise<Invoice>;
+    /** Searches for the payments to an invoice that is no longer watched, and returns it. */
+    recheck(id: string, options?: RequestOptions): Promise<Invoice>;
+    /** Yields invoices, latest expiry first. */
+    list(params?: Params<"GET /invoices", "id" | "after">, options?: RequestOptions): AsyncIterable<Invoice>;
+    /** Yields the deposits to invoices and the expiries after a cursor, up to the current end of the feed. */
+    events(position?: FeedPosition, options?: RequestOptions): AsyncIterable<InvoiceEvent>;
+  };
+  readonly statements: {
+    /** Returns a statement for a range of dates or blocks. Use `csv` for one that is too large to hold in memory. */
+    get(params: Params<"GET /statement", "format">, options?: RequestOptions): Promise<Statement>;
+    /** Returns a statement as a stream of CSV. The stream fails if the download is incomplete. */
+    csv(
+      params: Params<"GET /statement", "format">,
+      options?: RequestOptions,
+    ): Promise<ReadableStream<Uint8Array>>;
+  };
+  readonly webhooks: {
+    /** Adds a webhook, and returns its secret, which cannot be retrieved later. The call is not retried. */
+    create(
+      params: Params<"POST /webhooks", "redirects">,
+      options?: RequestOptions,
+    ): Promise<Result<"POST /webhooks">>;
+  };
+}

@@ -1,0 +1,146 @@
+import { parseAmount } from "@mobilecoin-ts/sdk/internal/values";
+import type { Invoice } from "./api-types.ts";
+import type { FeedPosition, ServiceAmount, ServiceClient } from "./client-types.ts";
+import { pageByCursor, pageByOffset } from "./paging.ts";
+import { type ServiceClientOptions, Transport } from "./transport.ts";
+
+/**
+ * Returns a client of the wallet service. It uses only `fetch`, and holds no connection, so it need not be closed.
+ *
+ * @throws TypeError if the URL or the API key is malformed.
+ * @example
+ * ```ts
+ * import { createServiceClient } from "@mobilecoin-ts/client/service";
+ *
+ * const service = createServiceClient({ url: "http://localhost:9090" });
+ * for await (const deposit of service.deposits.list()) console.log(deposit.amount);
+ * ```
+ */
+export function createServiceClient(options: ServiceClientOptions): ServiceClient {
+  const api = new Transport(options);
+  return {
+    accounts: {
+      create: async (params = {}, call) =>
+        (await api.method("create_account", params, "account", { ...call, isRepeatable: false })).account,
+      import: async (params, call) =>
+        (await api.method("import_account", params, "account", { ...call, isRepeatable: false })).account,
+      get: (id, call) => api.method("get_account_status", { account_id: id }, "account", call),
+      list: (call) =>
+        pageByOffset(
+          async (page) => (await api.method("get_accounts", page, "account_map", call)).account_map,
+        ),
+    },
+    addresses: {
+      async assign(params, call) {
+        const isRepeatable = params.subaddress_index !== undefined && params.subaddress_index !== null;
+        return (await api.method("assign_address_for_account", params, "address", { ...call, isRepeatable }))
+          .address;
+      },
+      list: (params, call) =>
+        pageByOffset(
+          async (page) =>
+            (await api.method("get_addresses", { ...params, ...page }, "address_map", call)).address_map,
+        ),
+    },
+    deposits: {
+      list: (position = {}, call) =>
+        pageByCursor(position, async (page) => {
+          const { deposits, cursor } = await api.route(
+            "GET /deposits",
+            { ...page, ...formatRedelivery(position) },
+            "deposits",
+            call,
+          );
+          return [deposits, cursor];
+        }),
+    },
+    withdrawals: bindWithdrawals(api),
+    invoices: bindInvoices(api),
+    statements: {
+      get: (params, call) =>
+        api.route("GET /statement", { ...params, format: "json" }, "closing_balances", call),
+      csv: (params, call) => api.download("GET /statement", { ...params, format: "csv" }, call),
+    },
+    webhooks: {
+      create: (params, call) =>
+        api.route("POST /webhooks", params, "secret", { ...call, isRepeatable: false }),
+    },
+  };
+}
+
+function bindWithdrawals(api: Transport): ServiceClient["withdrawals"] {
+  const LOG = "transaction_log";
+  return {
+    async create(params, call) {
+      // Without a key, the service would generate one for each attempt, and a retry would pay again.
+      if (typeof params.idempotency_key !== "string" || params.idempotency_key.trim() === "")
+        throw new TypeError(
+          "a withdrawal needs an idempotency_key: store the result of createIdempotencyKey() with the withdrawal, and then pass it",
+        );
+      const request = { ...params, amount: toAmountJson(params.amount) };
+      return (await api.method("build_and_submit_transaction", request, LOG, call))[LOG];
+    },
+    sweep: async (params, call) => (await api.method("build_and_submit_sweep", params, LOG, call))[LOG],
+    get: async (params, call) => (await api.method("get_transaction_log", params, LOG, call))[LOG],
+    cancel: (params, call) => api.method("cancel_transaction", params, "outcome", call),
+    async *list(params = {}, call) {
+      const read = async (page = {}) =>
+        (await api.method("get_transaction_logs", { ...params, ...page }, "transaction_log_map", call))
+          .transaction_log_map;
+      // Logs leave the other statuses, which would shift the offsets past unread ones.
+      const onlyGrows = params.status === undefined || params.status === "succeeded";
+      yield* onlyGrows ? pageByOffset(read) : Object.values(await read());
+    },
+    events: (position = {}, call) =>
+      pageByCursor(position, async (page) => {
+        const { withdrawals, cursor } = await api.route(
+          "GET /withdrawals",
+          { ...page, ...formatRedelivery(position) },
+          "withdrawals",
+          call,
+        );
+        return [withdrawals, cursor];
+      }),
+  };
+}
+
+function bindInvoices(api: Transport): ServiceClient["invoices"] {
+  return {
+    async create(params, call) {
+      const request = { ...params, amount: toAmountJson(params.amount) };
+      return (await api.route("POST /invoices", request, "invoice", call)).invoice;
+    },
+    get: async (id, call) => (await api.route("GET /invoices", { id }, "invoice", call)).invoice,
+    cancel: async (id, call) => (await api.route("POST /invoices/cancel", { id }, "invoice", call)).invoice,
+    recheck: async (id, call) => (await api.route("POST /invoices/recheck", { id }, "invoice", call)).invoice,
+    list: (params, call) =>
+      pageByCursor({}, async (page) => {
+        const { invoices, cursor } = await api.route(
+          "GET /invoices",
+          { ...params, ...page },
+          "invoices",
+          call,
+        );
+        return [invoices, cursor];
+      }),
+    events: ({ after, redeliver = false } = {}, call) =>
+      pageByCursor({ after }, async (page) => {
+        const { invoice_events, cursor } = await api.route(
+          "GET /invoices/events",
+          { ...page, redeliver },
+          "invoice_events",
+          call,
+        );
+        return [invoice_events, cursor];
+      }),
+  };
+}
+
+function formatRedelivery({ redeliver = false }: FeedPosition): { readonly redeliver: string } {
+  return { redeliver: String(redeliver) };
+}
+
+function toAmountJson(amount: ServiceAmount): Invoice["amount"] {
+  const parsed = typeof amount === "object" ? amount : parseAmount(String(amount));
+  return "tokenId" in parsed ? { value: String(parsed.value), token_id: String(parsed.tokenId) } : parsed;
+}

@@ -1,0 +1,160 @@
+import { fibonacciDelays, retry, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import type { Methods, Routes } from "./api-types.ts";
+import { ServiceClientError } from "./error.ts";
+import { isMessage, parseObject, readError } from "./responses.ts";
+
+export interface ServiceClientOptions {
+  /** The service's base URL, such as `http://localhost:9090`. */
+  readonly url: string | URL;
+  /** An API key, if the service has any. */
+  readonly apiKey?: string | undefined;
+  /** The time limit of each attempt, in milliseconds. Defaults to 60,000. */
+  readonly timeoutMs?: number | undefined;
+  /** The number of retries for a call that is safe to repeat. Defaults to 3. */
+  readonly maxRetries?: number | undefined;
+  /** A replacement for the global `fetch`. */
+  readonly fetch?: ((url: URL, init: RequestInit) => Promise<Response>) | undefined;
+}
+
+export interface RequestOptions {
+  /** Stops waiting. The service may still carry out the request. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+interface CallOptions extends RequestOptions {
+  /** Whether sending the request twice has the same effect as sending it once. Defaults to true. */
+  readonly isRepeatable?: boolean;
+}
+
+const RETRY_DELAYS = fibonacciDelays(500, 10_000);
+
+/** Sends requests with a deadline, and retries those that are safe to repeat. */
+export class Transport {
+  readonly #options: ServiceClientOptions;
+  readonly #base: URL;
+  readonly #headers: Record<string, string> = { "content-type": "application/json" };
+
+  constructor(options: ServiceClientOptions) {
+    const url = String(options.url).replace(/(\/wallet\/v2)?\/*$/, "/");
+    // The errors of `fetch` would quote a password or an invalid key.
+    if (!/^https?:\/\/[^/@]+\//i.test(url))
+      throw new TypeError(
+        "expected url to be an HTTP or HTTPS URL without a login, such as http://localhost:9090",
+      );
+    const apiKey = options.apiKey?.trim() ?? "";
+    if (/[^ -~]/.test(apiKey)) throw new TypeError("expected apiKey to be one line of ASCII text");
+    if (apiKey !== "") this.#headers["x-api-key"] = apiKey;
+    this.#base = new URL(url);
+    this.#options = options;
+  }
+
+  /** Calls a JSON-RPC method, and returns its result, which must have `field`. */
+  method<Name extends keyof Methods>(
+    method: Name,
+    params: Methods[Name]["params"],
+    field: keyof Methods[Name]["result"] & string,
+    options: CallOptions = {},
+  ): Promise<Methods[Name]["result"]> {
+    return this.#send(
+      "POST /wallet/v2",
+      { jsonrpc: "2.0", id: "1", method, params },
+      options,
+      async (response) => {
+        const body = parseObject(await response.text());
+        if (isMessage<Methods[Name]["result"]>(body.result, field)) return body.result;
+        throw readError(response, body);
+      },
+    );
+  }
+
+  /** Calls a route, and returns its response, which must have `field`. */
+  route<Name extends keyof Routes, Field extends string>(
+    route: Name,
+    params: Routes[Name]["params"],
+    field: Field,
+    options: CallOptions = {},
+  ): Promise<Extract<Routes[Name]["result"], Record<Field, unknown>>> {
+    return this.#send(route, params, options, async (response) => {
+      const body = parseObject(await response.text());
+      if (response.ok && isMessage<Extract<Routes[Name]["result"], Record<Field, unknown>>>(body, field))
+        return body;
+      throw readError(response, body);
+    });
+  }
+
+  /** Calls a route that returns CSV. The time limit ends when the download starts. */
+  download<Name extends keyof Routes>(
+    route: Name,
+    params: Routes[Name]["params"],
+    options: RequestOptions = {},
+  ): Promise<ReadableStream<Uint8Array>> {
+    return this.#send(route, params, options, async (response) => {
+      const { ok, body, headers } = response;
+      if (ok && body !== null && headers.get("content-type")?.startsWith("text/csv")) return body;
+      throw readError(response, parseObject(await response.text()));
+    });
+  }
+
+  async #send<T>(
+    route: string,
+    params: object,
+    { signal, isRepeatable = true }: CallOptions,
+    read: (response: Response) => Promise<T>,
+  ): Promise<T> {
+    const { timeoutMs = 60_000, maxRetries = 3, fetch = globalThis.fetch } = this.#options;
+    const [url, init] = this.#encode(route, params);
+    let hasLostRequest = false;
+    const attempt = async () => {
+      try {
+        return await withTimeLimit(
+          systemClock,
+          timeoutMs,
+          signal,
+          `no response in ${timeoutMs} ms`,
+          async (limited) => read(await fetch(url, { ...init, signal: limited })),
+        );
+      } catch (cause) {
+        signal?.throwIfAborted();
+        const error = cause instanceof ServiceClientError ? cause : this.#describeOutage(cause);
+        hasLostRequest ||= error.code === "Unreachable" || error.code === "BadResponse";
+        if (!hasLostRequest || error.outcome === "unknown") throw error;
+        // The lost request can still reach the service, which cannot know that.
+        const { code, message, data, retryable } = error;
+        throw new ServiceClientError(code, message, { data: { ...data, outcome: "unknown" }, retryable });
+      }
+    };
+    const policy = { delays: RETRY_DELAYS, maxAttempts: isRepeatable ? 1 + maxRetries : 1 };
+    return retry(attempt, policy, { isRetryable, ...(signal && { signal }) });
+  }
+
+  #encode(route: string, params: object): [URL, RequestInit] {
+    const [method = "", path] = route.split(" ");
+    const url = new URL(`.${path}`, this.#base);
+    // A redirect would pass the API key on to another server.
+    const init = { method, headers: this.#headers, redirect: "manual" } as const;
+    if (method === "POST") return [url, { ...init, body: JSON.stringify(params, formatInteger) }];
+    for (const [name, value] of Object.entries(params))
+      if (value !== undefined && value !== null)
+        url.searchParams.set(name, String(formatInteger(name, value)));
+    return [url, init];
+  }
+
+  #describeOutage(cause: unknown): ServiceClientError {
+    const message = `the wallet service at ${this.#base.origin} did not respond: check that it is running and reachable`;
+    return new ServiceClientError("Unreachable", message, { cause, retryable: true });
+  }
+}
+
+function isRetryable(error: unknown): boolean {
+  // An approval needs a person, and takes longer than the retries.
+  return error instanceof ServiceClientError && error.retryable && error.code !== "ApprovalNeeded";
+}
+
+/** Converts an integer to the decimal string that the service expects. Other values are returned unchanged. */
+function formatInteger(name: string, value: unknown): unknown {
+  if (typeof value === "number" && !Number.isSafeInteger(value))
+    throw new RangeError(
+      `expected ${name} to be a whole number below 2^53, got ${value}: pass a bigint or a string`,
+    );
+  return typeof value === "number" || typeof value === "bigint" ? String(value) : value;
+}

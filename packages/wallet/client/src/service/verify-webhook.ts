@@ -1,0 +1,96 @@
+/** Verifies messages according to Standard Webhooks (https://www.standardwebhooks.com). */
+import { streamChunks } from "@mobilecoin-ts/runtime";
+import type { Deposit, InvoiceEvent, WithdrawalEvent } from "./api-types.ts";
+import { ServiceClientError } from "./error.ts";
+import { isMessage, type JsonObject, parseObject } from "./responses.ts";
+
+/** A genuine webhook message. It can arrive more than once, so skip each `id` that you have already processed. */
+export type WebhookEvent = { readonly id: string } & (
+  | { readonly topic: "deposits"; readonly data: Deposit }
+  | { readonly topic: "withdrawals"; readonly data: WithdrawalEvent }
+  | { readonly topic: "invoices"; readonly data: InvoiceEvent }
+  | { readonly topic: "other"; readonly data: JsonObject }
+);
+
+/** The largest accepted difference between a message's timestamp and the clock. It limits replays. */
+const TOLERANCE_SECONDS = 300;
+
+/** The size of an invoice event with about 60,000 deposits. */
+const MAX_BODY_BYTES = 16 * 1024 * 1024;
+
+/** A sender adds a second signature while it rotates its secret. */
+const MAX_SIGNATURES = 4;
+
+/**
+ * Checks a webhook request's signature and age, and returns its event. It reads the request's body.
+ *
+ * @param secret The webhook's secret, which starts with `whsec_`.
+ * @throws ServiceClientError `InvalidWebhook` if the message is not genuine, or TypeError if the secret is missing or
+ * malformed, or the body has been read.
+ * @example
+ * ```ts
+ * import { verifyWebhook } from "@mobilecoin-ts/client/service";
+ *
+ * export async function POST(request: Request): Promise<Response> {
+ *   const event = await verifyWebhook(request, process.env.WEBHOOK_SECRET);
+ *   if (event.topic === "invoices") console.log(event.data.invoice.state);
+ *   return new Response();
+ * }
+ * ```
+ */
+export async function verifyWebhook(request: Request, secret: string | undefined): Promise<WebhookEvent> {
+  const keyBytes = decodeHash("whsec_", secret?.trim() ?? "");
+  if (keyBytes === undefined)
+    throw new TypeError(
+      "expected the webhook's secret, which is whsec_ followed by 44 characters: check that it is set",
+    );
+  if (request.bodyUsed) throw new TypeError("the request's body has been read: call verifyWebhook first");
+  const [id, time, signatures] = ["id", "timestamp", "signature"].map((name) =>
+    request.headers.get(`webhook-${name}`),
+  );
+  if (!id || !time || !signatures) throw reject("it has no signature headers");
+  if (!(Math.abs(Date.now() / 1000 - Number(time)) <= TOLERANCE_SECONDS))
+    throw reject("its timestamp differs from this machine's clock by more than five minutes");
+
+  const body = await readBody(request);
+  const signed = await new Blob([`${id}.${time}.`, body]).arrayBuffer();
+  const key = await crypto.subtle.importKey("raw", keyBytes, { name: "HMAC", hash: "SHA-256" }, false, [
+    "verify",
+  ]);
+  for (const signature of signatures.split(" ", MAX_SIGNATURES)) {
+    const bytes = decodeHash("v1,", signature);
+    if (bytes !== undefined && (await crypto.subtle.verify("HMAC", key, bytes, signed)))
+      return classify(id, parseObject(await body.text()));
+  }
+  throw reject("its signature does not match; check that the secret belongs to this webhook");
+}
+
+function classify(id: string, data: JsonObject): WebhookEvent {
+  // A deposit's message id differs between a ledger and Fog, but its public key does not.
+  if (isMessage<Deposit>(data, "txo_id")) return { topic: "deposits", id: data.public_key, data };
+  if (isMessage<WithdrawalEvent>(data, "failure_reason")) return { topic: "withdrawals", id, data };
+  if (isMessage<InvoiceEvent>(data, "invoice")) return { topic: "invoices", id, data };
+  return { topic: "other", id, data };
+}
+
+async function readBody({ body }: Request): Promise<Blob> {
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  let size = 0;
+  for await (const chunk of body === null ? [] : streamChunks(body)) {
+    size += chunk.length;
+    if (size > MAX_BODY_BYTES) throw reject(`its body exceeds ${MAX_BODY_BYTES} bytes`);
+    chunks.push(new Uint8Array(chunk));
+  }
+  return new Blob(chunks);
+}
+
+/** Returns the 32 bytes that follow a prefix in base64, or undefined if the string has another form. */
+function decodeHash(prefix: string, text: string): Uint8Array<ArrayBuffer> | undefined {
+  const base64 = text.slice(prefix.length);
+  if (!text.startsWith(prefix) || !/^[A-Za-z0-9+/]{43}=$/.test(base64)) return undefined;
+  return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+}
+
+function reject(reason: string): ServiceClientError {
+  return new ServiceClientError("InvalidWebhook", `rejected a webhook message, because ${reason}`);
+}

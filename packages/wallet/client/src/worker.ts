@@ -1,0 +1,3 @@
+export { generateMnemonic } from "@mobilecoin-ts/account";
+export * from "@mobilecoin-ts/sdk/worker";
+export * from "./shared.ts";

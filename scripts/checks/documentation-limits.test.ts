@@ -1,0 +1,35 @@
+import { readFileSync } from "node:fs";
+import { join, matchesGlob } from "node:path";
+import { expect, test } from "vitest";
+import { PAGES, root } from "../../.vitepress/pages.ts";
+
+const GUIDES = [
+  "README.md",
+  "{apps/cli,packages/devnet,packages/wallet/*}/README.md",
+  "docs/{devnet-controls,payouts,proxy,web-wallet*,operators/wallet-service}.md",
+  "docs/sdk/*.md",
+  "docs/wallet-service/!(compatibility).md",
+];
+const RELEASE_HISTORY = "{CHANGELOG.md,docs/upgrading.md,docs/stored-data.md,docs/adr/*}";
+
+const read = (page: string) => readFileSync(join(root, page), "utf8").trim();
+
+test.each(GUIDES)("%s has at most 1,500 words, including code", (pattern) => {
+  const guides = PAGES.filter((page) => matchesGlob(page, pattern));
+  expect(guides).not.toEqual([]);
+  for (const page of guides) expect(read(page).split(/\s+/).length, page).toBeLessThanOrEqual(1500);
+});
+
+test("the changelog has at most 20 lines per release", () => {
+  const releases = read("CHANGELOG.md").split(/^## /m).slice(1);
+  expect(releases).not.toEqual([]);
+  for (const release of releases) {
+    const lines = release.trim().split("\n");
+    expect(lines.length, lines[0]).toBeLessThanOrEqual(20);
+  }
+});
+
+test("only the pages about release history describe earlier releases", () => {
+  const others = PAGES.filter((page) => !matchesGlob(page, RELEASE_HISTORY));
+  expect(others.filter((page) => /\breleases?\s+(?:before\s+)?0\.\d/i.test(read(page)))).toEqual([]);
+});
