@@ -28,6 +28,8 @@ await using bob = await whole.openWallet({
   assert.equal(client.formatAmount((await bob.sync()).amounts().total), "1 MOB");
   await assert.rejects(alice.pay({ to: String(bob.address), amount: "5000 MOB" }), whole.SdkError);
   await assert.rejects(bob.pay({ to: alice.address, amount: "5000 MOB" }), client.SdkError);
+  await assert.rejects(alice.pay({ to: "ann", amount: "1 MOB" }), whole.AccountError);
+  await assert.rejects(bob.pay({ to: "ann", amount: "1 MOB" }), client.AccountError);
   await assert.rejects(
     alice.pay({ to: "ann", amount: "1 MOB" }),
     (error) => whole.readOutcome(error).outcome === "unpaid",

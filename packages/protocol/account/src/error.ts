@@ -120,6 +120,16 @@ export class AccountError extends CodedError<AccountErrorCode, AccountErrorData>
   constructor(code: AccountErrorCode, message: string, options?: AccountErrorOptions) {
     super("AccountError", code, message, options);
   }
+
+  /** Makes `instanceof AccountError` also accept the errors of another copy of this package, such as the client package's. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    // biome-ignore lint/complexity/noThisInStatic: subclasses inherit this method, and need the standard check.
+    return super[Symbol.hasInstance](value) || (this === AccountError && isNamedAccountError(value));
+  }
+}
+
+function isNamedAccountError(value: unknown): boolean {
+  return value instanceof Error && value.name === "AccountError" && "is" in value;
 }
 
 /** Throws `LengthMismatch` unless `bytes` is exactly `required` bytes long. */
