@@ -1,6 +1,6 @@
 import { usePayment } from "@mobilecoin-ts/client/react";
 import { formatAmount, type PageWallet, type Payment } from "@mobilecoin-ts/client/worker";
-import { useEffect, useState } from "react";
+import { useState } from "react";
 
 const STATUSES = {
   idle: "",
@@ -48,7 +48,7 @@ export function Send({ wallet }: { wallet: PageWallet }) {
           </label>
         </>
       )}
-      {payment && <Summary key={payment.id} wallet={wallet} payment={payment} />}
+      {payment && <Summary payment={payment} />}
       <p role="status">{STATUSES[status]}</p>
       {error && <p role="alert">{error.message}</p>}
       <div className="buttons">
@@ -69,12 +69,8 @@ export function Send({ wallet }: { wallet: PageWallet }) {
 }
 
 /** Shows the stored payment, because the form is empty after a reload. */
-function Summary({ wallet, payment }: { wallet: PageWallet; payment: Payment }) {
-  const [code, setCode] = useState<string>();
-  const [address] = payment.recipients;
-  useEffect(() => {
-    if (address) wallet.encodePrintable({ kind: "publicAddress", address }).then(setCode, console.warn);
-  }, [wallet, address]);
+function Summary({ payment }: { payment: Payment }) {
+  const [code] = payment.recipients.map(String);
   return (
     <p>
       {formatAmount(payment)} {code && `to ${code.slice(0, 8)}…${code.slice(-8)}`}

@@ -11,6 +11,11 @@ export function withToString(address: PublicAddress): PublicAddress {
   return Object.defineProperty(address, "toString", { value: toBase58, writable: true, configurable: true });
 }
 
+/** Returns a copy of an address that has the `toString` method. The original may be frozen, or belong to the caller. */
+export function copyWithToString(address: PublicAddress): PublicAddress {
+  return withToString({ ...address });
+}
+
 function toBase58(this: PublicAddress): string {
   const wrapper = { kind: "publicAddress", ...publicAddressToApi(this) } as const;
   return encodeBase58Check(printableWrapperCodec.encode({ wrapper }, "wire"));

@@ -3,8 +3,8 @@ import { bytesToHex, type Digestible, d, digest32, equalBytes } from "@mobilecoi
 /**
  * A recipient's public keys and Fog details.
  *
- * For an address that comes from an account key, a wallet, a printable code or an address file, `String(address)` returns the
- * printable base58 address. Copies made by spreading or cloning are plain data: encode them with `encodePrintable`.
+ * For an address that comes from an account key, a wallet, a payment, a history entry, a printable code or an address file,
+ * `String(address)` returns the printable base58 address. Copies made by spreading or cloning are plain data: encode them with `encodePrintable`.
  */
 export interface PublicAddress {
   /** The view public key (32 bytes, `C` in the protocol). */

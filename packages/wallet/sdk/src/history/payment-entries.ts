@@ -1,4 +1,5 @@
 import { CHANGE_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
+import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { AttemptSummary } from "../payments/journal/attempt.ts";
 import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
@@ -169,8 +170,9 @@ export function listPayees(
   outputs: readonly PaymentOutput[],
 ): readonly HistoryCounterparty[] {
   return outputs.flatMap((output) => {
-    const { recipient: address, amount } = output;
-    if (address === undefined || !isPayee(output)) return [];
+    const { recipient, amount } = output;
+    if (recipient === undefined || !isPayee(output)) return [];
+    const address = copyWithToString(recipient);
     const subaddressIndex = findReceived(flows, output)?.subaddressIndex;
     return { ...memos.identify(shortAddressHash(address)), address, amount, subaddressIndex };
   });

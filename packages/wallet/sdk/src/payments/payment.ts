@@ -1,4 +1,5 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
+import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
@@ -145,7 +146,7 @@ export class Payment implements PaymentTerms {
     this.purpose = terms.purpose;
     this.tokenId = terms.tokenId;
     this.amount = terms.amount;
-    this.recipients = terms.recipients;
+    this.recipients = terms.recipients.map(copyWithToString);
     this.detail = terms.detail;
     this.changeSubaddress = terms.changeSubaddress;
     this.createdAt = new Date(Number(createdAt));
@@ -263,7 +264,7 @@ function describeAttempt(record: PaymentSummary, attempt: AttemptSummary): Payme
 }
 
 function omitSecret({ role, publicKey, amount, recipient }: PaymentOutput): PaymentOutput {
-  return { role, publicKey, amount, recipient };
+  return { role, publicKey, amount, recipient: recipient && copyWithToString(recipient) };
 }
 
 function statusOf({ state }: PaymentSummary): PaymentStatus {

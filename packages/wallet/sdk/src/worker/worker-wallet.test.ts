@@ -171,6 +171,23 @@ test("acceptKeyImages returns a snapshot whose balance is available synchronousl
   port1.close();
 });
 
+test("the addresses of a stored payment convert to printable codes", async () => {
+  {
+    await using wallet = await open();
+    await (await wallet.pay(invoice, { idempotencyKey: "order" })).confirmed(quickly);
+  }
+  await using reopened = await open();
+  await reopened.sync();
+  const payment = await reopened.payment("order");
+  const addresses = [
+    payment?.recipients[0],
+    payment?.transactionOutputs.find(({ role }) => role === "payee")?.recipient,
+    (await payment?.receipts())?.[0]?.recipient,
+    (await reopened.history()).entries[0]?.counterparties[0]?.address,
+  ];
+  expect(addresses.map(String)).toEqual(addresses.map(() => String(invoice.to)));
+});
+
 test("errors retain their code and data, and an abort rejects with the page's own reason", async () => {
   await using wallet = await open();
   const rejected = wallet.pay({ ...invoice, amount: 7n * MOB });
