@@ -4,9 +4,7 @@
  *
  * One step obtains a transaction, proposes it if it is due, and then checks the ledger.
  */
-
-import type { CodedError } from "@mobilecoin-ts/runtime";
-import { growingPause } from "@mobilecoin-ts/runtime";
+import { type CodedError, growingPause } from "@mobilecoin-ts/runtime";
 import { isCodedError, SdkError } from "../../error.ts";
 import { outcomeUnknown, rejected } from "../errors.ts";
 import { holdsTicket, liveAttempts, type PaymentRecord } from "../journal/state.ts";
