@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import { readManifest } from "../../scripts/package/workspace.ts";
 import { startNpx } from "../cli/mobilecoin.ts";
 import { NETWORK_READY, programFor } from "./quick-start.ts";
+import { buildOnce, hashCheckout } from "./shared-build.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const run = promisify(execFile);
@@ -47,17 +48,28 @@ export interface Tarballs {
   readonly scoped: readonly string[];
 }
 
-/** Builds the packages, unless `MOBILECOIN_TEST_PACKAGES` names a directory that already has their tarballs. */
+/**
+ * Returns the packed packages. Tests and simulations share one build until the checkout changes.
+ * `MOBILECOIN_TEST_PACKAGES` can name a directory that already has the tarballs.
+ */
 export async function buildPackages(): Promise<Tarballs> {
   const prebuilt = process.env.MOBILECOIN_TEST_PACKAGES;
-  if (prebuilt === undefined) await run(process.execPath, ["scripts/package.ts"], { cwd: root });
-  const directory = resolve(root, prebuilt ?? "dist");
+  const directory =
+    prebuilt === undefined
+      ? await buildOnce(join(root, ".state/test-packages"), await hashCheckout(root), packInto)
+      : resolve(root, prebuilt);
   const { version } = readManifest(root);
   return {
     whole: join(directory, `mobilecoin-ts-${version}.tgz`),
     client: join(directory, `mobilecoin-ts-client-${version}.tgz`),
     scoped: globSync("mobilecoin-ts-[a-z]*.tgz", { cwd: directory }).map((name) => join(directory, name)),
   };
+}
+
+async function packInto(directory: string): Promise<void> {
+  await run(process.execPath, ["scripts/package.ts"], { cwd: root });
+  for (const name of globSync("*.tgz", { cwd: join(root, "dist") }))
+    cpSync(join(root, "dist", name), join(directory, name));
 }
 
 /**
