@@ -9,27 +9,6 @@ const FORMATS = {
   comma: /^(?<whole>\d*|[1-9]\d{0,2}(?<group>[. '’])\d{3}(?:\k<group>\d{3})*)(?:,(?<fraction>\d+))?$/,
 } as const;
 
-/** The ISO 4217 codes, such as USD. */
-const CURRENCIES: ReadonlySet<string> = new Set(Intl.supportedValuesOf("currency"));
-
-/** Currency signs, and the names and codes of common currencies in any letter case. */
-const CURRENCY_NAMES =
-  /^(?:\p{L}{0,3}\p{Sc}|euros?|(?:us[ -]?)?dollars?|d[oó]lar(?:es)?|pounds|sterling|pfund|libras|livres|francs|franken|francos|pesos|reais|rupees|yen|yuan|naira|shillings|kron[eo][rn]|z[lł]otys?|ro?ubles|cents|bitcoins?|btc|usd[ct]?|eur|gbp|chf|jpy|cny|cad|aud|brl|mxn|inr)$/iu;
-
-/** Returns the words and signs in a text that name a token or a currency. */
-export function findUnits(text: string): readonly string[] {
-  const words = text.normalize("NFC").match(/\p{L}+|\p{Sc}/gu) ?? [];
-  // Exported headings can have no spaces, as in `amountEUR`.
-  const parts = words.flatMap((word) => (classifyWord(word) ? word : word.split(/(?<=\p{Ll})(?=\p{Lu})/u)));
-  return [...new Set(parts)].filter(classifyWord);
-}
-
-/** Returns whether a word names a token, another currency, or neither. */
-export function classifyWord(word: string): "token" | "currency" | undefined {
-  if (/^(?:mob|eusd)$/i.test(word)) return "token";
-  return CURRENCIES.has(word) || CURRENCY_NAMES.test(word) ? "currency" : undefined;
-}
-
 /** Returns the id of a token that is specified by its symbol or id. @throws RowError if the token is unknown. */
 export function readToken(text: string): bigint {
   if (/^\d{1,20}$/.test(text) && BigInt(text) < 1n << 64n) return BigInt(text);

@@ -3,11 +3,13 @@
  * guessed id column would change the idempotency keys of a run that has already started.
  */
 import { CliError } from "../../core/cli-error.ts";
-import { classifyWord, findUnits, readToken } from "./read-amount.ts";
+import { findUnits } from "./find-units.ts";
+import { readToken } from "./read-amount.ts";
 import { quoteCell, RowError } from "./row-problems.ts";
 
 const COLUMNS = ["id", "address", "amount", "token", "name"] as const;
 const MAX_SHOWN_HEADINGS = 20;
+const ADDRESS_CODE = /[1-9A-HJ-NP-Za-km-z]{90}/;
 
 export type Column = (typeof COLUMNS)[number];
 
@@ -33,8 +35,8 @@ const LIKELY_HEADINGS: Readonly<Partial<Record<Column, RegExp>>> = {
 export interface Header {
   readonly headings: readonly string[];
   readonly columns: Readonly<Record<Column, number | undefined>>;
-  /** The tokens and the other currencies in the heading of the amount column. */
-  readonly units: { readonly token?: readonly string[]; readonly currency?: readonly string[] };
+  /** The tokens in the heading of the amount column. */
+  readonly tokens: readonly string[];
 }
 
 /** Returns whether a row has the address and amount columns, and every column that the user has named. */
@@ -48,34 +50,43 @@ export function readHeader(headings: readonly string[], row: number, options: Co
     findColumn(headings, column, row, options),
   );
   const heading = headings[amount] ?? "";
-  const units =
+  const tokens =
     options.amountColumn === undefined
-      ? { token: readUnit(heading, row) }
-      : Object.groupBy(findUnits(heading), (unit) => classifyWord(unit) ?? "currency");
-  return { headings, columns: { id, address, amount, token, name }, units };
+      ? readUnit(heading, row)
+      : findUnits(heading).flatMap(({ kind, text }) => (kind === "token" ? text : []));
+  return { headings, columns: { id, address, amount, token, name }, tokens };
 }
 
 /** Returns the error for a file in which none of `rows` is a header. It describes the row that most resembles one. */
 export function explainMissingHeader(rows: readonly (readonly string[])[], options: ColumnOptions): CliError {
+  const listFilled = (cells: readonly string[]) => cells.filter((cell) => cell !== "");
   const score = (cells: readonly string[]) =>
-    cells.length + COLUMNS.filter((column) => findLikely(cells, column)).length;
-  const [headings = []] = rows
-    .map((cells) => cells.filter((cell) => cell !== ""))
+    listFilled(cells).length + COLUMNS.filter((column) => findLikely(cells, column)).length;
+  const [header = []] = rows
     // A row of data is never shown, because it may contain a gift code or another secret.
-    .filter((cells) => cells.length > 1 && cells.every((cell) => cell.length <= 60))
+    .filter((cells) => listFilled(cells).length > 1 && cells.every((cell) => cell.length <= 60))
     .toSorted((a, b) => score(b) - score(a));
+  const headings = listFilled(header);
   const missing = listMissing(headings, options);
   const expected = missing.map((column) => quoteCell(options[`${column}Column`] ?? column)).join(" and ");
   const problem = `the file has no header with the ${missing.length === 1 ? "column" : "columns"} ${expected}`;
   // A file without addresses may be a recovery phrase or a key file that was passed by mistake.
-  const hasAddress = rows.flat().some((cell) => /[1-9A-HJ-NP-Za-km-z]{90}/.test(cell));
+  const hasAddress = rows.flat().some((cell) => ADDRESS_CODE.test(cell));
   if (headings.length === 0 || !hasAddress) {
     return new CliError(problem, {
       advice:
         "add a header row such as id,address,amount at the top, or specify its headings with --address-column and --amount-column; separate the cells with commas, semicolons or tabs",
     });
   }
-  const flags = missing.map((column) => formatFlag(column, findLikely(headings, column)));
+  // A heading such as Recipient can be above either names or addresses.
+  const [aboveAddress] = rows
+    .filter((cells) => cells.length === header.length)
+    .flatMap((cells) =>
+      headings.filter((heading) => ADDRESS_CODE.test(cells[header.indexOf(heading)] ?? "")),
+    );
+  const flags = missing.map((column) =>
+    formatFlag(column, (column === "address" ? aboveAddress : undefined) ?? findLikely(headings, column)),
+  );
   return new CliError(
     `${problem}; found ${headings.slice(0, MAX_SHOWN_HEADINGS).map(quoteCell).join(", ")}`,
     {
@@ -105,7 +116,11 @@ function findLikely(headings: readonly string[], column: Column): string | undef
 }
 
 function normalize(heading: string): string {
-  return heading.normalize("NFKC").toLowerCase().trim();
+  return heading
+    .normalize("NFKC")
+    .replace(/\p{Cf}/gu, "")
+    .toLowerCase()
+    .trim();
 }
 
 /** Returns the columns that a heading stands for. An option takes precedence over the heading's standard meaning. */

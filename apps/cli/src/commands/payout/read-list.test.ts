@@ -83,6 +83,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["a missing token", `address,amount,token\n${ann},1,`, /row 2: the token is missing/],
   ["a token in an unknown column", `address,amount,Currency code\n${ann},1,eUSD`, /row 2: column 3 .*"eUSD"/],
   ["a token above the header", `Currency:,eUSD\naddress,amount\n${ann},1`, /row 3: the title .*"eUSD"/],
+  ["a token in a remark", `address,amount,all in eUSD\n${ann},1,`, /row 2: the heading of column 3 .*"eUSD"/],
   ["a currency in the title", `Wages (EUR)\naddress,amount\n${ann},1`, /row 3: the title .*"EUR".*--token/],
   ["a currency in an unknown column", `address,amount,Ccy\n${ann},1,USD`, /row 2: column 3 .*"USD"/],
   ["an unknown word in a heading", `address,Amount due\n${ann},1`, /row 1: .*"due"/],
@@ -140,6 +141,7 @@ describe("named columns", () => {
   test("keep the unit in the amount's heading", () => {
     const readUnder = (amountColumn: string) => read(`address;${amountColumn}\n${ann};5`, { amountColumn });
     expect(readUnder("Betrag (eUSD)")[0]?.amount.tokenId).toBe(1n);
+    expect(readUnder("amountEUSD")[0]?.amount.tokenId).toBe(1n);
     expect(() => readUnder("Betrag in €")).toThrow("would be paid in MOB");
   });
 });
@@ -163,4 +165,98 @@ test.each([
   expect(() => read(`address,${amountColumn}${heading}\n${ann},2${cell}`, { amountColumn })).toThrow(
     "would be paid in MOB",
   );
+});
+
+const FIAT_TITLES = [
+  ...[
+    "Eurobeträge",
+    "EUROBETRÄGE",
+    "Eurobetraege",
+    "Nettoeuro",
+    "Dollarbeträge",
+    "Frankenbetrag",
+    "Euro\u00adlöhne",
+  ],
+  ...["EURBetrag", "USDamounts", "betrageur", "in TEUR", "Löhne in Fr.", "Salaires en livre sterling"],
+  ...[
+    "Palkat euroina",
+    "Kwoty w złotych",
+    "Kwoty (zł)",
+    "Mzdy v Kč",
+    "Belopp i kr",
+    "belopp i sek",
+    "Bérek forintban",
+  ],
+  ...[
+    "Maaşlar (TL)",
+    "Valores em R$",
+    "Gaji dalam rupiah",
+    "Salaries in Rs.",
+    "Wages in rand",
+    "Суммы в рублях",
+  ],
+  ...[
+    "Суми в євро",
+    "Ποσά σε ευρώ",
+    "工资（人民币）",
+    "給与（円）",
+    "급여 (원)",
+    "المبالغ بالدولار",
+    "ＵＳＤ",
+  ],
+];
+
+test.each(FIAT_TITLES)("pays MOB under the title or heading %j only with --token 0", (text) => {
+  for (const list of [`${text}\naddress;amount\n${ann};5`, `address;amount;${text}\n${ann};5;x`]) {
+    expect(() => read(list)).toThrow(/would be paid in MOB.*--token 0/);
+    expect(read(list, { token: 0n })[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
+  }
+  expect(() => read(`address;${text}\n${ann};5`, { amountColumn: text })).toThrow("would be paid in MOB");
+});
+
+test.each([
+  ...[
+    "Europe team",
+    "Eurovision",
+    "Équipe européenne",
+    "Europäische Löhne",
+    "Neurology",
+    "Neuro team",
+    "Employeur",
+  ],
+  ...[
+    "Frankfurt",
+    "Frank, Francis and Randy",
+    "France",
+    "Hausdienst",
+    "Real estate",
+    "Livraisons",
+    "Рубен",
+    "2027年元旦",
+  ],
+])("pays MOB under the title %j", (title) => expect(read(`${title}\n${CLEAN}`)).toHaveLength(2));
+
+test("reads currencies, but not names, in ignored cells", () => {
+  const list = (heading: string, cell: string) => `${heading};address;amount\n${cell};${ann};5`;
+  for (const name of ["Yen", "Rand", "Lira", "Peso", "Al Franken", "Eurosia"])
+    expect(read(list("Nachname", name))).toHaveLength(1);
+  for (const heading of ["Währung", "Devise"])
+    expect(() => read(list(heading, "Schweizer Franken"))).toThrow("would be paid in MOB");
+});
+
+describe.each([
+  ["German", "Löhne März\r\n\r\nEmpfänger;E-Mail-Adresse;Konto;Betrag", "Konto", "Betrag", "1.250,50"],
+  ["French", "Salaires d’août\r\nDestinataire;Équipe;Adresse;Montant", "Adresse", "Montant", "1\u00a0250,50"],
+])("a %s list", (_, header, addressColumn, amountColumn, amount) => {
+  const text = `${header}\r\nRenée;x;${ann};${amount}\r\n`;
+  test.each<[string, string | Uint8Array]>([
+    ["UTF-8 with a BOM", `\uFEFF${text}`],
+    ["Windows-1252", Buffer.from(text.replace("’", "\x92"), "latin1")],
+    ["UTF-16 with tabs", Buffer.from(`\uFEFF${text.replaceAll(";", "\t")}`, "utf16le")],
+    ["big-endian UTF-16", Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
+  ])("in %s is read with the suggested options", (_, content) => {
+    const flags = `--address-column "${addressColumn}" --amount-column "${amountColumn}"`;
+    expect(() => read(content)).toThrow(expect.objectContaining({ advice: expect.stringContaining(flags) }));
+    expect(read(content, { addressColumn, amountColumn })[0]?.amount.value).toBe(1250n * MOB + MOB / 2n);
+  });
 });

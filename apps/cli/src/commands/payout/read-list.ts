@@ -5,7 +5,8 @@ import { AccountError, type Printable, type PublicAddress, readPrintable } from 
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Amount, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import { classifyWord, type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
+import { findUnits, readUnitCell } from "./find-units.ts";
+import { type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
 import { type Column, type ColumnOptions, suggestIdOption } from "./read-header.ts";
 import { readTable, type Table } from "./read-table.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
@@ -14,8 +15,9 @@ const MAX_BYTES = 8 * 2 ** 20;
 /** Longer cells are not decoded, because Base58 takes quadratic time. */
 const MAX_ADDRESS_LENGTH = 4_000;
 const MAX_AMOUNT_LENGTH = 64;
-/** Currency names that, in a cell, are more likely to be a recipient's first or last name. */
-const PERSONAL_NAMES = /^(?:Yuan|Yen|Naira|Sterling)$/i;
+/** The headings under which a cell is a currency, and not a person's name. */
+const CURRENCY_HEADINGS =
+  /currency|ccy|w(?:ä|ae)hrung|whg|devise|monnaie|moneda|divisa|moeda|[vw]aluta|\b(?:unit|einheit|unité)/i;
 
 export interface ListOptions extends ColumnOptions {
   readonly token?: bigint;
@@ -93,8 +95,7 @@ function readRow(table: Table, number: number, cells: readonly string[], options
   if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
   const { number: digits, unit } = splitUnit(amountCell);
   const tokenId =
-    readRowToken([cell("token"), unit, ...(table.units.token ?? [])]) ??
-    chooseDefaultToken(table, cells, options);
+    readRowToken([cell("token"), unit, ...table.tokens]) ?? chooseDefaultToken(table, cells, options);
   const amount = readAmount(digits, tokenId, options.decimalSeparator);
   const id = cell("id");
   const identity =
@@ -168,15 +169,14 @@ function chooseDefaultToken(table: Table, cells: readonly string[], { token }: L
     throw new RowError("the token is missing; enter it, or add --token");
   const tokenId = token ?? 0n;
   const used = Object.values(table.columns);
-  const ignored = [
-    ...table.titleUnits.map((text) => ({ place: "the title", text })),
-    ...(table.units.currency ?? []).map((text) => ({ place: "the heading of the amounts", text })),
-    ...cells.flatMap((text, index) =>
-      used.includes(index) || PERSONAL_NAMES.test(text) ? [] : [{ place: `column ${index + 1}`, text }],
-    ),
-  ];
-  for (const { place, text } of ignored) {
-    const kind = classifyWord(text);
+  const inCells = cells.flatMap((text, index) => {
+    if (used.includes(index)) return [];
+    const units = CURRENCY_HEADINGS.test(table.headings[index] ?? "")
+      ? findUnits(text)
+      : [readUnitCell(text)];
+    return units.flatMap((unit) => (unit ? { ...unit, place: `column ${index + 1}` } : []));
+  });
+  for (const { place, kind, text } of [...table.remarks, ...inCells]) {
     if (kind === "token" && readToken(text) !== tokenId) {
       throw new RowError(
         `${place} contains ${quoteCell(text)}, which is not the default token; add a "token" column, select one with --token-column, or write the token after the amount`,
@@ -184,7 +184,7 @@ function chooseDefaultToken(table: Table, cells: readonly string[], { token }: L
     }
     if (kind === "currency" && token === undefined) {
       throw new RowError(
-        `${place} contains ${quoteCell(text)}, but the amount would be paid in MOB; write the token after the amount, or add --token`,
+        `${place} contains ${quoteCell(text)}, but the amount would be paid in MOB, without conversion; if it is in MOB, add --token 0, and otherwise convert it and write its token after it`,
       );
     }
   }

@@ -2,7 +2,7 @@
 import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
 import { CsvError, parse } from "csv-parse/sync";
 import { CliError } from "../../core/cli-error.ts";
-import { classifyWord, findUnits } from "./read-amount.ts";
+import { findUnits, type Unit } from "./find-units.ts";
 import {
   type ColumnOptions,
   explainMissingHeader,
@@ -19,8 +19,8 @@ const LINE_ENDS = ["\r\n", "\n", "\r"];
 
 export interface Table extends Header {
   readonly separator: string;
-  /** The tokens and currencies that the text above the header names, and the currencies in remarks beside it. */
-  readonly titleUnits: readonly string[];
+  /** The units in the title and the headings that apply to every row without selecting its token, with their positions. */
+  readonly remarks: readonly (Unit & { readonly place: string })[];
   /** The rows below the header that are not empty, with the numbers that a spreadsheet shows for them. */
   readonly rows: readonly { readonly number: number; readonly cells: readonly string[] }[];
 }
@@ -41,20 +41,23 @@ export function readTable(bytes: Uint8Array, options: ColumnOptions): Table {
       const headerRow = countRows(title, separator) + 1;
       const header = readHeader(headings, headerRow, options);
       const rows = readRows(text.slice(offset), separator, headerRow);
-      // A heading above an empty column is a remark, such as "all amounts in euros".
-      const remarks = headings.filter((_, index) => rows.every(({ cells }) => !cells[index]));
-      return {
-        ...header,
-        separator,
-        titleUnits: [
-          ...findUnits(title),
-          ...remarks.flatMap(findUnits).filter((unit) => classifyWord(unit) === "currency"),
-        ],
-        rows,
-      };
+      return { ...header, separator, remarks: findRemarks(title, header, rows), rows };
     }
   }
   throw explainMissingHeader(candidates, options);
+}
+
+function findRemarks(title: string, { headings, columns }: Header, rows: Table["rows"]): Table["remarks"] {
+  const inHeadings = headings.flatMap((heading, index) => {
+    const place =
+      index === columns.amount ? "the heading of the amounts" : `the heading of column ${index + 1}`;
+    // A token above an empty column is a remark, such as "all amounts in eUSD". Otherwise it describes its own column.
+    const isRemark = () => index !== columns.amount && rows.every(({ cells }) => !cells[index]);
+    return findUnits(heading).flatMap((unit) =>
+      unit.kind === "currency" || isRemark() ? { ...unit, place } : [],
+    );
+  });
+  return [...findUnits(title).map((unit) => ({ ...unit, place: "the title" })), ...inHeadings];
 }
 
 function decode(bytes: Uint8Array): string {
