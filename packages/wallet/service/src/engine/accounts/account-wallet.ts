@@ -118,6 +118,9 @@ export class AccountWallet {
   /** The number of `lookAt` calls so far, by which a sync detects calls that were made while it was running. */
   #lookups = 0;
   #finishedLookups: number | undefined;
+  /** Whether Fog lacked a record when the wallet's changes were last stored. */
+  #hadMissingRecords = false;
+  #repairs = 0;
   #isReverted = false;
   /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
   readonly #unverified = new Set<string>();
@@ -254,6 +257,16 @@ export class AccountWallet {
     return { started: this.#lookups, finished: this.#finishedLookups };
   }
 
+  /** Whether Fog has lost or withheld a record whose output may not be in the tables. */
+  get hasMissingRecords(): boolean {
+    return this.#hadMissingRecords || this.wallet.coverage.hasMissingRecords === true;
+  }
+
+  /** The number of times that a recovery scan has found all missing records. */
+  get repairs(): number {
+    return this.#repairs;
+  }
+
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
   lookAt(subaddresses: Subaddresses): void {
     this.wallet.trackSubaddresses(subaddresses);
@@ -367,6 +380,8 @@ export class AccountWallet {
   async #flush(): Promise<void> {
     const { coverage } = this.wallet;
     await this.#context.writer.flush();
+    if (this.#hadMissingRecords && !coverage.hasMissingRecords) this.#repairs++;
+    this.#hadMissingRecords = coverage.hasMissingRecords === true;
     if (coverage.kind !== "recovered" || coverage.firstBlock > this.owner.firstBlock) return;
     this.deposits.noteScan(coverage.blockCount);
     if (this.deposits.hasArrivals) this.#context.onActivity(this.owner.id);

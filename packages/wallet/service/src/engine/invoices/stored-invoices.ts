@@ -43,6 +43,8 @@ interface InvoiceContext {
 interface Searches {
   /** The number of lookups whose deposits are in the feed, or undefined until the wallet has first caught up. */
   published?: number | undefined;
+  /** The `AccountWallet.repairs` value that `published` applies to. */
+  repairs?: number;
   /** The number of lookups that each new invoice waits for, by subaddress index, in the order of creation. */
   readonly pending: Map<bigint, number>;
 }
@@ -226,7 +228,7 @@ export class StoredInvoices implements InvoiceBook {
   async #retire(account: ManagedAccount, now: number): Promise<void> {
     const { published, pending } = this.#updateSearches(account);
     // A service that is behind may not have found the payments that were made in time.
-    if (published === undefined || !this.#context.isReady()) return;
+    if (published === undefined || !this.#context.isReady() || account.opened.hasMissingRecords) return;
     await account.invoices.retire(account.opened, now, (index) => pending.has(index));
   }
 
@@ -241,6 +243,9 @@ export class StoredInvoices implements InvoiceBook {
     const { opened } = account;
     const searches: Searches = this.#searches.get(opened) ?? { pending: new Map() };
     this.#searches.set(opened, searches);
+    // The payments that a recovery scan has found may not be in the feed yet.
+    if (searches.repairs !== opened.repairs) searches.published = undefined;
+    searches.repairs = opened.repairs;
     if (!this.#context.hasBacklog(account)) searches.published = opened.lookups.finished;
     for (const [index, lookups] of searches.pending) {
       if (lookups > (searches.published ?? -1)) break;
@@ -252,6 +257,8 @@ export class StoredInvoices implements InvoiceBook {
   #findCoverage(account: ManagedAccount | undefined, invoice: InvoiceRecord): Invoice["coverage"] {
     if (this.#creating === invoice.id) return "searching";
     if (account === undefined || !account.findsPaymentsTo(invoice)) return "untracked";
+    // The missing record may be a payment to any invoice, and only the operator can start the scan that finds it.
+    if (account.opened.hasMissingRecords) return "untracked";
     const { published, pending } = this.#updateSearches(account);
     return published === undefined || pending.has(invoice.subaddressIndex) ? "searching" : "complete";
   }
