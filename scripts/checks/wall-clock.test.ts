@@ -38,6 +38,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/explorer-api/src/network/poll-nodes.ts": 1,
   "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
+  "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
   "packages/wallet/service/src/engine/payments/account-payments.ts": 1,
   "packages/wallet/service/src/engine/payments/restore-horizon.ts": 1,
   "packages/wallet/service/src/feed/webhooks/delivery.ts": 3,

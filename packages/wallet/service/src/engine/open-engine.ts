@@ -127,7 +127,7 @@ export async function openEngineOn(
       network instanceof StoreAccess ? network.store : undefined,
       options.watcher,
     ),
-    depositTimes: new DepositTimes(options.watcher, clock),
+    depositTimes: new DepositTimes(options.watcher, clock, logger),
     hardwareWallet: new HardwareWallet(options.connectLedgerDevice, options.shutdown),
     shutdown: options.shutdown,
     clock,

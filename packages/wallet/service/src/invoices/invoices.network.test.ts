@@ -238,6 +238,64 @@ test("the watcher decides whether a payment is late if the ledger has no timesta
   });
 });
 
+/** Gives the shop a ledger without timestamps, and a watcher that is behind until the result's `signedAt` is set. */
+async function useLaggingWatcher(shop: TestShop) {
+  const watcher: { queries: number; signedAt?: bigint } = { queries: 0 };
+  shop.ledger.readTime = () => undefined;
+  shop.watcher = {
+    signatures: () => [],
+    blockTimestamp() {
+      watcher.queries++;
+      const { signedAt } = watcher;
+      return {
+        result: signedAt === undefined ? "WatcherBehind" : "TimestampFound",
+        timestamp: signedAt ?? 0n,
+      };
+    },
+  };
+  await shop.restart();
+  return watcher;
+}
+
+test.for([
+  { signedAt: 999n, state: "paid", isRecreated: false },
+  { signedAt: 1000n, state: "paid_late", isRecreated: false },
+  { signedAt: 1000n, state: "paid_late", isRecreated: true },
+])(
+  "a payment to an expired invoice waits for a watcher that is far behind (%o)",
+  async ({ signedAt, state, isRecreated }) => {
+    await using shop = await TestShop.open();
+    const watcher = await useLaggingWatcher(shop);
+    const { subaddressIndex } = deriveInvoice({ keys: SHOP, mainAddress: SHOP.defaultSubaddress }, "a");
+    const pay = () => shop.ledger.fund(SHOP.subaddress(subaddressIndex), [100n]);
+    if (isRecreated) pay();
+    await synced(shop.engine, shop.ledger);
+    const { id } = await shop.create("a", { expires_at: "1000" });
+    if (!isRecreated) pay();
+    await expect.poll(() => watcher.queries).toBeGreaterThan(0);
+    shop.skippedMs = 10_000;
+    const queries = watcher.queries + 20;
+    const isRecorded = () => shop.engine.lastDepositCursor !== undefined;
+    await expect.poll(() => watcher.queries > queries || isRecorded()).toBe(true);
+    expect((await shop.get(id)).deposits).toEqual([]);
+    watcher.signedAt = signedAt;
+    await expect
+      .poll(() => shop.get(id))
+      .toMatchObject({ state, deposits: [{ received_at: `${signedAt}` }] });
+  },
+);
+
+test("a payment that is found before the expiry does not need the watcher", async () => {
+  await using shop = await TestShop.open();
+  const watcher = await useLaggingWatcher(shop);
+  const invoice = await shop.create("a", { expires_at: `${2 ** 32 - 1}` });
+  const paying = shop.pay(invoice, [100n]);
+  await expect.poll(() => watcher.queries).toBeGreaterThan(0);
+  shop.skippedMs = 10_000;
+  await paying;
+  expect(await shop.get(invoice.id)).toMatchObject({ state: "paid", deposits: [{ received_at: null }] });
+});
+
 test("a list reads the deposits of all its invoices together", async () => {
   await using shop = await TestShop.open();
   await shop.pay(await shop.create("a"), [1n, 2n]);

@@ -2,7 +2,7 @@ import { cpSync, mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { wallClock } from "@mobilecoin-ts/runtime";
+import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { backUpWalletService, restoreWalletService } from "../backup/maintenance.ts";
 import type { SyncStatus, WalletEngine } from "../engine/engine.ts";
@@ -27,6 +27,8 @@ export class TestShop implements AsyncDisposable {
   now = EXPIRY - 900;
   /** The watcher database that the next start uses. */
   watcher: SignatureSource = { signatures: () => [] };
+  /** The milliseconds by which the engine's monotonic clock is ahead, so that a test can skip a wait. */
+  skippedMs = 0;
   accountId = "";
   engine!: WalletEngine;
   served!: ServedEngine;
@@ -131,7 +133,12 @@ export class TestShop implements AsyncDisposable {
   async #start(): Promise<void> {
     this.#parts = new AsyncDisposableStack();
     const options = { passphrase: "correct horse", network: this.ledger, pollInterval: 5, scryptCostLog2: 4 };
-    this.engine = await openDirectory(this.#store, { ...options, watcher: this.watcher }, this.#parts);
+    const engineClock = { ...systemClock, now: () => systemClock.now() + this.skippedMs };
+    this.engine = await openDirectory(
+      this.#store,
+      { ...options, watcher: this.watcher, clock: engineClock },
+      this.#parts,
+    );
     // The test clock stands still, so the wait for the network's next response must take no time.
     const { engine } = this;
     const syncStatus = () => {

@@ -105,19 +105,18 @@ export class DepositFeed {
         opened.deposits.takeArrivals().map((txo) => ({ opened, txo })),
       );
       const isCurrent = ({ opened }: Arrival) => !opened.isClosed;
-      const isLate = ({ txo }: Arrival) => txo.blockIndex < passed;
-      const late = arrivals.filter(isLate);
+      const { late = [], waiting = [] } = Object.groupBy(arrivals, (arrival) =>
+        arrival.txo.blockIndex < passed && !this.#isUndatedInvoicePayment(arrival) ? "late" : "waiting",
+      );
       if (late.length > 0)
         this.#late = [...this.#late, ...late].filter(isCurrent).sort(inLedgerOrder).reverse();
-      this.#waiting = [...this.#waiting, ...arrivals.filter((one) => !isLate(one))]
-        .filter(isCurrent)
-        .sort(inLedgerOrder);
+      this.#waiting = [...this.#waiting, ...waiting].filter(isCurrent).sort(inLedgerOrder);
 
       const isDue = ({ opened, txo }: Arrival) => txo.blockIndex < end && txo.blockIndex < opened.blockCount;
       const next = this.#late.slice(-BATCH_SIZE);
       const added = [...(await this.#publish(next.toReversed().filter(isCurrent)))];
       this.#late.length -= next.length;
-      const due = this.#times.takeReady(this.#waiting.filter(isDue));
+      const due = await this.#takeReady(this.#waiting.filter(isDue));
       const done = new Set<Arrival>();
       try {
         for (let start = 0; start < due.length; start += BATCH_SIZE) {
@@ -136,6 +135,27 @@ export class DepositFeed {
   close(): void {
     this.#isClosed = true;
     this.#wake();
+  }
+
+  #isUndatedInvoicePayment({ txo }: Arrival): boolean {
+    return isInvoiceIndex(txo.subaddressIndex) && this.#times.isPending(txo);
+  }
+
+  /** Returns the leading arrivals that can be published without waiting for the watcher. */
+  async #takeReady(arrivals: readonly Arrival[]): Promise<readonly Arrival[]> {
+    const { connection, tables } = this.#context;
+    const ready = this.#times.takeReady(arrivals);
+    for (const [i, arrival] of ready.entries()) {
+      if (!this.#isUndatedInvoicePayment(arrival)) continue;
+      const { opened, txo } = arrival;
+      const owner = hashInvoiceOwner(tables, opened.owner.keys);
+      const [row] = await read(
+        connection,
+        new InvoiceIndex(tables).findByIndices(owner, [txo.subaddressIndex]),
+      );
+      if (row !== undefined && this.#times.mustWait(txo, row.value.expiresAt)) return ready.slice(0, i);
+    }
+    return ready;
   }
 
   async #publish(arrivals: readonly Arrival[]): Promise<readonly StoredDeposit[]> {

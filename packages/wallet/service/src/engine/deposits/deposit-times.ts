@@ -1,12 +1,14 @@
 /**
  * Dates deposits with the watcher, because a ledger that is synced from archives has no timestamps. A published deposit never
- * changes, and its time decides whether it paid an invoice late, so the feed waits for a watcher that is making progress.
+ * changes, and its time decides whether it paid an invoice late, so the feed waits for a watcher that is making progress. A
+ * deposit that may be late waits for as long as it takes.
  */
-import type { Clock } from "@mobilecoin-ts/runtime";
+import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
+import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import type { SignatureSource } from "../ledger-reads.ts";
 import type { PlacedTxo } from "../views/own-txo.ts";
 
-/** The longest wait for a timestamp. After that, no output waits until the watcher has caught up. */
+/** The longest wait for a timestamp that decides no invoice's state. It is not repeated until the watcher has caught up. */
 const MAX_WAIT_MS = 10_000;
 
 type Output = Pick<PlacedTxo, "blockIndex" | "receivedAt">;
@@ -16,8 +18,12 @@ export class DepositTimes {
   readonly #clock: Pick<Clock, "now">;
   /** The start of the current wait, and the block whose timestamp ends it. */
   #wait: { readonly since: number; readonly blockIndex: bigint } | undefined;
+  readonly #logger: Logger;
+  /** The last block for which a wait without a limit was logged. */
+  #loggedBlock: bigint | undefined;
 
-  constructor(watcher: SignatureSource | undefined, clock: Pick<Clock, "now">) {
+  constructor(watcher: SignatureSource | undefined, clock: Pick<Clock, "now">, logger = silentLogger) {
+    this.#logger = logger;
     this.#watcher = watcher;
     this.#clock = clock;
   }
@@ -29,11 +35,27 @@ export class DepositTimes {
     return watched?.result === "TimestampFound" ? watched.timestamp : undefined;
   }
 
+  /** Returns whether an output has no time yet, but the watcher may still find one. */
+  isPending({ blockIndex, receivedAt }: Output): boolean {
+    return receivedAt === undefined && this.#isBehind(blockIndex);
+  }
+
+  /** Returns whether a pending output must keep waiting, because it may have missed its invoice's expiry. Logs the wait. */
+  mustWait({ blockIndex }: Output, expiresAt: number): boolean {
+    if (wallClock.now() < expiresAt * 1000) return false;
+    if (this.#loggedBlock !== blockIndex) {
+      this.#logger.warn(
+        { blockIndex },
+        "deposits are paused until the watcher reaches this block, whose time decides whether an invoice was paid late: check that the watcher is running",
+      );
+    }
+    this.#loggedBlock = blockIndex;
+    return true;
+  }
+
   /** Returns the leading arrivals that need not wait for the watcher. Pass them in ledger order. */
   takeReady<Arrival extends { readonly txo: Output }>(arrivals: readonly Arrival[]): readonly Arrival[] {
-    const undated = arrivals.find(
-      ({ txo }) => txo.receivedAt === undefined && this.#isBehind(txo.blockIndex),
-    );
+    const undated = arrivals.find(({ txo }) => this.isPending(txo));
     if (undated === undefined) return arrivals;
     const now = this.#clock.now();
     const since = this.#wait !== undefined && this.#isBehind(this.#wait.blockIndex) ? this.#wait.since : now;
