@@ -1,6 +1,6 @@
 import type { ActivityEntry } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
-import { earlierPaymentOf } from "./earlier-payment.ts";
+import { describeEarlierPayment, earlierPaymentOf } from "./earlier-payment.ts";
 
 const paid: ActivityEntry = {
   ...{ kind: "sent", blockIndex: 1n, time: undefined, tokenId: 0n, amount: 3n, fee: 1n, recipients: 1 },
@@ -17,4 +17,10 @@ test("a request counts as paid only if both its id and its recipient match", () 
     undefined,
     undefined,
   ]);
+});
+
+test("the advice has a date only if the payment's block has a timestamp", () => {
+  const token = { symbol: "MOB", decimals: 0 };
+  expect(describeEarlierPayment(paid, token)).toMatch(/^You sent 3\sMOB\. /);
+  expect(describeEarlierPayment({ ...paid, time: 1_800_000_000n }, token)).toMatch(/ on .*2027\. /);
 });

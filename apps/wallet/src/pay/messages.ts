@@ -50,6 +50,8 @@ export const messages = defineMessages("pay", {
   alreadyPaid: "You already sent a payment for this request",
   alreadyPaidAdvice: (amount: string, day: string) =>
     `You sent ${amount} on ${day}. Continue only if you want to send another payment, such as a remaining amount.`,
+  alreadyPaidUndatedAdvice: (amount: string) =>
+    `You sent ${amount}. Continue only if you want to send another payment, such as a remaining amount.`,
   ownAddress: "This is your own address",
   ownAddressAdvice: "The funds will come back to this account, and you’ll pay the network fee.",
   note: "Note",

@@ -1,7 +1,7 @@
-import { amount, date, Notice } from "@mobilecoin-ts/ui";
+import { Notice } from "@mobilecoin-ts/ui";
 import { InProgressNotice, type InProgressNoticeProps } from "../payments/in-progress-notice.tsx";
 import { tokenOf, useSession, useWholeHistory } from "../session/index.ts";
-import { earlierPaymentOf } from "./earlier-payment.ts";
+import { describeEarlierPayment, earlierPaymentOf } from "./earlier-payment.ts";
 import { messages } from "./messages.ts";
 import type { Payee } from "./payee.ts";
 
@@ -17,10 +17,7 @@ export function RepeatWarning({
     <>
       {earlier !== undefined && (
         <Notice tone="warning" title={messages.alreadyPaid}>
-          {messages.alreadyPaidAdvice(
-            amount(earlier.amount, tokenOf(network, earlier.tokenId)),
-            date(Number(earlier.time ?? 0n) * 1000),
-          )}
+          {describeEarlierPayment(earlier, tokenOf(network, earlier.tokenId))}
         </Notice>
       )}
       <InProgressNotice addressHash={payee.addressHash} order={order} />

@@ -63,6 +63,8 @@ export const pay: Pick<
     alreadyPaid: "Du hast für diese Anfrage bereits eine Zahlung gesendet",
     alreadyPaidAdvice: (amount, day) =>
       `Du hast am ${day} ${amount} gesendet. Fahre nur fort, wenn du eine weitere Zahlung senden möchtest, etwa einen Restbetrag.`,
+    alreadyPaidUndatedAdvice: (amount) =>
+      `Du hast ${amount} gesendet. Fahre nur fort, wenn du eine weitere Zahlung senden möchtest, etwa einen Restbetrag.`,
     ownAddress: "Das ist deine eigene Adresse",
     ownAddressAdvice: "Der Betrag geht wieder auf diesem Konto ein, und du zahlst die Netzwerkgebühr.",
     note: "Notiz",

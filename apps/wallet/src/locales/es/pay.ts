@@ -64,6 +64,8 @@ export const pay: Pick<
     alreadyPaid: "Ya enviaste un pago para esta solicitud",
     alreadyPaidAdvice: (amount, day) =>
       `Enviaste ${amount} el ${day}. Continúa solo si quieres enviar otro pago, como un importe pendiente.`,
+    alreadyPaidUndatedAdvice: (amount) =>
+      `Enviaste ${amount}. Continúa solo si quieres enviar otro pago, como un importe pendiente.`,
     ownAddress: "Esta es tu propia dirección",
     ownAddressAdvice: "Los fondos volverán a esta cuenta y pagarás la comisión de red.",
     note: "Nota",

@@ -64,6 +64,8 @@ export const pay: Pick<
     alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
     alreadyPaidAdvice: (amount, day) =>
       `Vous avez envoyé ${amount} le ${day}. Ne continuez que si vous souhaitez envoyer un autre paiement, par exemple un montant restant.`,
+    alreadyPaidUndatedAdvice: (amount) =>
+      `Vous avez envoyé ${amount}. Ne continuez que si vous souhaitez envoyer un autre paiement, par exemple un montant restant.`,
     ownAddress: "Il s’agit de votre propre adresse",
     ownAddressAdvice: "Les fonds reviendront sur ce compte et vous paierez les frais de réseau.",
     note: "Note",

@@ -59,6 +59,8 @@ export const pay: Pick<
     alreadyPaid: "Você já enviou um pagamento para esta cobrança",
     alreadyPaidAdvice: (amount, day) =>
       `Você enviou ${amount} em ${day}. Só continue se quiser enviar outro pagamento, como um valor restante.`,
+    alreadyPaidUndatedAdvice: (amount) =>
+      `Você enviou ${amount}. Só continue se quiser enviar outro pagamento, como um valor restante.`,
     ownAddress: "Este é o seu próprio endereço",
     ownAddressAdvice: "O dinheiro vai voltar para esta conta, e você vai pagar a taxa de rede.",
     note: "Anotação",
