@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { amount, date, day, exactDecimal, figure, list, number, percent, relativeTime } from "./format.ts";
+import { amount, date, day, figure, list, number, percent, relativeTime } from "./format.ts";
 import { chooseLanguage } from "./i18n.ts";
 
 beforeEach(async () => {
@@ -40,12 +40,6 @@ describe("amounts", () => {
 
   test("stay on one line with their unit", () => {
     expect(amount(12_500_000_000_000n, MOB)).toBe("12.5\u00a0MOB");
-  });
-
-  test("are scaled by their decimals exactly", () => {
-    expect(exactDecimal(LARGEST, 12)).toBe("18446744.073709551615");
-    expect(exactDecimal(-7n, 3)).toBe("-0.007");
-    expect(exactDecimal(42n, 0)).toBe("42");
   });
 });
 

@@ -2,6 +2,7 @@
  * Functions that format numbers, amounts, times and lists in the selected language. Components that call them re-render
  * when the language changes.
  */
+import { formatDecimal } from "@mobilecoin-ts/documents/internal";
 import { dateFormat, numberFormat, relativeTimeFormat } from "./format-cache.ts";
 import { locale } from "./i18n.ts";
 
@@ -36,8 +37,10 @@ export function figure(value: bigint, decimals: number, sign: Sign = "none"): st
     maximumFractionDigits: decimals,
     signDisplay: sign === "always" ? "exceptZero" : "auto",
   });
+  const decimal = formatDecimal(value, { decimals });
+  assertNumeric(decimal);
   // Unlike a hyphen, a true minus sign is as wide as a digit, which keeps columns aligned.
-  return format.format(exactDecimal(value, decimals)).replace("-", "−");
+  return format.format(decimal).replace("-", "−");
 }
 
 /** Formats a value in the token's smallest unit as a non-breaking amount with a symbol, such as `12.5 MOB`. */
@@ -45,12 +48,9 @@ export function amount(value: bigint, token: Token, sign: Sign = "none"): string
   return `${figure(value, token.decimals, sign)}\u00a0${token.symbol}`;
 }
 
-/** Returns `value / 10 ** decimals` as an exact decimal string. */
-export function exactDecimal(value: bigint, decimals: number): `${number}` {
-  const digits = (value < 0n ? -value : value).toString().padStart(decimals + 1, "0");
-  const whole = digits.slice(0, digits.length - decimals);
-  const rest = digits.slice(digits.length - decimals);
-  return `${value < 0n ? "-" : ""}${whole}${rest === "" ? "" : `.${rest}`}` as `${number}`;
+/** Narrows a string to the type that `Intl.NumberFormat` formats without rounding it to a float. */
+function assertNumeric(text: string): asserts text is `${number}` {
+  if (Number.isNaN(Number(text))) throw new RangeError(`expected a decimal number, got "${text}"`);
 }
 
 /** A `Date` or a Unix timestamp in milliseconds. */

@@ -8,14 +8,6 @@ export function formatCsvLine(cells: readonly string[], separator = ","): string
   return `${cells.map(quote).join(separator)}\r\n`;
 }
 
-/** Formats an amount in smallest units as an exact decimal without trailing zeros. */
-export function formatDecimal(value: bigint, { decimals }: { readonly decimals: number }): string {
-  const digits = String(value < 0n ? -value : value).padStart(decimals + 1, "0");
-  const point = digits.length - decimals;
-  const fraction = digits.slice(point).replace(/0+$/, "");
-  return `${value < 0n ? "-" : ""}${digits.slice(0, point)}${fraction && `.${fraction}`}`;
-}
-
 /**
  * Returns the UTC date and time, such as `2026-12-20` and `15:04:00`. All spreadsheets parse the first as a date, but
  * LibreOffice treats a combined cell as text. Both cells are empty if the time is unknown or invalid.

@@ -1,1 +1,2 @@
-export { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "./csv.ts";
+export { CSV_BOM, formatCsvLine, formatTimeCells } from "./csv.ts";
+export { formatDecimal } from "./decimal.ts";

@@ -1,4 +1,5 @@
-import { date, exactDecimal } from "@mobilecoin-ts/ui/format";
+import { formatDecimal } from "@mobilecoin-ts/documents/internal";
+import { date } from "@mobilecoin-ts/ui/format";
 import { toAsciiDigits } from "../../pay/amount/digits.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 import { splitByToken, timeOf } from "../entry-facts.ts";
@@ -80,7 +81,7 @@ export class EntryFinder {
     const { category, isTransfer, name = "", note = "", blockIndex } = entry;
     const { decimalsOf, labels } = this.#options;
     const amounts = splitByToken(entry).map((side) =>
-      exactDecimal(listedAmount(side).value, decimalsOf(side.tokenId)),
+      formatDecimal(listedAmount(side).value, { decimals: decimalsOf(side.tokenId) }, "keep"),
     );
     return normalize(
       [

@@ -1,3 +1,4 @@
+import { formatDecimal } from "@mobilecoin-ts/documents/internal";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { locale } from "@mobilecoin-ts/ui/i18n";
 import { toAsciiDigits } from "./digits.ts";
@@ -50,10 +51,8 @@ export function readAmount(
 }
 
 /** Formats an amount for an input field, so that `readAmount` parses it back to the same value. */
-export function typedAmount(amount: bigint, { decimals }: Pick<Token, "decimals">, language: string): string {
-  const digits = amount.toString().padStart(decimals + 1, "0");
-  const whole = digits.slice(0, digits.length - decimals);
-  return formatReading({ whole, fraction: digits.slice(digits.length - decimals) }, language);
+export function typedAmount(amount: bigint, token: Pick<Token, "decimals">, language: string): string {
+  return formatDecimal(amount, token).replace(".", decimalSeparator(language));
 }
 
 interface Reading {

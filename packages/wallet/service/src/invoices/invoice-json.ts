@@ -6,6 +6,8 @@ import { formatMobUri } from "@mobilecoin-ts/wire";
 import { z } from "zod";
 import { isLate } from "../engine/invoices/funding.ts";
 import { LIST_CURSOR } from "../engine/invoices/invoice-index.ts";
+import { decimalSchema } from "../json-rpc/values/results.ts";
+import { amountJson, toAmountJson } from "../pages/amount-json.ts";
 import { pageLimit } from "../pages/guarded-routes.ts";
 import { printableAddress } from "../records/shapes.ts";
 import { encodeRequest, INVOICE_STATES, type InvoiceStatus } from "./invoice-state.ts";
@@ -72,9 +74,6 @@ export const invoiceListQuery = z.strictObject({
   limit: pageLimit.refine((limit) => limit > 0, "must be above 0"),
 });
 
-const digits = z.string().regex(/^[0-9]+$/);
-const amount = z.object({ value: digits, token_id: digits });
-
 export const invoiceJson = z
   .object({
     id: z.string().describe("The invoice's id, which is also the path of its checkout page."),
@@ -82,29 +81,29 @@ export const invoiceJson = z
     account_id: z.string(),
     idempotency_key: z.string(),
     reference: z.string(),
-    amount,
-    received: amount.describe("The sum of the counted deposits, including late ones."),
-    expires_at: digits,
-    cancelled_at: digits
+    amount: amountJson,
+    received: amountJson.describe("The sum of the counted deposits, including late ones."),
+    expires_at: decimalSchema,
+    cancelled_at: decimalSchema
       .nullable()
       .describe("The time at which the shop cancelled the invoice. It does not affect `state`."),
-    first_block_index: digits,
+    first_block_index: decimalSchema,
     is_watched: z.boolean().describe("Whether the service would find a new payment without a recheck."),
     checkout_url: z
       .string()
       .nullable()
       .describe("The invoice's checkout page, if the service serves those pages."),
     return_url: z.string().nullable(),
-    subaddress_index: digits,
+    subaddress_index: decimalSchema,
     address: z.string(),
     payment_request: z.string(),
     link: z.string().describe("The payment request as a mob: URI."),
     deposits: z.array(
       z.object({
         public_key: z.string(),
-        amount,
-        block_index: digits,
-        received_at: digits.nullable(),
+        amount: amountJson,
+        block_index: decimalSchema,
+        received_at: decimalSchema.nullable(),
         is_counted: z.boolean().describe("False for a deposit in another token."),
         is_late: z.boolean(),
       }),
@@ -131,7 +130,7 @@ export function formatInvoice(
   invoice: InvoiceStatus,
   checkoutUrl: string | undefined,
 ): z.output<typeof invoiceJson> {
-  const { value, tokenId } = invoice.amount;
+  const { tokenId } = invoice.amount;
   const code = encodeRequest(invoice);
   return {
     id: invoice.id,
@@ -139,8 +138,8 @@ export function formatInvoice(
     account_id: invoice.accountId,
     idempotency_key: invoice.idempotencyKey,
     reference: invoice.reference,
-    amount: { value: String(value), token_id: String(tokenId) },
-    received: { value: String(invoice.received), token_id: String(tokenId) },
+    amount: toAmountJson(invoice.amount),
+    received: toAmountJson({ value: invoice.received, tokenId }),
     expires_at: String(invoice.expiresAt),
     cancelled_at: invoice.cancelledAt?.toString() ?? null,
     first_block_index: String(invoice.firstBlockIndex),
@@ -153,7 +152,7 @@ export function formatInvoice(
     link: formatMobUri(code),
     deposits: invoice.deposits.map((deposit) => ({
       public_key: bytesToHex(deposit.publicKey),
-      amount: { value: String(deposit.amount.value), token_id: String(deposit.amount.tokenId) },
+      amount: toAmountJson(deposit.amount),
       block_index: String(deposit.blockIndex),
       received_at: deposit.receivedAt === undefined ? null : String(deposit.receivedAt),
       is_counted: deposit.amount.tokenId === tokenId,
