@@ -6,6 +6,7 @@ import {
   verifyWebhook,
   type WebhookEvent,
 } from "@mobilecoin-ts/client/service";
+import { readOutcome } from "@mobilecoin-ts/sdk";
 import { httpApp, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
 import { isWebhookGenuine } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -83,6 +84,35 @@ test("an error is unpaid only if the service says so and no request was lost", a
     code: "Unauthorized",
   });
   await expect(connect().invoices.get("a")).rejects.toMatchObject({ code: "InvoiceNotFound" });
+});
+
+test("a repeated key with another amount is not unpaid while its withdrawal is pending or paid", async () => {
+  const { withdrawals } = connect();
+  const request = order("0.5 MOB");
+  const expected = { code: "IdempotencyKeyReused", outcome: "unknown", data: { outcome: "unknown" } };
+  shop.ledger.fate = "forgotten";
+  const { id } = await withdrawals.create(request);
+  shop.ledger.fate = "appended";
+  await expect(withdrawals.create({ ...request, amount: "0.51 MOB" })).rejects.toMatchObject(expected);
+  await shop.ledger.propose(shop.ledger.proposed.at(-1)!);
+  await expect.poll(async () => (await withdrawals.get(request)).outcome).toBe("paid");
+  await expect(withdrawals.create({ ...request, amount: "0.51 MOB" })).rejects.toMatchObject({
+    ...expected,
+    message: expect.stringContaining(id),
+  });
+});
+
+test("a reused key is unpaid only if it was cancelled, whichever release the service runs", async () => {
+  const fail = (facts: object) => {
+    const data = { code: "IdempotencyKeyReused", facts: { outcome: "unpaid", ...facts } };
+    const { withdrawals } = connect({ fetch: async () => Response.json({ error: { data } }) });
+    return withdrawals.create(order("1 MOB")).catch(readOutcome);
+  };
+  expect(await fail({})).toEqual({ outcome: "unknown" });
+  expect(await fail({ by: "cancellation", idempotency_key: "a" })).toEqual({
+    outcome: "unpaid",
+    idempotencyKey: "a",
+  });
 });
 
 test("a call that is unsafe to repeat is sent once", async () => {

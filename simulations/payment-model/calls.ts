@@ -28,7 +28,7 @@ import {
   isAnswered,
 } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
 import { distrustIfInherited, planDraft, storeDraft } from "./drafter.ts";
-import { REQUESTS } from "./requests.ts";
+import { REQUESTS, type Request } from "./requests.ts";
 import { expectSdkError, type Step, UNAVAILABLE } from "./step.ts";
 import { advanceSubmission, dispatch, openSubmission, retryWith } from "./submission.ts";
 import type { Call } from "./world.ts";
@@ -125,17 +125,17 @@ async function runCall(step: Step, part: (call: Call) => Promise<Progress>): Pro
       return step.note(`throws ${code} from ${method}`);
     const { outcome } = await addOutcome(step, call, error).catch(readOutcome);
     step.note(`throws ${code} from ${method} with the outcome ${outcome}`);
-    step.report(request, outcome);
+    // A caller refunds whatever the key stands for, so `unpaid` must hold for all terms that were requested with it.
+    const sharesKey = (other: Request) => REQUESTS[other].id === call.intent.id;
+    const covered = outcome === "unpaid" ? step.store.audit.requested.filter(sharesKey) : [request];
+    for (const other of covered) step.report(other, outcome);
   }
 }
 
 function addOutcome(step: Step, { intent }: Call, error: unknown): Promise<never> {
   const payments = {
     journal: { find: async (id: string) => step.find(id) },
-    tracker: {
-      isBusy: (id: string, { hasOtherTerms = false } = {}) =>
-        !hasOtherTerms && step.findRunning(id) !== undefined,
-    },
+    tracker: { isBusy: (id: string) => step.findRunning(id) !== undefined },
     hasSweep: async () => false,
   };
   return runSpendingCall(payments, { id: intent.id }, () => Promise.reject(error));

@@ -108,6 +108,16 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     edits: replace("evidence/key-evidence.ts", "this.#statesCancellation(payload) ?", "true ?"),
   },
   {
+    // A request with other terms is reported as unpaid, although its key's payment can land.
+    name: "reused-is-unpaid",
+    violates: "falseUnpaid",
+    edits: replace(
+      "spending-call.ts",
+      'if (isKeyConflict(error)) return { outcome: "unknown"',
+      'if (isKeyConflict(error)) return { outcome: "unpaid"',
+    ),
+  },
+  {
     // The error of a call has the outcome of its key's record, even if that record has other terms.
     name: "error-of-other-terms",
     violates: "falsePaid",

@@ -123,7 +123,11 @@ export const SMALL_SCENARIOS: readonly Scenario[] = [
     transactions: 2,
     responses: ["accepted", "rejected"],
     features: ["lostStore", "lag"],
-    reaches: ["loses its store", "void (keyReused)", "IdempotencyKeyReused from pay with the outcome unpaid"],
+    reaches: [
+      "loses its store",
+      "void (keyReused)",
+      "IdempotencyKeyReused from pay with the outcome unknown",
+    ],
   },
   {
     name: "racing-terms",
@@ -131,7 +135,7 @@ export const SMALL_SCENARIOS: readonly Scenario[] = [
     transactions: 2,
     responses: ["accepted"],
     features: ["failedReads"],
-    reaches: ["IdempotencyKeyReused from pay with the outcome unpaid", "lands: the changed order"],
+    reaches: ["IdempotencyKeyReused from pay with the outcome unknown", "lands: the changed order"],
   },
   {
     name: "generated-key",

@@ -3,12 +3,21 @@
 import assert from "node:assert/strict";
 import * as client from "@mobilecoin-ts/client";
 import { fileStore } from "@mobilecoin-ts/client/files";
+import * as clientService from "@mobilecoin-ts/client/service";
 import * as whole from "mobilecoin-ts";
+import * as wholeService from "mobilecoin-ts/client/service";
 import { connectNetwork } from "mobilecoin-ts/sdk";
 import * as files from "mobilecoin-ts/sdk/files";
 
 assert.notEqual(client.SdkError, whole.SdkError);
 assert.deepEqual(Object.keys(client), Object.keys(whole));
+
+const rejection = new clientService.ServiceClientError("InsufficientFunds", "", {
+  data: { outcome: "unpaid" },
+});
+assert.notEqual(clientService.ServiceClientError, wholeService.ServiceClientError);
+assert.equal(whole.readOutcome(rejection).outcome, "unpaid");
+assert.ok(rejection instanceof wholeService.ServiceClientError);
 
 const url = process.argv[2] ?? "";
 const network = await whole.localNetwork({ url });

@@ -84,10 +84,10 @@ export interface SdkErrorData {
    */
   readonly OutputReserved: ErrorData;
   /**
-   * The idempotency key was used for a payment with different payees or amounts, or its payment was cancelled. In that case,
-   * `data.by` is `cancellation`.
-   * @remedy Use a new key for each payment. If the stored payment is not `paid`, first make sure that no other device
-   *   has already made the requested payment with this key.
+   * The idempotency key was used for a payment with different payees or amounts, and the outcome is `unknown`. If its
+   * payment was cancelled instead, `data.by` is `cancellation`.
+   * @remedy Repeat the original request, or read the key's payment. Do not refund it or use a new key until you know that
+   *   no device has paid it.
    * @retryable no
    */
   readonly IdempotencyKeyReused: ErrorData;

@@ -217,16 +217,13 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
   const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
   switch (cause instanceof SdkError && cause.code) {
     case "IdempotencyKeyReused":
-      if (outcome === "unknown") {
-        return new CliError(
-          `the idempotency key "${key}" was already used for a different payment, or for an earlier run that this wallet's store lacks`,
-          { cause, advice: `${NOT_SENT}; before you use a new key, check: ${history}` },
-        );
-      }
-      return new CliError(`the idempotency key "${key}" was already used for a different payment`, {
-        cause,
-        advice: `${NOT_SENT}; repeat the original recipient, amount and token, or use a new key for an unrelated payment`,
-      });
+      return new CliError(
+        `the idempotency key "${key}" was already used for a different payment, or for an earlier run that this wallet's store lacks`,
+        {
+          cause,
+          advice: `${NOT_SENT}; repeat the original recipient, amount and token, or before you use a new key, check: ${history}`,
+        },
+      );
     case "IdempotencyKeyContested":
       return new CliError(
         `cannot determine from the ledger whether a payment was made with the idempotency key "${key}"`,

@@ -32,7 +32,7 @@ export interface FeedPosition {
 
 interface WithdrawalId {
   readonly account_id: string;
-  /** The key that you stored before the first call. Each key pays at most once. */
+  /** The key that you stored before the first call. Each key pays at most once from each account. */
   readonly idempotency_key: string;
 }
 

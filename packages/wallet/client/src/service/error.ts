@@ -13,8 +13,17 @@ export class ServiceClientError extends CodedError<string> {
     super("ServiceClientError", code, message, options);
   }
 
-  /** Whether a withdrawal may still be paid. Unless this is `unpaid`, repeat the call with the same idempotency key. */
+  /** Whether a withdrawal is paid or may still be paid. Unless this is `unpaid`, never refund it or use a new key. */
   get outcome(): "unknown" | "unpaid" {
+    // Earlier releases of the service report a reused key as unpaid, even if it has paid.
+    if (this.code === "IdempotencyKeyReused" && this.data.by !== "cancellation") return "unknown";
     return this.data.outcome === "unpaid" ? "unpaid" : "unknown";
+  }
+
+  /** Makes `instanceof ServiceClientError` also accept the errors of another copy of the client. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    const isNamed = value instanceof Error && value.name === "ServiceClientError" && "outcome" in value;
+    // biome-ignore lint/complexity/noThisInStatic: subclasses inherit this method, and need the standard check.
+    return super[Symbol.hasInstance](value) || (this === ServiceClientError && isNamed);
   }
 }

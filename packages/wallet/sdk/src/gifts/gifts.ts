@@ -220,7 +220,11 @@ export class Gifts {
       const message =
         "this account is already claiming the gift to a different subaddress; retry with that subaddress to get the result";
       throw new SdkError("GiftUnavailable", message, {
-        data: { ...cause.data, state: isPaid ? "claimed" : "pending" },
+        // A claim receives funds, so its outcome describes only this request.
+        data: {
+          ...(cause.data.outcome !== undefined && { outcome: "unpaid" }),
+          state: isPaid ? "claimed" : "pending",
+        },
         cause,
       });
     }

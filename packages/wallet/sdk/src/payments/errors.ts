@@ -88,18 +88,23 @@ export function notSendable(
 }
 
 /** @param data The outcome, if the journal's record describes the key's other payment. */
-export function keyReused(data: { readonly outcome?: "unpaid" } = {}): SdkError {
+export function keyReused(data: { readonly outcome?: "unknown" } = {}): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",
-    "the idempotency key was already used for a payment with different payees or amounts; use a new key for each payment",
+    "the idempotency key was already used for a payment with different payees or amounts; " +
+      "check that payment before you refund it or use a new key",
     { data },
   );
 }
 
+/** Returns whether an error means that the key belongs to a payment with other terms, and not to a cancellation. */
+export function isKeyConflict(error: unknown): boolean {
+  return error instanceof SdkError && error.is("IdempotencyKeyReused") && error.data.by !== "cancellation";
+}
+
 /** Returns whether an error means that the ledger shows another payment, and not a cancellation, under the key. */
 export function isReusedInLedger(error: unknown): boolean {
-  if (!(error instanceof SdkError && error.is("IdempotencyKeyReused"))) return false;
-  return error.data.outcome === undefined && error.data.by === undefined;
+  return isKeyConflict(error) && error instanceof SdkError && error.data.outcome === undefined;
 }
 
 /** Returns the error for a sweep whose key has paid another amount, which an earlier run of that sweep may have fixed. */
@@ -136,9 +141,9 @@ export function beingCancelled(): SdkError {
 export function keyStoredWithOtherTerms(): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",
-    "the idempotency key belongs to an unpaid payment in this store with different payees or amounts; before you use a new key, " +
-      "make sure that another device has not already made the requested payment with this key",
-    { data: { outcome: "unpaid" } },
+    "the idempotency key belongs to a payment in this store with different payees or amounts; before you use a new key, " +
+      "check that payment, and make sure that another device has not already paid with this key",
+    { data: { outcome: "unknown" } },
   );
 }
 

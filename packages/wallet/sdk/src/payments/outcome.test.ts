@@ -43,8 +43,7 @@ test("every later error of a rejected payment is unknown, until its transaction 
   const retry = (payee = invoice) => outcomeOf(wallet.pay(payee, { idempotencyKey, maxFee: 1n }));
   expect(await retry()).toEqual({ outcome: "unknown", idempotencyKey });
   expect(await retry({ ...invoice, amount: -1n })).toEqual({ outcome: "unknown", idempotencyKey });
-  // The journal's record does not describe a request with other terms.
-  expect(await retry({ ...invoice, amount: 2n })).toEqual({ outcome: "unpaid", idempotencyKey });
+  expect(await retry({ ...invoice, amount: 2n })).toEqual({ outcome: "unknown", idempotencyKey });
   ledger.fund(invoice.to, [1n]);
   expect(await retry()).toEqual({ outcome: "unpaid", idempotencyKey });
 });
@@ -69,8 +68,25 @@ test("a concurrent call with other terms does not make the retry of a paid key l
   await (await wallet.pay(invoice, key)).confirmed(QUICKLY);
   const mistaken = outcomeOf(wallet.pay({ ...invoice, amount: 2n }, key));
   expect((await wallet.pay(invoice, key)).outcome).toBe("paid");
-  expect((await mistaken)?.outcome).toBe("unpaid");
+  expect((await mistaken)?.outcome).toBe("unknown");
 });
+
+test.each(["nothing", "the paid terms", "other terms"])(
+  "a key that another device has paid is never unpaid, if this store has prepared %s",
+  async (prepared) => {
+    await using wallet = await walletOf(shop, ledger);
+    await using other = await walletOf(shop, ledger);
+    const larger = { ...invoice, amount: 2n * MOB };
+    if (prepared !== "nothing") await wallet.prepare(prepared === "other terms" ? larger : invoice, key);
+    await (await other.pay(invoice, key)).confirmed(QUICKLY);
+    await expect(wallet.pay(larger, key)).rejects.toMatchObject({
+      code: "IdempotencyKeyReused",
+      data: { outcome: "unknown" },
+    });
+    if (prepared === "other terms")
+      expect((await outcomeOf(wallet.pay({ ...larger, to: "ann" }, key)))?.outcome).toBe("unknown");
+  },
+);
 
 test("a callback's error and a signal's reason are thrown unchanged, and have an outcome in another thread too", async () => {
   await using wallet = await walletOf(shop, ledger);

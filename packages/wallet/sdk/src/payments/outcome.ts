@@ -61,7 +61,8 @@ function getAttached(): WeakMap<object, ErrorOutcome> {
 
 /**
  * Returns what the error of a spending call, or of `Payment.confirmed`, means for its payment. The outcome is `unknown`
- * if the error does not show it. An `SdkError` from an `OpenWallet` also has both fields in its `data`.
+ * if the error does not show it. An `SdkError` from an `OpenWallet` also has both fields in its `data`. It also accepts a
+ * `ServiceClientError` from a withdrawal.
  *
  * @example
  * ```ts
@@ -77,7 +78,18 @@ function getAttached(): WeakMap<object, ErrorOutcome> {
  * ```
  */
 export function readOutcome(error: unknown): ErrorOutcome {
-  return findErrorOutcome(error) ?? UNKNOWN;
+  return findErrorOutcome(error) ?? findServiceOutcome(error) ?? UNKNOWN;
+}
+
+/** Returns the outcome of a `ServiceClientError`, whose class belongs to the client package. */
+function findServiceOutcome(error: unknown): ErrorOutcome | undefined {
+  if (!(error instanceof Error && error.name === "ServiceClientError")) return undefined;
+  if (!("outcome" in error && "data" in error)) return undefined;
+  const key: unknown = Reflect.get(Object(error.data), "idempotency_key");
+  return {
+    outcome: error.outcome === "unpaid" ? "unpaid" : "unknown",
+    idempotencyKey: typeof key === "string" ? key : undefined,
+  };
 }
 
 /** Works like `readOutcome`, but returns undefined if the error has no outcome. */

@@ -40,8 +40,10 @@ export interface Payee {
 
 export interface PayOptions extends FeeOptions {
   /**
-   * A unique key for the payment. The payment is made at most once, no matter how often or on which device it is
-   * retried. The key must not be empty. Defaults to `generated-` followed by 32 random hex digits. Do not use that
+   * A unique key for the payment. An account makes the payment at most once, no matter how often or on which device it
+   * is retried. Another account can pay with the same key.
+   *
+   * The key must not be empty. Defaults to `generated-` followed by 32 random hex digits. Do not use that
    * format for your own keys: the SDK treats such keys as single-use, and assumes that any retry by the caller is a new
    * payment.
    *

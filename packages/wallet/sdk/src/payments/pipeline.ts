@@ -211,7 +211,7 @@ export class Pipeline {
       detail: "",
     } as const;
     const record = await this.journal.apply({ id, terms }, { type: "adopted", attempt, isSent });
-    if (!record.allAttempts.some((known) => known.id === attempt.id)) throw keyReused({ outcome: "unpaid" });
+    if (!record.allAttempts.some((known) => known.id === attempt.id)) throw keyReused({ outcome: "unknown" });
     this.tracker.resume();
     return record;
   }

@@ -1,7 +1,15 @@
 import { isCodedError } from "../error.ts";
-import { isReusedInLedger, sweepKeyReused } from "./errors.ts";
+import { isKeyConflict, isReusedInLedger, sweepKeyReused } from "./errors.ts";
 import type { Journal } from "./journal/journal.ts";
-import { attachOutcome, type ErrorOutcome, findOutcome, findStatedOutcome, withOutcome } from "./outcome.ts";
+import type { PaymentSummary } from "./journal/state.ts";
+import {
+  attachOutcome,
+  type ErrorOutcome,
+  findOutcome,
+  findStatedOutcome,
+  type PaymentOutcome,
+  withOutcome,
+} from "./outcome.ts";
 import type { Tracker } from "./submit/tracker.ts";
 
 /** The payment of a spending call. */
@@ -52,14 +60,14 @@ async function examineFailure(
     const isInvalid = isCodedError(cause) && !cause.retryable;
     return { outcome: isInvalid ? "unpaid" : "unknown", idempotencyKey: undefined };
   }
+  // The caller may refund or replace whatever the key stands for, so the key's other payment counts as this one.
+  if (isKeyConflict(error)) return { outcome: "unknown", idempotencyKey: id };
   // An error states its own outcome if the journal's record does not describe the request.
   const stated = findStatedOutcome(error);
-  if (stated !== undefined && (stated.idempotencyKey ?? id) === id) {
-    const mayBeSwept = stated.outcome === "unpaid" && tracker.isBusy(id, { hasOtherTerms: true });
-    return { outcome: mayBeSwept ? "unknown" : stated.outcome, idempotencyKey: id };
-  }
+  if (stated !== undefined && (stated.idempotencyKey ?? id) === id)
+    return { outcome: stated.outcome, idempotencyKey: id };
   const outcome = await journal.find(id).then(
-    (record) => (record === undefined ? "unpaid" : findOutcome(record)),
+    (record) => (record === undefined ? "unpaid" : findKeyOutcome(record)),
     // An unreadable journal does not show that nothing was sent.
     () => "unknown" as const,
   );
@@ -68,4 +76,11 @@ async function examineFailure(
   // The key may have paid other terms than the call requested. A retry compares them, and returns the payment if they match.
   const mayBeOther = outcome === "paid";
   return { outcome: mayBeSent || mayBeOther ? "unknown" : outcome, idempotencyKey: id };
+}
+
+/** Works like `findOutcome`, but returns `paid` if the ledger shows that the record's key has paid other terms. */
+function findKeyOutcome(record: Pick<PaymentSummary, "state" | "attempts">): PaymentOutcome {
+  const { state } = record;
+  const hasPaidOther = state.kind === "void" && state.reason === "keyReused" && !state.isCancelled;
+  return hasPaidOther ? "paid" : findOutcome(record);
 }

@@ -162,8 +162,8 @@ class Sweep {
     const intent = this.#createIntent(stored.amount);
     if (canonicalTerms(intent.terms) === stored.terms) return intent;
     const problem = "the idempotency key belongs to a sweep with a different payee or token";
-    throw new SdkError("IdempotencyKeyReused", `${problem}; use a new key for each sweep`, {
-      data: { outcome: "unpaid" },
+    throw new SdkError("IdempotencyKeyReused", `${problem}; check that sweep before you use a new key`, {
+      data: { outcome: "unknown" },
     });
   }
 

@@ -50,7 +50,7 @@ export class OpenWallet extends OfflineMethods implements AsyncDisposable {
 
   /**
    * Sends a payment, and resolves when a node has accepted it or it is in the ledger. Call `payment.confirmed()` to
-   * wait until it is in a block. A payment is made at most once per idempotency key, even across processes and devices.
+   * wait until it is in a block. An account pays each idempotency key at most once, even across processes and devices.
    * A retry that specifies a different `fee`, `inputs` or `tombstoneBlock` replaces a pending transaction.
    *
    * @throws SdkError `InvalidPayment`, `IdempotencyKeyReused`, `IdempotencyKeyContested`, `FeeTooHigh`, and the same

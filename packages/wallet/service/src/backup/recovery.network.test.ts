@@ -183,7 +183,7 @@ test("no API builds a payment that had failed in the backup until the doubt ends
     transaction_log: { status: "tx_status_pending", doubt },
   });
   const { data } = await service.v2.refusal("build_and_submit_transaction", service.order("old", 2n));
-  expect(data.code).toBe("IdempotencyKeyReused");
+  expect(data).toMatchObject({ code: "IdempotencyKeyReused", facts: { outcome: "unknown" } });
   const daemon = new Mobilecoind({ engine: service.engine, chainId: "local" }).client;
   await expect(daemon.sendPayment(payment)).rejects.toThrow(/OutcomeUnknown: nothing was built/);
   // A cancellation fails with this code if the lost service's retry lands just before it.

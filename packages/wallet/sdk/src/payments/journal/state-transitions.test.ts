@@ -227,7 +227,7 @@ test("terms change only after an interrupted first wait, or for a void payment t
   expect(transition(voided("interrupted"), event).terms.amount).toBe(2n);
   expect(accepts({ ...voided("interrupted"), generation: 0 })).toBe(false);
   expect(() => transition(paid, event)).toThrow("already used");
-  expect(() => transition(prepared(a), event)).toThrow("unpaid payment");
+  expect(() => transition(prepared(a), event)).toThrow("a payment in this store");
 });
 
 test("a payment reports the outputs and change subaddress of the attempt that is submitted or has landed", () => {

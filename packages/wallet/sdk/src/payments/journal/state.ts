@@ -476,7 +476,7 @@ export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): vo
   const isUnused =
     record.state.kind === "void" && record.state.reason === "interrupted" && record.generation === undefined;
   if (!isReplaceable && !isUnused && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
-    throw record.state.kind === "paid" ? keyReused({ outcome: "unpaid" }) : keyStoredWithOtherTerms();
+    throw record.state.kind === "paid" ? keyReused({ outcome: "unknown" }) : keyStoredWithOtherTerms();
   }
 }
 

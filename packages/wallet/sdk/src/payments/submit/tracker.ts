@@ -82,15 +82,9 @@ export class Tracker {
     return this.#submissions.get(id);
   }
 
-  /**
-   * Returns whether this process may still send a payment, whatever the journal has stored so far.
-   *
-   * @param hasOtherTerms Whether the caller requested other terms than the key's payment has. Only a sweep counts then,
-   * because its terms are not known in advance.
-   */
-  isBusy(id: string, { hasOtherTerms = false } = {}): boolean {
+  /** Returns whether this process may still send a payment, whatever the journal has stored so far. */
+  isBusy(id: string): boolean {
     if ([...this.#sweeps].some((sweep) => sweep.id === id)) return true;
-    if (hasOtherTerms) return false;
     const mayStart = ({ hasResult, submission }: QueuedCall) =>
       !hasResult && (submission === undefined || isStale(submission.state));
     return this.find(id) !== undefined || [...(this.#calls.get(id) ?? [])].some(mayStart);

@@ -25,8 +25,8 @@ export async function findFailedInBackup(
   if (isRepeated(log)) return log;
   throw new SdkError(
     "IdempotencyKeyReused",
-    "the idempotency key belongs to a payment with different payees or amounts; use a new key for each payment",
-    { data: { outcome: "unpaid" } },
+    "the idempotency key belongs to a payment with different payees or amounts",
+    { data: { outcome: "unknown" } },
   );
 }
 

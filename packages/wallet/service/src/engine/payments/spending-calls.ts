@@ -88,6 +88,8 @@ export class SpendingCalls {
     const payment = await opened.wallet.payment(idempotencyKey);
     if (payment === undefined && call.isCancellation) return "unrecorded";
     if (payment?.isCancelled) return undefined;
+    // The ledger has a payment with this key and other terms.
+    if (payment?.status.state === "void" && payment.status.reason === "keyReused") return "unrecorded";
     const log = payment && (await this.#logs.findStored(idempotencyKey));
     const payments = payment ? [payment] : [];
     // Transactions that create the same payee outputs make the same payment.
@@ -134,13 +136,17 @@ export class SpendingCalls {
     // The error is still complete without the log's id.
     const log = await this.#logs.find(call.idempotencyKey).catch(() => undefined);
     const failed = { ...call, ...(log && { id: log.id }) };
-    // These errors reject the request permanently, regardless of the outcome of the payment that has its key.
-    const isOtherRequest =
-      error instanceof SdkError && ["IdempotencyKeyReused", "GiftUnavailable"].includes(error.code);
-    if (isOtherRequest && !call.isCancellation && !hasUnknownOutcome(error))
-      return toUnpaidOutcome(error, call);
+    const isReused = error instanceof SdkError && error.is("IdempotencyKeyReused");
+    const isCancelled = isReused && error.data.by === "cancellation";
+    // These errors reject the request permanently.
+    const isFinal = isCancelled || (error instanceof SdkError && error.is("GiftUnavailable"));
+    if (isFinal && !call.isCancellation && !hasUnknownOutcome(error)) return toUnpaidOutcome(error, call);
     // An unreadable journal does not show that nothing was sent.
     const found = await this.findUncertainty(call).catch(() => "unreadable" as const);
+    if (isReused && !isCancelled) {
+      const advice = `check ${log ? `transaction log ${log.id}` : "the account's statement"}, or repeat the original request`;
+      return toUnknownOutcome(error, failed, found ?? "unrecorded", advice);
+    }
     const uncertainty = found ?? (hasUnknownOutcome(error) ? "elsewhere" : undefined);
     // The APIs report an unexpected error as such, with an unknown outcome.
     if (isUnsent(uncertainty) && !(error instanceof CodedError)) return error;
