@@ -68,6 +68,7 @@ test.skipIf(chromiumPath === undefined)(
     await page.getByLabel("Amount in MOB").fill("2.5");
     await button("Send").click();
     await page.getByText("No funds have moved").waitFor();
+    expect(await page.getByLabel("Address").inputValue()).toBe("ann");
     const recipient = await guide.page.getByLabel("Recipient").inputValue();
     await page.getByLabel("Address").fill(recipient);
     await button("Send").dblclick();
@@ -79,6 +80,8 @@ test.skipIf(chromiumPath === undefined)(
     await guide.page.getByLabel("Recipient").fill((await page.textContent("code")) ?? "");
     await guide.button("Send").dblclick();
     await guide.page.getByText("Status: paid").waitFor();
+    // A retry would pay whichever address the field shows.
+    expect(await guide.page.getByLabel("Recipient").inputValue()).toBe(await page.textContent("code"));
 
     await page.reload();
     await page.getByLabel("Recovery phrase").fill(phrase);

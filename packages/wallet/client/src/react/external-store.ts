@@ -42,6 +42,17 @@ export function useStore<State>(store: ExternalStore<State> | undefined): State 
   );
 }
 
-export function toError(thrown: unknown): Error {
-  return thrown instanceof Error ? thrown : new Error(String(thrown), { cause: thrown });
+/** An error that a hook reports. The SDK's errors have a `code`. */
+type HookError = Error & { readonly code?: string };
+
+function isHookError(value: unknown): value is HookError {
+  return value instanceof Error && (!("code" in value) || typeof value.code === "string");
+}
+
+export function toError(thrown: unknown): HookError {
+  if (isHookError(thrown)) return thrown;
+  // A `DOMException` has a numeric code.
+  return thrown instanceof Error
+    ? Object.assign(new Error(thrown.message, { cause: thrown }), { name: thrown.name })
+    : new Error(String(thrown), { cause: thrown });
 }

@@ -26,12 +26,17 @@ beforeEach(() => {
   ledger = new MemoryLedger();
   ledger.fund(invoice.to, Array<bigint>(40).fill(1n));
   ledger.fund(alice, Array<bigint>(5).fill(3n * MOB));
+  switchDevice();
+});
+
+/** Makes later wallets use a new worker with an empty store. */
+function switchDevice() {
   const { port1, port2 } = new MessageChannel();
   serveWallets({ network: ledger, store: memoryStore() }, port2);
   port2.start();
   worker = port1;
   onTestFinished(() => port1.close());
-});
+}
 
 /** Mounts a hook in StrictMode. The component has no elements, so React DOM needs only an empty container. */
 function mount<T>(useHook: () => T) {
@@ -128,6 +133,30 @@ test("an unsynced wallet has no balance, and an empty one has a balance of 0", a
   });
 });
 
+test("a reopened wallet does not show its stored balance of 0 before it has synced", async () => {
+  const account = generateMnemonic();
+  {
+    await using empty = await open(account);
+    await empty.sync();
+  }
+  ledger.fund(AccountKey.fromMnemonic(account).defaultSubaddress, [MOB]);
+  const outage = vi.spyOn(ledger, "networkState").mockRejectedValue(new Error("offline"));
+  await using wallet = await open(account);
+  expect(wallet.snapshot.blockCount).toBeGreaterThan(0n);
+  const useFunds = () => ({ ...useBalance(wallet), entries: useHistory(wallet).entries });
+  const offline = mount(useFunds);
+  await poll(() => offline.now.error).toBeDefined();
+  await wallet.history();
+  offline.unmount();
+  outage.mockRestore();
+  const online = mount(useFunds);
+  await poll(() => online.now).toMatchObject({ balance: { total: { value: MOB } }, entries: [{}] });
+  const renders = [...offline.renders, ...online.renders];
+  expect(
+    renders.filter(({ balance, entries }) => balance?.total.value === 0n || entries?.length === 0),
+  ).toEqual([]);
+});
+
 test("paging loses and repeats nothing while new entries arrive", async () => {
   const app = await mountApp();
   const listIds = () => app.now.history.entries?.map(({ id }) => id);
@@ -206,3 +235,39 @@ test.each([false, true])("a reload resumes a pending payment (stored key: %s)", 
   await poll(() => app.now.send.status).toBe("paid");
   expect((await app.now.wallet!.payments()).payments).toHaveLength(1);
 });
+
+test.each(["paid", "unpaid"])("an earlier error is cleared when the payment becomes %s", async (status) => {
+  const app = await mountApp();
+  ledger.fate = "rejected";
+  app.now.send.pay(invoice);
+  await poll(() => app.now.send.status).toBe("unknown");
+  app.now.send.pay({ ...invoice, amount: "2 MOB" });
+  await poll(() => app.now.send.error?.code).toBe("IdempotencyKeyReused");
+  ledger.fate = "appended";
+  if (status === "paid") await ledger.propose(ledger.proposed[0]!);
+  else await app.now.wallet!.cancel(app.now.send.payment!.id);
+  await app.now.wallet!.sync();
+  await poll(() => app.now.send.status).toBe(status);
+  expect(app.now.send.error).toBeUndefined();
+});
+
+test.each([false, true])(
+  "an order that another device has paid is never unpaid (prepared: %s)",
+  async (isPrepared) => {
+    const idempotencyKey = createIdempotencyKey();
+    await using other = await open(mnemonic);
+    switchDevice();
+    const app = await mountApp(idempotencyKey);
+    if (isPrepared) await app.now.wallet!.prepare(invoice, { idempotencyKey });
+    await (await other.pay(invoice, { idempotencyKey })).confirmed();
+    for (const mistake of [{ amount: "1.1 MOB" }, { to: "ann" }]) {
+      const previous = app.now.send.error;
+      app.now.send.pay({ ...invoice, ...mistake });
+      await poll(() => app.now.send.error ?? previous).not.toBe(previous);
+      expect(app.now.send.status).not.toBe("unpaid");
+    }
+    app.now.send.pay(invoice);
+    await poll(() => app.now.send.status).toBe("paid");
+    expect(await countPayments()).toBe(1n);
+  },
+);

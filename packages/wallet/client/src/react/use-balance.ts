@@ -9,12 +9,12 @@ export interface UseBalanceOptions {
 }
 
 export interface UseBalanceResult {
-  /** The balance at the last sync, or undefined if the wallet has never synced. */
+  /** The balance at the last sync, or undefined until the wallet has synced since it was opened. */
   readonly balance: Readonly<Record<"total" | "spendable" | "unverified", Amount>> | undefined;
   /** Whether the wallet is known to be behind the network, so that recent payments may be missing. */
   readonly isLagging: boolean;
   /** The reason why the last sync failed. The hook keeps the last balance, and retries automatically. */
-  readonly error: Error | undefined;
+  readonly error: (Error & { readonly code?: string }) | undefined;
 }
 
 /** Returns a wallet's balance of one token, and keeps the wallet synced while the component is mounted. */
@@ -22,10 +22,10 @@ export function useBalance(
   wallet: PageWallet | undefined,
   { tokenId }: UseBalanceOptions = {},
 ): UseBalanceResult {
-  const { snapshot, error } = useStore(wallet && getFeed(wallet)) ?? {};
+  const { snapshot, hasSynced, error } = useStore(wallet && getFeed(wallet)) ?? {};
   const balance = useMemo(
-    () => (snapshot?.blockCount ? snapshot.amounts(tokenId) : undefined),
-    [snapshot, tokenId],
+    () => (hasSynced && snapshot?.blockCount ? snapshot.amounts(tokenId) : undefined),
+    [snapshot, hasSynced, tokenId],
   );
   return { balance, isLagging: snapshot?.freshness.isLagging ?? false, error };
 }

@@ -9,12 +9,12 @@ export interface UseHistoryOptions {
 }
 
 export interface UseHistoryResult {
-  /** The loaded entries, newest first, or undefined until the wallet has synced and the first page is loaded. */
+  /** The loaded entries, newest first, or undefined until the first page is loaded. It is empty only after a sync. */
   readonly entries: readonly HistoryEntry[] | undefined;
   readonly hasMore: boolean;
   readonly isLoadingMore: boolean;
   /** The reason why the last read failed. The hook keeps its entries, and retries after the next sync. */
-  readonly error: Error | undefined;
+  readonly error: (Error & { readonly code?: string }) | undefined;
   /** Appends a page of older entries, unless one is already loading. */
   readonly loadMore: () => void;
 }
@@ -65,7 +65,7 @@ class HistoryList extends ExternalStore<Omit<UseHistoryResult, "loadMore">> {
 
   /** Rereads the history down to the oldest loaded entry, because a sync can also change existing entries. */
   async #refresh(): Promise<void> {
-    const { snapshot, paymentChanges } = getFeed(this.#wallet).read();
+    const { snapshot, hasSynced, paymentChanges } = getFeed(this.#wallet).read();
     const version = `${snapshot.revision} ${paymentChanges}`;
     if (snapshot.blockCount === 0n || version === this.#loadedVersion) return;
     const oldest = this.read().entries?.at(-1);
@@ -83,6 +83,8 @@ class HistoryList extends ExternalStore<Omit<UseHistoryResult, "loadMore">> {
       isComplete = before === undefined;
     } while (oldestIndex < 0 && !isComplete);
     const entries = oldestIndex < 0 ? found : found.slice(0, Math.max(oldestIndex + 1, this.#limit));
+    // An empty stored history does not show that the account has none.
+    if (entries.length === 0 && !hasSynced) return;
     this.#loadedVersion = version;
     this.update({ entries, hasMore: !isComplete || entries.length < found.length, error: undefined });
   }

@@ -10,17 +10,20 @@ import { ExternalStore, toError, useStore } from "./external-store.ts";
 import { getFeed } from "./wallet-feed.ts";
 
 export interface UsePaymentOptions {
-  /** A key that the app has stored, for example with an order. By default, the hook creates a key for each payment. */
+  /**
+   * A key that the app has stored, for example with an order. It pays at most once from each account. By default, the hook
+   * creates a key for each payment.
+   */
   readonly idempotencyKey?: string | undefined;
 }
 
 export interface UsePaymentResult {
   /** `idle` before a payment, `pending` while the wallet is sending it, and otherwise the SDK's outcome. */
   readonly status: "idle" | "pending" | PaymentOutcome;
-  /** The payment, once the wallet has stored it. */
+  /** The payment, once the wallet has stored it. `formatAmount(payment)` returns its amount as text. */
   readonly payment: Payment | undefined;
-  /** The error of the last call. Only `status` shows whether the payment may still be made. */
-  readonly error: Error | undefined;
+  /** The error of the last call, until the payment's outcome changes. Only `status` shows whether the payment may still be made. */
+  readonly error: (Error & { readonly code?: string }) | undefined;
   /**
    * Sends a payment. It does nothing if the status is `pending` or `paid`, and reuses the key if the status is `unknown`.
    *
@@ -37,15 +40,22 @@ type PaymentState = Pick<UsePaymentResult, "status" | "payment" | "error">;
 
 const IDLE: PaymentState = { status: "idle", payment: undefined, error: undefined };
 
+function hasCode(error: unknown, code: SdkError["code"]): boolean {
+  return error instanceof SdkError && error.is(code);
+}
+
 function describePayment(payment: Payment, error?: Error): PaymentState {
   const { outcome, status } = payment;
   const isSending = status.state === "underWay" || status.state === "waiting";
   // A request with other terms was not paid, even if the key's payment was.
-  const hasOtherTerms = error instanceof SdkError && error.is("IdempotencyKeyReused");
-  const isResolved = outcome === "paid" && !hasOtherTerms;
+  const isResolved =
+    outcome === "paid"
+      ? !hasCode(error, "IdempotencyKeyReused")
+      : outcome === "unpaid" && hasCode(error, "OutcomeUnknown");
+  const hasPaidOther = status.state === "void" && status.reason === "keyReused" && !payment.isCancelled;
   return {
     payment,
-    status: isSending && !error ? "pending" : outcome,
+    status: hasPaidOther ? "unknown" : isSending && !error ? "pending" : outcome,
     error: isResolved ? undefined : error,
   };
 }
@@ -57,6 +67,8 @@ class PaymentSender extends ExternalStore<PaymentState> {
   /** The call that started the payment, unless that happened before the wallet was opened. */
   #request: (() => Promise<Payment>) | undefined;
   #isCalling = false;
+  /** Whether the app's key was rejected for other terms, and this store does not show whether another device has paid it. */
+  #mayBePaidElsewhere = false;
   /** Increases with each read, call and reset, so that the result of an older read is dropped. */
   #generation = 0;
 
@@ -95,6 +107,11 @@ class PaymentSender extends ExternalStore<PaymentState> {
     return getFeed(this.#wallet).subscribe(() => void this.#refresh());
   }
 
+  protected override update(change: Partial<PaymentState>): void {
+    const isInDoubt = change.status === "unpaid" && this.#mayBePaidElsewhere && !change.payment?.isCancelled;
+    super.update(isInDoubt ? { ...change, status: "unknown" } : change);
+  }
+
   #adopt(payment: Payment | undefined): void {
     this.#generation++;
     this.#key = payment?.id;
@@ -116,12 +133,17 @@ class PaymentSender extends ExternalStore<PaymentState> {
     await this.#refresh();
   }
 
-  /** Prefers the stored payment's outcome, because the error of a request with other terms describes only that request. */
+  /** Prefers the stored payment's outcome, because an error never reports `paid`. */
   async #describeFailure(key: string, thrown: unknown): Promise<Partial<PaymentState>> {
     const error = toError(thrown);
+    const { outcome } = readOutcome(thrown);
+    const isConflict =
+      this.#appKey !== undefined && outcome === "unknown" && hasCode(error, "IdempotencyKeyReused");
     return this.#wallet.payment(key).then(
-      (payment) =>
-        payment ? describePayment(payment, error) : { status: readOutcome(thrown).outcome, error },
+      (payment) => {
+        this.#mayBePaidElsewhere ||= isConflict && (payment?.outcome ?? "unpaid") === "unpaid";
+        return payment ? describePayment(payment, error) : { status: outcome, error };
+      },
       () => ({ status: "unknown", error }),
     );
   }
@@ -133,7 +155,10 @@ class PaymentSender extends ExternalStore<PaymentState> {
     // A failed read leaves the state unchanged, and is repeated after the next sync.
     const payment = await this.#wallet.payment(this.#key).catch(() => undefined);
     if (payment === undefined || generation !== this.#generation) return;
-    this.update(wasCalling ? { payment } : describePayment(payment, this.read().error));
+    if (wasCalling) return this.update({ payment });
+    const previous = this.read();
+    const isErrorCurrent = previous.payment?.outcome === payment.outcome;
+    this.update(describePayment(payment, isErrorCurrent ? previous.error : undefined));
   }
 }
 

@@ -8,7 +8,7 @@ export interface UseWalletResult<Wallet extends PageWallet = PageWallet> {
   readonly status: "idle" | "opening" | "open" | "error";
   /** The wallet, if the status is `open`. */
   readonly wallet: Wallet | undefined;
-  readonly error: Error | undefined;
+  readonly error: (Error & { readonly code?: string }) | undefined;
   /** Opens the wallet again if the status is `error`. */
   readonly retry: () => void;
 }

@@ -5,6 +5,8 @@ const POLL_INTERVAL_MS = 5_000;
 
 interface FeedState {
   readonly snapshot: PageSnapshot;
+  /** Whether a sync has succeeded since the wallet was opened. Until then, the snapshot may be a stored one. */
+  readonly hasSynced: boolean;
   /** The number of payment events so far. */
   readonly paymentChanges: number;
   readonly error: Error | undefined;
@@ -17,7 +19,7 @@ class WalletFeed extends ExternalStore<FeedState> {
   readonly #wallet: PageWallet;
 
   constructor(wallet: PageWallet) {
-    super({ snapshot: wallet.snapshot, paymentChanges: 0, error: undefined });
+    super({ snapshot: wallet.snapshot, hasSynced: false, paymentChanges: 0, error: undefined });
     this.#wallet = wallet;
     this.interrupted = wallet.openPayments.filter(
       ({ outcome, purpose, cancels }) => outcome === "unknown" && purpose === "pay" && cancels === undefined,
@@ -33,9 +35,10 @@ class WalletFeed extends ExternalStore<FeedState> {
     };
     // The feed calls `sync` directly, because no event reports a successful sync that found nothing new.
     const poll = async () => {
-      report(await this.#wallet.sync({ signal }).then(() => undefined, toError));
+      const error = await this.#wallet.sync({ signal }).then(() => undefined, toError);
       if (signal.aborted) return;
-      this.update({ snapshot: this.#wallet.snapshot });
+      const hasSynced = this.read().hasSynced || error === undefined;
+      this.update({ snapshot: this.#wallet.snapshot, hasSynced, error });
       timer = setTimeout(poll, POLL_INTERVAL_MS);
     };
     this.#follow(signal).catch((error: unknown) => report(toError(error)));
