@@ -10,6 +10,7 @@ import { parseArgs } from "node:util";
 import { Application, Converter, OptionDefaults, type ProjectReflection, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
 import { errorPage } from "./errors.ts";
+import { clarifyTypes } from "./readable-types.ts";
 import { groupByTask } from "./tasks.ts";
 import { ReferenceTheme, sourcesOfTypes } from "./theme.ts";
 
@@ -100,6 +101,8 @@ const options: TypeDocOptions & PluginOptions = {
   hideBreadcrumbs: true,
   hidePageHeader: true,
   hideGroupHeadings: true,
+  expandObjects: true,
+  expandParameters: true,
   interfacePropertiesFormat: "table",
   classPropertiesFormat: "table",
   tableColumnSettings: {
@@ -119,6 +122,7 @@ async function readCode(): Promise<{ readonly app: Application; readonly project
     if (declaration?.startsWith("export type "))
       sourcesOfTypes.set(reflection, declaration.slice("export ".length));
   });
+  clarifyTypes(app.converter);
   const project = await app.convert();
   if (project === undefined) throw new Error("TypeDoc failed to convert the sources");
   for (const module of project.children ?? []) {

@@ -39,6 +39,11 @@ class ReferenceContext extends MarkdownThemeContext {
       ...standard,
       inheritance: () => "",
       hierarchy: () => "",
+      // Each method of such an object has its own row.
+      reflectionType: (model, options) =>
+        model.declaration.children?.every((child) => child.kindOf(ReflectionKind.Method))
+          ? "`object`"
+          : standard.reflectionType(model, options),
       memberContainer: (model, options) => {
         const anchor = formatExportAnchor(model);
         return paragraphs(anchor ? `<a id="${anchor}"></a>` : "", standard.memberContainer(model, options));

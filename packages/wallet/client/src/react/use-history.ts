@@ -9,7 +9,7 @@ export interface UseHistoryOptions {
 }
 
 export interface UseHistoryResult {
-  /** The loaded entries, newest first, or undefined until the first page is loaded. It is empty only after a sync. */
+  /** The loaded {@link HistoryEntry | entries}, newest first, or undefined until the first page is loaded. It is empty only after a sync. */
   readonly entries: readonly HistoryEntry[] | undefined;
   readonly hasMore: boolean;
   readonly isLoadingMore: boolean;

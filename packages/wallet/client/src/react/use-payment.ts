@@ -20,7 +20,7 @@ export interface UsePaymentOptions {
 export interface UsePaymentResult {
   /** `idle` before a payment, `pending` while the wallet is sending it, and otherwise the SDK's outcome. */
   readonly status: "idle" | "pending" | PaymentOutcome;
-  /** The payment, once the wallet has stored it. `formatAmount(payment)` returns its amount as text. */
+  /** The {@link Payment}, once the wallet has stored it. `formatAmount(payment)` returns its amount as text. */
   readonly payment: Payment | undefined;
   /** The error of the last call, until the payment's outcome changes. Only `status` shows whether the payment may still be made. */
   readonly error: (Error & { readonly code?: string }) | undefined;
