@@ -115,6 +115,27 @@ test("a reused key is unpaid only if it was cancelled, whichever release the ser
   });
 });
 
+test("an error names the mistake, without full-service's wording", async () => {
+  const { invoices, accounts, withdrawals } = connect();
+  const invoice = { account_id: shop.accountId, idempotency_key: "a", amount: "1 MOB", expires_in: 9 };
+  const misspelled = { ...invoice, returnUrl: "https://shop.example" };
+  await expect(invoices.create(misspelled)).rejects.toThrow('unknown field "returnUrl"');
+  await expect(Reflect.apply(invoices.get, invoices, [undefined])).rejects.toThrow("invoice's id");
+  await expect(accounts.get("0".repeat(64))).rejects.toThrow(/^no account has this id/);
+  await expect(withdrawals.create(order("99 MOB"))).rejects.toThrow(/^insufficient funds/);
+});
+
+test("an aborted list yields no more entries", async () => {
+  const { deposits, accounts } = connect();
+  for (const list of [deposits.list.bind(deposits, {}), accounts.list]) {
+    const stop = new AbortController();
+    const entries = list({ signal: stop.signal })[Symbol.asyncIterator]();
+    await entries.next();
+    stop.abort();
+    await expect(entries.next()).rejects.toBe(stop.signal.reason);
+  }
+});
+
 test("a call that is unsafe to repeat is sent once", async () => {
   await expect(connectUnreliably().accounts.create()).rejects.toMatchObject({ code: "BadResponse" });
   const [, created, ...others] = await Array.fromAsync(connect().accounts.list());

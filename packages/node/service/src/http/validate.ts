@@ -43,6 +43,8 @@ function describeIssue(issue: z.core.$ZodRawIssue): string {
       return describeBound(issue.inclusive === false ? "less than" : "at most", issue.maximum, issue.origin);
     case "invalid_key":
       return `is an invalid name: it ${issue.issues[0]?.message}`;
+    case "unrecognized_keys":
+      return `has the unknown field ${JSON.stringify(issue.keys[0]?.slice(0, MAX_PATH_STEP_LENGTH))}`;
     default:
       return "is invalid";
   }

@@ -1,7 +1,7 @@
 import { parseAmount } from "@mobilecoin-ts/sdk/internal/values";
 import type { Invoice } from "./api-types.ts";
 import type { FeedPosition, ServiceAmount, ServiceClient } from "./client-types.ts";
-import { pageByCursor, pageByOffset } from "./paging.ts";
+import { pageByCursor, pageByOffset, yieldUntilAborted } from "./paging.ts";
 import { type ServiceClientOptions, Transport } from "./transport.ts";
 
 /**
@@ -28,6 +28,7 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
       list: (call) =>
         pageByOffset(
           async (page) => (await api.method("get_accounts", page, "account_map", call)).account_map,
+          call,
         ),
     },
     addresses: {
@@ -40,19 +41,24 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
         pageByOffset(
           async (page) =>
             (await api.method("get_addresses", { ...params, ...page }, "address_map", call)).address_map,
+          call,
         ),
     },
     deposits: {
       list: (position = {}, call) =>
-        pageByCursor(position, async (page) => {
-          const { deposits, cursor } = await api.route(
-            "GET /deposits",
-            { ...page, ...formatRedelivery(position) },
-            "deposits",
-            call,
-          );
-          return [deposits, cursor];
-        }),
+        pageByCursor(
+          position,
+          async (page) => {
+            const { deposits, cursor } = await api.route(
+              "GET /deposits",
+              { ...page, ...formatRedelivery(position) },
+              "deposits",
+              call,
+            );
+            return [deposits, cursor];
+          },
+          call,
+        ),
     },
     withdrawals: bindWithdrawals(api),
     invoices: bindInvoices(api),
@@ -89,18 +95,22 @@ function bindWithdrawals(api: Transport): ServiceClient["withdrawals"] {
           .transaction_log_map;
       // Logs leave the other statuses, which would shift the offsets past unread ones.
       const onlyGrows = params.status === undefined || params.status === "succeeded";
-      yield* onlyGrows ? pageByOffset(read) : Object.values(await read());
+      yield* onlyGrows ? pageByOffset(read, call) : yieldUntilAborted(Object.values(await read()), call);
     },
     events: (position = {}, call) =>
-      pageByCursor(position, async (page) => {
-        const { withdrawals, cursor } = await api.route(
-          "GET /withdrawals",
-          { ...page, ...formatRedelivery(position) },
-          "withdrawals",
-          call,
-        );
-        return [withdrawals, cursor];
-      }),
+      pageByCursor(
+        position,
+        async (page) => {
+          const { withdrawals, cursor } = await api.route(
+            "GET /withdrawals",
+            { ...page, ...formatRedelivery(position) },
+            "withdrawals",
+            call,
+          );
+          return [withdrawals, cursor];
+        },
+        call,
+      ),
   };
 }
 
@@ -110,29 +120,42 @@ function bindInvoices(api: Transport): ServiceClient["invoices"] {
       const request = { ...params, amount: toAmountJson(params.amount) };
       return (await api.route("POST /invoices", request, "invoice", call)).invoice;
     },
-    get: async (id, call) => (await api.route("GET /invoices", { id }, "invoice", call)).invoice,
+    async get(id, call) {
+      // Without an id, the route would list all invoices.
+      if (typeof id !== "string")
+        throw new TypeError(`expected the invoice's id as a string, got ${typeof id}`);
+      return (await api.route("GET /invoices", { id }, "invoice", call)).invoice;
+    },
     cancel: async (id, call) => (await api.route("POST /invoices/cancel", { id }, "invoice", call)).invoice,
     recheck: async (id, call) => (await api.route("POST /invoices/recheck", { id }, "invoice", call)).invoice,
     list: (params, call) =>
-      pageByCursor({}, async (page) => {
-        const { invoices, cursor } = await api.route(
-          "GET /invoices",
-          { ...params, ...page },
-          "invoices",
-          call,
-        );
-        return [invoices, cursor];
-      }),
+      pageByCursor(
+        {},
+        async (page) => {
+          const { invoices, cursor } = await api.route(
+            "GET /invoices",
+            { ...params, ...page },
+            "invoices",
+            call,
+          );
+          return [invoices, cursor];
+        },
+        call,
+      ),
     events: ({ after, redeliver = false } = {}, call) =>
-      pageByCursor({ after }, async (page) => {
-        const { invoice_events, cursor } = await api.route(
-          "GET /invoices/events",
-          { ...page, redeliver },
-          "invoice_events",
-          call,
-        );
-        return [invoice_events, cursor];
-      }),
+      pageByCursor(
+        { after },
+        async (page) => {
+          const { invoice_events, cursor } = await api.route(
+            "GET /invoices/events",
+            { ...page, redeliver },
+            "invoice_events",
+            call,
+          );
+          return [invoice_events, cursor];
+        },
+        call,
+      ),
   };
 }
 

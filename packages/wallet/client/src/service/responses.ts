@@ -29,12 +29,13 @@ export function readError({ status }: Response, { error }: JsonObject): ServiceC
   if (!isObject(stated) || typeof stated.code !== "string") {
     return new ServiceClientError(
       "BadResponse",
-      `expected a response from an active wallet service, got another one with HTTP status ${status}: check the URL and the service's /ready route`,
+      `the response (HTTP status ${status}) is not from an active wallet service, and may be from a proxy or a standby: check the URL and the service's /ready route`,
       { data: { status }, retryable: status >= 500 || status === 429 },
     );
   }
-  const { code, message, details = message, retryable, recovery, facts = { recovery } } = stated;
-  return new ServiceClientError(code, String(details), {
+  // `details` starts with full-service's wording, and is the only text in a JSON-RPC error of earlier releases.
+  const { code, details, message = details, retryable, recovery, facts = { recovery } } = stated;
+  return new ServiceClientError(code, String(message), {
     data: readFacts(facts),
     retryable: retryable === true,
   });

@@ -65,8 +65,8 @@ export interface RpcErrorResponse {
 /**
  * Returns the JSON-RPC error for an exception. `data.code` is a machine-readable code, and `data.facts` holds the
  * values that explain the error. If full-service has the same error, `data.server_error` is full-service's error
- * variant and `data.details` starts with full-service's message. The message of an unexpected exception is withheld,
- * because it may contain a secret.
+ * variant and `data.details` starts with full-service's message. `data.message` has only this service's explanation.
+ * The message of an unexpected exception is withheld, because it may contain a secret.
  *
  * @param maySubmit Whether the method submits transactions. An unexpected exception then leaves the outcome unknown.
  * @param outcome The facts about the call's payment, for an error that does not state them itself.
@@ -95,6 +95,7 @@ export function errorResponse(error: unknown, maySubmit = false, outcome: ErrorD
       data: {
         server_error: equivalent?.serverError ?? `${known.name}(${known.code})`,
         details: detailsOf(explanation, equivalent),
+        message: explanation,
         code: known.code,
         retryable: known.retryable,
         facts: Object.fromEntries(
