@@ -29,7 +29,7 @@ against a devnet, with their WebViews in Chromium and WebKit. Checks whose progr
 CHROMIUM_PATH, WEBKIT_DRIVER_PATH and XVFB_PATH.
 
   --only PATTERN  run only the checks whose names match this regular expression
-  --package FILE  test this tarball instead of packing the repository
+  --package FILE  test this tarball of the client package instead of packing the repository
 `;
 
 const { values } = parseArgs({
@@ -80,7 +80,7 @@ function lazy<T>(create: () => Promise<T>): () => Promise<T> {
 }
 
 process.stdout.write("Installing the SDK and the example's dependencies…\n");
-await installProject(resolve(values.package ?? (await buildPackages()).whole));
+await installProject(resolve(values.package ?? (await buildPackages()).client));
 const parts = new AsyncDisposableStack();
 const devnet = lazy(async () => parts.use(await startPhoneDevnet()));
 const nativeSide = lazy(compileNativeSide);

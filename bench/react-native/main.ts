@@ -94,7 +94,7 @@ async function measureSteps(name: string, phone: Phone, account: TestAccount, en
 }
 
 progress("Installing and bundling");
-await installProject((await buildPackages()).whole);
+await installProject((await buildPackages()).client);
 const [app, nativeSide] = [await bundleWithExpo(STEPS_APP, "android"), await compileNativeSide()];
 {
   await using devnet = await startPhoneDevnet();

@@ -28,9 +28,9 @@ async function run(program: string, args: readonly string[], env: NodeJS.Process
   });
 }
 
-/** Copies the example and the test apps, and installs their dependencies and the packed SDK. */
+/** Copies the example and the test apps, and installs their dependencies and the packed client package. */
 export async function installProject(tarball: string): Promise<void> {
-  for (const stale of ["src", "test-apps", "node_modules/mobilecoin-ts", "package-lock.json"]) {
+  for (const stale of ["src", "test-apps", "node_modules/@mobilecoin-ts", "package-lock.json"]) {
     rmSync(join(PROJECT, stale), { recursive: true, force: true });
   }
   const filter = (path: string) => !path.endsWith("node_modules") && !path.endsWith("package-lock.json");
@@ -38,7 +38,7 @@ export async function installProject(tarball: string): Promise<void> {
   cpSync(join(root, "testkit/react-native/test-apps"), join(PROJECT, "test-apps"), { recursive: true });
   mkdirSync(OUTPUT, { recursive: true });
   const manifest = JSON.parse(readFileSync(join(PROJECT, "package.json"), "utf8"));
-  manifest.dependencies["mobilecoin-ts"] = `file:${tarball}`;
+  manifest.dependencies["@mobilecoin-ts/client"] = `file:${tarball}`;
   manifest.dependencies["@react-native/metro-config"] = manifest.dependencies["react-native"];
   writeFileSync(join(PROJECT, "package.json"), JSON.stringify(manifest, null, 2));
   await run("npm", ["install", "--prefix", PROJECT, "--prefer-offline", "--ignore-scripts", "--no-audit"]);

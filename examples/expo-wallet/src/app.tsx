@@ -1,4 +1,4 @@
-import { type NativeWallet, openWallet, WalletHost } from "mobilecoin-ts/sdk/react-native";
+import { type NativeWallet, openWallet, WalletHost } from "@mobilecoin-ts/client/react-native";
 import { useEffect, useState } from "react";
 import { initialWindowMetrics, SafeAreaProvider } from "react-native-safe-area-context";
 import { DEVNET_URL } from "./devnet";

@@ -1,4 +1,4 @@
-import { formatAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
+import { formatAmount, type NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { getTestFunds } from "./devnet";
 import { PaymentDetails, STATUSES } from "./payment";

@@ -1,4 +1,4 @@
-import type { KeyStore } from "mobilecoin-ts/sdk/react-native";
+import type { KeyStore } from "@mobilecoin-ts/client/react-native";
 
 /** Browsers have no keychain. The web preview stores the phrase unencrypted until the tab closes: use test funds only. */
 export const keys: KeyStore = {

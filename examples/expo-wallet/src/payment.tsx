@@ -1,4 +1,4 @@
-import { formatAmount, type NativeWallet } from "mobilecoin-ts/sdk/react-native";
+import { formatAmount, type NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { Button, Note, Problem, Row, Screen, useAction } from "./ui";
 import { type Payment, useAddressCode } from "./use-wallet";
 

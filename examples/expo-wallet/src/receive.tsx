@@ -1,4 +1,4 @@
-import type { NativeWallet } from "mobilecoin-ts/sdk/react-native";
+import type { NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { Share } from "react-native";
 import { Button, Code, Note, Problem, Screen, useAction } from "./ui";
 import { useAddressCode } from "./use-wallet";

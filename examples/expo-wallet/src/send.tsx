@@ -4,7 +4,7 @@ import {
   type NativeWallet,
   parseAmount,
   SdkError,
-} from "mobilecoin-ts/sdk/react-native";
+} from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { Button, Field, Problem, Screen, useAction } from "./ui";
 import type { Payment } from "./use-wallet";

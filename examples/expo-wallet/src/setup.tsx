@@ -1,4 +1,4 @@
-import { generateMnemonic } from "mobilecoin-ts/sdk/react-native";
+import { generateMnemonic } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { View } from "react-native";
 import { Body, Button, Field, Note, Problem, Screen, useAction } from "./ui";

@@ -1,4 +1,4 @@
-import type { NativeWallet, PageSnapshot } from "mobilecoin-ts/sdk/react-native";
+import type { NativeWallet, PageSnapshot } from "@mobilecoin-ts/client/react-native";
 import { useEffect, useState } from "react";
 
 export type Payment = NativeWallet["openPayments"][number];

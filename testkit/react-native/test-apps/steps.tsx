@@ -2,17 +2,17 @@
  * An app that runs one SDK call at a time, for tests and benchmarks. Type a step's name and argument as JSON into its
  * only field, and it shows the result. It imports nothing from Expo, so it also runs in bare React Native.
  */
-import type { NativeWallet, NativeWalletOptions } from "mobilecoin-ts/sdk/react-native";
+import type { NativeWallet, NativeWalletOptions } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { AppRegistry, Text, TextInput, View } from "react-native";
 
-let sdk: typeof import("mobilecoin-ts/sdk/react-native") | undefined;
+let sdk: typeof import("@mobilecoin-ts/client/react-native") | undefined;
 let wallet: NativeWallet;
 
 const steps = {
   /** The SDK is loaded on demand, so that its cost can be measured separately from React Native's startup. */
   load() {
-    sdk = require("mobilecoin-ts/sdk/react-native");
+    sdk = require("@mobilecoin-ts/client/react-native");
   },
   nothing() {},
   async open(options: NativeWalletOptions) {
