@@ -16,13 +16,15 @@ import {
 } from "@mobilecoin-ts/fog";
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { type ShardedService, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
-import { createPartitionTasks, type PartitionThreads } from "@mobilecoin-ts/oblivious";
+import type { PartitionThreads } from "@mobilecoin-ts/oblivious";
 import { packSpends } from "../../packages/fog/ledger/src/calls/index.ts";
 import { KeyImageService } from "../../packages/fog/ledger/src/enclave/key-image-service.ts";
 import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
-import { scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
+import { createThreads, scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
+import { MAX_PAYLOAD_LENGTH } from "../../packages/fog/view/src/enclave/findings.ts";
 import { ViewService } from "../../packages/fog/view/src/enclave/view-service.ts";
 import type { Scenario, Scenarios, Trace } from "./execution-trace.ts";
+import { keyImage, searchKey } from "./map-shapes.ts";
 
 const NOW = new Date();
 const NO_AAD = new Uint8Array(0);
@@ -100,15 +102,6 @@ async function connect<Query, Part>(createStores: () => readonly Promise<Sharded
   };
 }
 
-const searchKey = (byte: number) => scrambled([byte], 16);
-const keyImage = (byte: number) => scrambled([byte], 32);
-
-/** Returns two partitions that run in this thread, so that they are traced too. */
-function createThreads(): PartitionThreads {
-  const threads = [createPartitionTasks(), createPartitionTasks()];
-  return { size: threads.length, run: async (task, input, thread) => threads[thread]![task](input) };
-}
-
 /** Creates a view store from the payload length of each search key's record. */
 async function viewStore(
   payloadLengths: Record<number, number>,
@@ -149,7 +142,7 @@ async function ledgerStore(
 
 const queryView = await connect(() => [
   viewStore({ 1: 161, 2: 0, 3: 237 }),
-  viewStore({ 3: 237, 4: 239, 5: 237 }, createThreads()),
+  viewStore({ 3: 237, 4: MAX_PAYLOAD_LENGTH, 5: 237 }, createThreads()),
 ]);
 const queryLedger = await connect(() => [
   ledgerStore(0n, NO_TIMESTAMP, 1),

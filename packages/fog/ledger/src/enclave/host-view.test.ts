@@ -3,13 +3,13 @@ import { quotingAt, ReportCache, startOptionsAt } from "@mobilecoin-ts/enclave";
 import { checkKeyImagesRequestCodec, checkKeyImagesResponseCodec, KEY_IMAGE_CODES } from "@mobilecoin-ts/fog";
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { expect, test } from "vitest";
-import { packSpends } from "../calls/index.ts";
+import { KEY_IMAGE_LENGTH, packSpends } from "../calls/index.ts";
 import { ledgerProgram } from "../server/ledger-server.ts";
 import { TEST_AUTHORITY, testSite } from "../testing/test-site.ts";
 
 const [ROUTER, STORE] = ["router.test:443", "store.test:443"];
-const SPENT = new Uint8Array(32).fill(5);
-const UNSPENT = new Uint8Array(32).fill(9);
+const SPENT = new Uint8Array(KEY_IMAGE_LENGTH).fill(5);
+const UNSPENT = new Uint8Array(KEY_IMAGE_LENGTH).fill(9);
 
 test("the operator observes the same calls for every key image query (T3, T6)", async () => {
   await using parts = new AsyncDisposableStack();

@@ -1,5 +1,6 @@
 import { aesGcm } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { createPartitionTasks, type PartitionThreads } from "../partitions/partition.ts";
 
 /** Returns a deterministic byte source based on AES in counter mode. */
 export function seeded(seed: number): RandomBytes {
@@ -31,4 +32,10 @@ export function scrambled(numbers: readonly number[], size: number): Uint8Array 
 /** Returns `count` consecutive numbers. */
 export function range(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, i) => first + i);
+}
+
+/** Returns two partitions that run in this thread, so that a trace includes them. */
+export function createThreads(): PartitionThreads {
+  const threads = [createPartitionTasks(), createPartitionTasks()];
+  return { size: threads.length, run: async (task, input, thread) => threads[thread]![task](input) };
 }

@@ -5,11 +5,12 @@ import { viewAnswerCodec, viewQueryAadCodec, viewQueryCodec } from "@mobilecoin-
 import { answerOf, type Shard, ShardRouter, singleStore } from "@mobilecoin-ts/fog-shards";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { KEY_LENGTH } from "../enclave/record-store.ts";
 import { TEST_AUTHORITY, testSite } from "../testing/test-site.ts";
 import { viewProgram } from "./view-server.ts";
 
 const ROUTER = "router.test:443";
-const KEYS = Array.from({ length: 6 }, () => systemRandom(16));
+const KEYS = Array.from({ length: 6 }, () => systemRandom(KEY_LENGTH));
 const RECORDS = KEYS.map((searchKey) => ({ searchKey, payload: systemRandom(237) }));
 
 /** Everything that an operator can observe: enclave calls, logs and metrics. */
@@ -99,7 +100,7 @@ function leaksOf(searchKeys: readonly Uint8Array[]): readonly string[] {
   return seen.filter(({ bytes }) => forms.some((form) => bytes.includes(form))).map(({ name }) => name);
 }
 
-const strangers = (count: number) => Array.from({ length: count }, () => systemRandom(16));
+const strangers = (count: number) => Array.from({ length: count }, () => systemRandom(KEY_LENGTH));
 
 test.each([
   [

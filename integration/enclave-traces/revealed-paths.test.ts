@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { BATCH, type Operation } from "./kernel.ts";
-import type { Layout } from "./layout.ts";
-import { range } from "./testing/fixtures.ts";
-import { CROWDED, LARGE, STRIPED } from "./testing/layouts.ts";
-import { TracedTable } from "./testing/traced-table.ts";
+import { BATCH, type Operation } from "../../packages/fog/oblivious/src/kernel.ts";
+import type { Layout } from "../../packages/fog/oblivious/src/layout.ts";
+import { range } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
+import { TracedTable } from "../../packages/fog/oblivious/src/testing/traced-table.ts";
+import { CROWDED, LARGE, SMALL_LAYOUTS, STRIPED } from "./map-shapes.ts";
 
 // Every path that a map reads must be uniformly random and independent of all others, whatever the keys are.
 // access-pattern.test.ts checks that an observer sees nothing else.
@@ -110,6 +110,7 @@ test.each([
   ["an empty map", STRIPED, false],
   ["a bulk-loaded map", STRIPED, true],
   ["a map with an overflowing bucket", CROWDED, true],
+  ...SMALL_LAYOUTS.map(([name, layout]): [string, Layout, boolean] => [name, layout, true]),
 ])("from a known state, all paths in %s are uniform and pairwise independent", (_name, layout, isLoaded) => {
   const table = new TracedTable(layout, { leavesOnly: true });
   const restore = table.snapshot();

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { BATCH, type Operation } from "./kernel.ts";
-import { type Layout, layoutOf } from "./layout.ts";
-import { range } from "./testing/fixtures.ts";
-import { CROWDED, LARGE, STRIPED } from "./testing/layouts.ts";
-import { type Observation, TracedTable } from "./testing/traced-table.ts";
+import { BATCH, type Operation } from "../../packages/fog/oblivious/src/kernel.ts";
+import { type Layout, layoutOf } from "../../packages/fog/oblivious/src/layout.ts";
+import { range } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
+import { type Observation, TracedTable } from "../../packages/fog/oblivious/src/testing/traced-table.ts";
+import { CROWDED, LARGE, SMALL_LAYOUTS, STORE_SHAPES, STRIPED } from "./map-shapes.ts";
 
 // An observer sees two things: the paths that are read, and everything else. These tests check that everything else is
 // identical for all keys, values and random numbers. revealed-paths.test.ts checks the paths.
@@ -54,45 +54,47 @@ const MIXES = [
   [0, 0, 0],
 ];
 
-describe.each([
-  ["a striped map", STRIPED],
-  ["a map with an overflowing bucket", CROWDED],
-  ["a view store", layoutOf({ capacity: 68, keySize: 16, valueSize: 240 })],
-])("%s", (_name, layout) => {
-  const keys = range(1, layout.maxEntries - 1);
-  const observe = prepare(layout, (table) => table.load(keys));
+describe.each([["a striped map", STRIPED], ["a map with an overflowing bucket", CROWDED], ...SMALL_LAYOUTS])(
+  "%s",
+  (_name, layout) => {
+    const keys = range(1, layout.maxEntries - 1);
+    const observe = prepare(layout, (table) => table.load(keys));
 
-  test.each(OPERATIONS)("with one free entry hides hits, misses and repeats in a %s", (operation) => {
-    expect(findDifference(MIXES.map((mix) => observe([operation], mix)))).toBeUndefined();
-  });
-
-  test("hides the leaves and values of a bulk load", () => {
-    const table = new TracedTable(layout);
-    const restore = table.snapshot();
-    const loads = range(1, 3).map((seed) => {
-      restore(seed);
-      return table.observe(() => table.load(keys));
+    test.each(OPERATIONS)("with one free entry hides hits, misses and repeats in a %s", (operation) => {
+      expect(findDifference(MIXES.map((mix) => observe([operation], mix)))).toBeUndefined();
     });
-    expect(findDifference(loads)).toBeUndefined();
-  });
 
-  test("control: the trace distinguishes operations", () => {
-    expect(findDifference([observe(["read"], [1]), observe(["write"], [1])])).toMatch(/segment/);
-  });
-});
+    test("hides the leaves and values of a bulk load", () => {
+      const table = new TracedTable(layout);
+      const restore = table.snapshot();
+      const loads = range(1, 3).map((seed) => {
+        restore(seed);
+        return table.observe(() => table.load(keys));
+      });
+      expect(findDifference(loads)).toBeUndefined();
+    });
+
+    test("control: the trace distinguishes operations", () => {
+      expect(findDifference([observe(["read"], [1]), observe(["write"], [1])])).toMatch(/segment/);
+    });
+  },
+);
 
 test("a large map that was filled by writes hides the keys of earlier operations", () => {
   const observe = prepare(LARGE, (table) => table.access("write", range(1, 84)));
   expect(findDifference(MIXES.map((mix) => observe([...OPERATIONS, "read"], mix)))).toBeUndefined();
 });
 
-// The map sends only reads and writes in batches.
-test.each(["read", "write"] as const)("a %s hides its keys across the batch boundary", (operation) => {
+// The stores send reads and writes in batches. Ingest counts one key at a time.
+describe.each(STORE_SHAPES)("%s", (_name, shape) => {
   // In even trees, all paths have the same length, so every segment of these few runs is compared with all others.
-  const layout = { ...layoutOf({ capacity: 409, keySize: 16, valueSize: 8 }), bucketCount: 32 };
+  const layout = { ...layoutOf({ ...shape, capacity: 409 }), bucketCount: 32 };
   const hits = range(1, BATCH + 2);
-  const observe = prepare(layout, (table) => table.load(hits));
   const misses = range(ABSENT, hits.length);
   const repeats = hits.map((i) => (i % 7 < 3 ? ABSENT : 1));
-  expect(findDifference([hits, misses, repeats].map((keys) => observe([operation], keys)))).toBeUndefined();
+  const observe = prepare(layout, (table) => table.load(hits));
+
+  test.each(["read", "write"] as const)("hides the keys of a %s across the batch boundary", (operation) => {
+    expect(findDifference([hits, misses, repeats].map((keys) => observe([operation], keys)))).toBeUndefined();
+  });
 });
