@@ -79,7 +79,8 @@ export function differences([first, ...others]: readonly Execution[]): string[] 
   ]);
 }
 
-function firstDifference<T>(label: string, expected: readonly T[], actual: readonly T[]): string[] {
+/** Returns a description of the first item that differs, or nothing if the lists are equal. */
+export function firstDifference<T>(label: string, expected: readonly T[], actual: readonly T[]): string[] {
   for (let i = 0; i < Math.max(expected.length, actual.length); i++) {
     if (expected[i] !== actual[i]) return [`${label}: expected ${expected[i]}, got ${actual[i]}`];
   }

@@ -2,23 +2,36 @@ import { concat, cryptoBoxEncrypt } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import { encryptFogHint, fakeFogHint, txOutCodec } from "@mobilecoin-ts/transaction";
 import { addressIn, addressingTask } from "../../packages/fog/ingest/src/enclave/addressed-records.ts";
+import type { TxOutsToScan } from "../../packages/fog/ingest/src/enclave-api/index.ts";
 import { FogUser } from "../../packages/fog/ingest/src/testing/fog-user.ts";
 import { ingestProgram, scanBlock } from "../../packages/fog/ingest/src/testing/ingest-programs.ts";
 import type { Scenario, Scenarios } from "./execution-trace.ts";
 
-type Hint = (ingressPublicKey: Point) => Uint8Array;
+export type Hint = (ingressPublicKey: Point) => Uint8Array;
 
-const user = new FogUser();
+export const user = new FogUser();
 const address = user.account.defaultSubaddress;
 /** The public part of every output. */
 const output = user.output(1n, Point.BASE.encode());
 
-const toUser: Hint = (key) => encryptFogHint(key, address);
-const toOtherUser: Hint = (key) => encryptFogHint(key, new FogUser().account.defaultSubaddress);
-const toOtherFog: Hint = () => encryptFogHint(Point.BASE, address);
-const withoutFog: Hint = () => fakeFogHint();
-const wrongPadding: Hint = (key) =>
+export const toUser: Hint = (key) => encryptFogHint(key, address);
+export const toOtherUser: Hint = (key) => encryptFogHint(key, new FogUser().account.defaultSubaddress);
+export const toOtherFog: Hint = () => encryptFogHint(Point.BASE, address);
+export const withoutFog: Hint = () => fakeFogHint();
+export const wrongPadding: Hint = (key) =>
   cryptoBoxEncrypt(key, concat(address.viewPublicKey, Uint8Array.of(0x2a, 0x2b)));
+
+/** Returns a block with one output per hint. The outputs differ only in their hints. */
+export function createBlock(hints: readonly Hint[], ingressPublicKey: Uint8Array): TxOutsToScan {
+  return {
+    blockIndex: 5n,
+    firstGlobalIndex: 100n,
+    timestamp: 1_700_000_000n,
+    txOuts: hints.map((hint) =>
+      txOutCodec.encode({ ...output, eFogHint: hint(Point.decode(ingressPublicKey)) }),
+    ),
+  };
+}
 
 /** Scans a block with the `earlier` hints, and then traces a block with the `traced` hints. */
 function scan(earlier: readonly Hint[], traced: readonly Hint[]): Scenario {
@@ -30,14 +43,7 @@ function scan(earlier: readonly Hint[], traced: readonly Hint[]): Scenario {
       responderId: "ingest.test:8453",
       userCapacity: 64,
     });
-    const [first, second] = [earlier, traced].map((hints) => ({
-      blockIndex: 5n,
-      firstGlobalIndex: 100n,
-      timestamp: 1_700_000_000n,
-      txOuts: hints.map((hint) =>
-        txOutCodec.encode({ ...output, eFogHint: hint(Point.decode(ingressPublicKey)) }),
-      ),
-    }));
+    const [first, second] = [earlier, traced].map((hints) => createBlock(hints, ingressPublicKey));
     const before = await scanBlock(program, first!);
     const { records } = await trace(() => scanBlock(program, second!));
     return `${user.find([...before.records, ...records], egressKey.publicKey).length} found`;
