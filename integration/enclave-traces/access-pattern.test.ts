@@ -54,31 +54,32 @@ const MIXES = [
   [0, 0, 0],
 ];
 
-describe.each([["a striped map", STRIPED], ["a map with an overflowing bucket", CROWDED], ...SMALL_LAYOUTS])(
-  "%s",
-  (_name, layout) => {
-    const keys = range(1, layout.maxEntries - 1);
-    const observe = prepare(layout, (table) => table.load(keys));
+describe.each<readonly [string, Layout]>([
+  ["a striped map", STRIPED],
+  ["a map with an overflowing bucket", CROWDED],
+  ...SMALL_LAYOUTS,
+])("%s", (_name, layout) => {
+  const keys = range(1, layout.maxEntries - 1);
+  const observe = prepare(layout, (table) => table.load(keys));
 
-    test.each(OPERATIONS)("with one free entry hides hits, misses and repeats in a %s", (operation) => {
-      expect(findDifference(MIXES.map((mix) => observe([operation], mix)))).toBeUndefined();
-    });
+  test.each(OPERATIONS)("with one free entry hides hits, misses and repeats in a %s", (operation) => {
+    expect(findDifference(MIXES.map((mix) => observe([operation], mix)))).toBeUndefined();
+  });
 
-    test("hides the leaves and values of a bulk load", () => {
-      const table = new TracedTable(layout);
-      const restore = table.snapshot();
-      const loads = range(1, 3).map((seed) => {
-        restore(seed);
-        return table.observe(() => table.load(keys));
-      });
-      expect(findDifference(loads)).toBeUndefined();
+  test("hides the leaves and values of a bulk load", () => {
+    const table = new TracedTable(layout);
+    const restore = table.snapshot();
+    const loads = range(1, 3).map((seed) => {
+      restore(seed);
+      return table.observe(() => table.load(keys));
     });
+    expect(findDifference(loads)).toBeUndefined();
+  });
 
-    test("control: the trace distinguishes operations", () => {
-      expect(findDifference([observe(["read"], [1]), observe(["write"], [1])])).toMatch(/segment/);
-    });
-  },
-);
+  test("control: the trace distinguishes operations", () => {
+    expect(findDifference([observe(["read"], [1]), observe(["write"], [1])])).toMatch(/segment/);
+  });
+});
 
 test("a large map that was filled by writes hides the keys of earlier operations", () => {
   const observe = prepare(LARGE, (table) => table.access("write", range(1, 84)));

@@ -136,6 +136,11 @@ async function compareQueries(
   }
 }
 
+/** Discards the events so far, which include Node.js's own messages with the path of each enclave's file. */
+function discardStartup(enclaves: readonly Tapped[]): void {
+  for (const { takeEvents } of enclaves) takeEvents();
+}
+
 function startPair<Enclave>(start: () => Promise<Enclave>): Promise<[Enclave, Enclave]> {
   return Promise.all([start(), start()]);
 }
@@ -160,7 +165,7 @@ test("view's threads and host see the same for every search key, record and part
     payload: payloads[i] ?? scrambled([key], 237),
   }));
   await Promise.all(stores.map(({ calls }) => calls.makeRoom({ capacity: CAPACITY })));
-  for (const { takeEvents } of stores) takeEvents();
+  discardStartup(stores);
   await compareUpdate("bulk load", stores, async ({ calls }) => {
     await calls.addRecords({ records });
     await calls.finishLoading({});
@@ -200,7 +205,7 @@ test("ledger's threads and host see the same for every key image, spend and part
     latestBlockVersion: 3,
   });
   await Promise.all(stores.map(({ calls }) => calls.openMap({ capacity: CAPACITY })));
-  for (const { takeEvents } of stores) takeEvents();
+  discardStartup(stores);
   await compareUpdate("bulk load", stores, async ({ calls }) => {
     await calls.addBlocks(pack(0n, blocks.length));
     await calls.finishLoading({});
