@@ -31,7 +31,8 @@ interface KernelOptions {
 
 /**
  * Compiles a package's src/kernel from AssemblyScript to WebAssembly and embeds it in a TypeScript file. Does nothing
- * if the sources, the compiler and this file are unchanged.
+ * if the sources, the compiler and this file are unchanged. The binaries have no function names, so the names that the
+ * proofs use are written to a text file for each variant.
  *
  * @returns The size of each variant in bytes, or undefined if the output was up to date.
  */
@@ -41,8 +42,12 @@ export async function compileKernel(options: KernelOptions): Promise<readonly nu
   const hash = inputHash(options);
   if (existingHash(target) === hash) return undefined;
   const binaries: Buffer[] = [];
-  for (const form of forms) binaries.push(await compile(options, form));
   mkdirSync(dirname(target), { recursive: true });
+  for (const form of forms) {
+    const { binary, functionNames } = await compile(options, form);
+    binaries.push(binary);
+    writeFileSync(`${target}.${form.name}.txt`, functionNames.join("\n"));
+  }
   // Write and rename so that readers never see a partial file.
   const temporary = `${target}.${process.pid}`;
   writeFileSync(temporary, sourceOf(hash, forms, binaries));
@@ -85,14 +90,17 @@ function existingHash(target: string): string | undefined {
   }
 }
 
-async function compile({ packageRoot, flags = [] }: KernelOptions, form: KernelForm): Promise<Buffer> {
+async function compile({ packageRoot, flags = [] }: KernelOptions, form: KernelForm) {
   const { default: asc } = await import("assemblyscript/asc");
   let binary: Uint8Array | undefined;
+  let text = "";
   const { error, stderr } = await asc.main(
     [
       "src/kernel/index.ts",
       "--outFile",
       "kernel.wasm",
+      "--textFile",
+      "kernel.wat",
       "--baseDir",
       packageRoot,
       ...(form.features === undefined ? [] : ["--enable", form.features]),
@@ -102,6 +110,7 @@ async function compile({ packageRoot, flags = [] }: KernelOptions, form: KernelF
     {
       writeFile(name, contents) {
         if (name === "kernel.wasm" && typeof contents !== "string") binary = contents;
+        if (name === "kernel.wat" && typeof contents === "string") text = contents;
       },
     },
   );
@@ -110,5 +119,6 @@ async function compile({ packageRoot, flags = [] }: KernelOptions, form: KernelF
   }
   // Like the compiler, this module is slow to load.
   const { removeOrderMarkers } = await import("./in-order.ts");
-  return Buffer.from(removeOrderMarkers(binary));
+  const functionNames = Array.from(text.matchAll(/^ \(func \$(?:src\/kernel\/)?(\S+)/gm), ([, name]) => name);
+  return { binary: Buffer.from(removeOrderMarkers(binary)), functionNames };
 }
