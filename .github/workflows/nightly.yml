@@ -22,6 +22,7 @@ jobs:
           - payment-model
           - exchange
           - wallet-walk
+          - proofs
           - network
           - fog
           - kill

@@ -33,6 +33,11 @@ export const SIMULATIONS: Catalog = {
       // The long tier runs seed 1.
       runs: ["--from 2 --seeds 1"],
     },
+    proofs: {
+      entry: "simulations/proof-mutations.ts",
+      summary: "random changes to the curve kernel, which the proofs must reject",
+      runs: [""],
+    },
     network: {
       entry: "simulations/network-test.ts",
       summary: "node processes that are killed and partitioned under load",
