@@ -159,3 +159,12 @@ export function isExactlyCongruent(x: Integer, y: Integer, modulus: bigint): boo
 export function requireCongruent(x: Integer, y: Integer, modulus: bigint): void {
   if (!isExactlyCongruent(x, y, modulus)) reject("the value differs from the specification");
 }
+
+/** A prime that is larger than any product of a scalar and a logarithm. */
+const LARGE_PRIME = 2n ** 607n - 1n;
+
+/** Returns whether two integers are equal, by showing that their difference is a multiple of a prime that exceeds it. */
+export function areEqual(x: Integer, y: Integer): boolean {
+  const { low, high } = subtract(x, y);
+  return -LARGE_PRIME < low && high < LARGE_PRIME && isExactlyCongruent(x, y, LARGE_PRIME);
+}

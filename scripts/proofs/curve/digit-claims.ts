@@ -1,5 +1,5 @@
 /** Exact proofs that each recoding turns every scalar into digits that are in range and add up to it. */
-import { listAtoms, requireCongruent } from "../arithmetic/congruence.ts";
+import { areEqual, listAtoms } from "../arithmetic/congruence.ts";
 import { fromInteger, SymbolicDomain, toInteger } from "../arithmetic/domain.ts";
 import {
   type Atom,
@@ -28,7 +28,6 @@ import { type CurveKernel, requireKnown } from "./kernel.ts";
 import { getCoordinate } from "./logarithms.ts";
 import { Proof } from "./proof.ts";
 import { bytes, range } from "./shapes.ts";
-import { ORDER } from "./specification.ts";
 
 const SCALAR_BITS = 253;
 
@@ -49,7 +48,8 @@ function proveWindows(kernel: CurveKernel, width: number, scalar: Integer): void
   const digits = range(count).map((i) => readDigit(proof, out + i * stride, 2));
   if (!digits.every((digit) => isWithin(digit, { low: 1n - half, high: half, zeros: 0 })))
     reject("a digit may be out of range");
-  requireCongruent(sum(digits.map((digit, i) => scale(digit, powerOfTwo(i * width)))), scalar, ORDER);
+  const total = sum(digits.map((digit, i) => scale(digit, powerOfTwo(i * width))));
+  if (!areEqual(total, scalar)) reject("the digits may not add up to the scalar");
 }
 
 /** Interrupts a run that needs to know an input bit. */

@@ -5,6 +5,7 @@
  * Constant-time loops run on unknown scalars. The others branch on digits, so they run on fixed scalars and unknown points.
  */
 import { createHash } from "node:crypto";
+import { isExactlyCongruent } from "../arithmetic/congruence.ts";
 import {
   add,
   constant,
@@ -128,6 +129,8 @@ function proveList(
   );
 }
 
+const isHalf = (half: Integer, whole: Integer) => isExactlyCongruent(scale(half, 2n), whole, ORDER);
+
 function proveRingSteps(kernel: CurveKernel): void {
   const proof = new GroupProof(kernel);
   const { machine, pointSize } = proof;
@@ -138,10 +141,7 @@ function proveRingSteps(kernel: CurveKernel): void {
     if (Number(requireKnown(out)) !== encodings || Number(requireKnown(count)) !== expected.length)
       reject("the wrong points are encoded");
     for (const [i, logarithm] of expected.splice(0).entries()) {
-      proof.requireLogarithm(
-        Number(requireKnown(points)) + i * pointSize,
-        scale(logarithm, (ORDER + 1n) / 2n),
-      );
+      proof.requireLogarithm(Number(requireKnown(points)) + i * pointSize, logarithm, isHalf);
     }
     return [];
   });

@@ -1,4 +1,4 @@
-import { isExactlyCongruent, type RandomPoint, reduce } from "../arithmetic/congruence.ts";
+import { areEqual, type RandomPoint, reduce } from "../arithmetic/congruence.ts";
 import { fromInteger, SymbolicDomain, toInteger } from "../arithmetic/domain.ts";
 import { toReal } from "../arithmetic/floats.ts";
 import {
@@ -19,7 +19,7 @@ import { toBytes, toWord, type Word } from "../wasm/values.ts";
 import { type CurveKernel, requireKnown } from "./kernel.ts";
 import { createGenerator, getCoordinates, Logarithms, type Stored } from "./logarithms.ts";
 import { bytes, type Limb, range, type Shape } from "./shapes.ts";
-import { type Coordinates, ORDER } from "./specification.ts";
+import type { Coordinates } from "./specification.ts";
 
 const MEMORY_BYTES = 2 ** 21;
 /** The undefined bytes between allocations, which catch an access that runs over. */
@@ -197,12 +197,14 @@ export class Proof {
     requireResidues(point, this.read(bytes(256), at)[0]!.limbs[0]!, expected);
   }
 
-  /** Checks that the point at an address is the expected combination of the inputs. */
-  requireLogarithm(at: number, expected: Integer): void {
+  /**
+   * Checks that the point at an address is the expected combination of the inputs. By default, the factors must be equal as
+   * integers, so the result also holds for Ed25519 keys outside the prime-order group.
+   */
+  requireLogarithm(at: number, expected: Integer, matches = areEqual): void {
     const logarithm = this.logarithms.find(this.read(this.kernel.shapes.point, at)[0]!);
     if (logarithm === undefined) reject("the result does not come from the point formulas");
-    if (!isExactlyCongruent(logarithm, expected, ORDER))
-      reject("the result is a different multiple of the inputs");
+    if (!matches(logarithm, expected)) reject("the result is a different multiple of the inputs");
   }
 }
 
