@@ -67,6 +67,11 @@ export class CurveKernel {
     return address >= this.scratch.start && address < this.scratch.end;
   }
 
+  /** Returns whether an address is in the part of the working memory that holds the caller's arguments and results. */
+  isArgumentBlock(address: number): boolean {
+    return address >= this.scratch.start && address < this.scratch.start + IO_BYTES;
+  }
+
   /** Records how a proof uses a static byte. @throws ProofError if one proof relies on a value that another one changes. */
   recordUse(address: number, isWrite: boolean): void {
     this.#usage[address]! |= isWrite ? VARIABLE : CONSTANT;

@@ -51,11 +51,8 @@ class GroupProof extends Proof {
 
   /** Stores the scalars, and returns the address of a list that pairs each with an address. */
   inputList(scalars: readonly Integer[], addresses: readonly number[]): number {
-    const at = this.inputNumbers(scalars);
-    return this.inputWords(
-      4,
-      addresses.flatMap((address, i) => [at + 32 * i, address]),
-    );
+    const pairs = addresses.flatMap((address, i) => [this.inputNumbers([scalars[i]!]), address]);
+    return this.inputWords(4, pairs);
   }
 }
 
@@ -65,24 +62,37 @@ function sampleScalar(seed: number): Integer {
   return constant(BigInt(`0x${createHash("sha512").update(`${seed}`).digest("hex")}`) % ORDER);
 }
 
-/** Scalars with no digits, with a single one, with the highest one, and with typical ones. */
-const SAMPLES = [...[0n, 1n, ORDER - 1n].map(constant), ...range(2).map(sampleScalar)];
+/**
+ * A scalar that uses the last entry of each table. It has the largest digit of each non-adjacent form, with both signs, and the
+ * largest window of 11 bits, also after `ringSteps` has halved it.
+ */
+const LARGEST_DIGITS = [1024n, 2048n, 15n, 17n, 63n, 65n, 127n, 129n].reduce(
+  (total, digit, i) => total + (digit << BigInt(22 * (i + 1))),
+  0n,
+);
+
+/** Scalars with no digits, with a single one, with the highest one, with the largest ones, and with typical ones. */
+const SAMPLES = [...[0n, 1n, ORDER - 1n, LARGEST_DIGITS].map(constant), sampleScalar(0)];
 
 /** Returns `count` of the samples, starting with the one at `first`. */
 const takeSamples = (count: number, first: number) =>
   range(count).map((i) => SAMPLES[(first + 2 * i) % SAMPLES.length]!);
 
 const SAMPLE_PAIRS = [[ZERO, ZERO], ...SAMPLES.map((_, first) => takeSamples(2, first))];
+const LARGEST = constant(LARGEST_DIGITS);
 
 /** Scalars that, between them, have each radix-16 digit at each position. */
-const DIGIT_PATTERNS = range(16).map((shift) =>
-  constant(
+const DIGIT_PATTERNS = [
+  ...range(16).map((shift) =>
     range(63).reduce(
       (total, i) => total + (BigInt(((i + shift) % 16) - 8) << BigInt(4 * i)),
       powerOfTwo(252),
     ),
   ),
-);
+  // The highest digit is 1 above, and 0 and 2 here.
+  1n,
+  powerOfTwo(253) - 1n,
+].map(constant);
 
 function proveOnePoint(kernel: CurveKernel, name: string, scalars: readonly Integer[]): void {
   const proof = new GroupProof(kernel);
@@ -120,7 +130,9 @@ function proveList(
   listRest: (proof: GroupProof) => number[],
 ): void {
   const proof = new GroupProof(kernel);
-  const { addresses, logarithms } = proof.inputPoints(scalars.length);
+  // Neither the points nor the scalars are adjacent in memory.
+  const points = scalars.map(() => proof.inputPoints(1));
+  const [addresses, logarithms] = [points.map(({ at }) => at), points.flatMap((point) => point.logarithms)];
   proof.requireSum(
     name,
     [scalars.length, proof.inputList(scalars, addresses), ...listRest(proof)],
@@ -128,6 +140,9 @@ function proveList(
     logarithms,
   );
 }
+
+/** The key images of consecutive calls. Each is repeated, and is replaced on its own in each position. */
+const IMAGE_SEQUENCE = [[1], [0], [0], [2], [1, 0], [0, 0], [0, 0], [2, 0], [2, 2]];
 
 const isHalf = (half: Integer, whole: Integer) => isExactlyCongruent(scale(half, 2n), whole, ORDER);
 
@@ -137,7 +152,10 @@ function proveRingSteps(kernel: CurveKernel): void {
   proof.hasCache = true;
   let expected: Integer[] = [];
   // The results are encoded by `encodeDoubled`, which has its own claim.
-  machine.replacements.set(machine.find("encodeDoubled"), ([out, points, count]) => {
+  machine.replacements.set(machine.find("encodeDoubled"), ([out, points, count, work]) => {
+    const workBytes = 7 * kernel.shapes.pairSize * Math.ceil(expected.length / 2);
+    machine.onAccess(Number(requireKnown(work)), workBytes, true);
+    machine.memory.fill(Number(requireKnown(work)), workBytes, undefined);
     if (Number(requireKnown(out)) !== encodings || Number(requireKnown(count)) !== expected.length)
       reject("the wrong points are encoded");
     for (const [i, logarithm] of expected.splice(0).entries()) {
@@ -146,20 +164,20 @@ function proveRingSteps(kernel: CurveKernel): void {
     return [];
   });
   // The kernel compares the bytes of key images to reuse their tables, so they must be known. Contracts do not use their values.
-  const images = range(2).map(() => proof.allocate(pointSize));
+  const known = new Proof(kernel);
+  const doubled = known.allocate(pointSize);
+  known.machine.call("double", doubled, known.ask("basePoint"));
+  // The second and third images differ from the first only in its first or its last limb.
+  const images = range(3).map(() => proof.reserve(pointSize));
   const imageLogarithms = images.map((image, i) => {
-    const known = new Proof(kernel);
-    const at = known.allocate(pointSize);
-    known.machine.call("double", at, known.ask("basePoint"));
-    if (i > 0) known.machine.call("double", at, at);
-    machine.memory.write(image, known.machine.memory.read(at, pointSize));
+    machine.memory.write(image, known.machine.memory.read(doubled, pointSize));
+    if (i > 0) machine.memory.fill(i === 1 ? image : image + pointSize - 8, 8, 0);
     const generator = createGenerator();
     proof.logarithms.set(proof.read(kernel.shapes.point, image)[0]!, generator);
     return generator;
   });
   const encodings = proof.reserve(6 * 32);
-  // Later calls reuse or replace the tables of earlier ones.
-  for (const [call, imageIndices] of [[0], [0], [1, 0], [1, 1], [1, 1]].entries()) {
+  for (const [call, imageIndices] of IMAGE_SEQUENCE.entries()) {
     const scalars = takeSamples(3 * imageIndices.length, call + 2);
     const { at, addresses, logarithms } = proof.inputPoints(4 * imageIndices.length);
     expected = imageIndices.flatMap((index, member) => {
@@ -208,7 +226,19 @@ export const MULTIPLICATION_CLAIMS: readonly Claim[] = [
     statement: `returns the base point's table, ${ANY}`,
     prove(kernel) {
       const proof = new GroupProof(kernel);
+      const { at, logarithms } = proof.inputPoints(1);
+      const largest = proof.inputNumbers([LARGEST]);
+      const useOddMultiples = () =>
+        proof.requireSum(
+          "doubleMultiplyBasePublic",
+          [largest, at, largest],
+          [LARGEST, LARGEST],
+          [...logarithms, BASE_LOGARITHM],
+        );
+      // Building this table must not damage the base point's other table.
+      useOddMultiples();
       const [table, scalar] = [proof.ask("baseFixed"), anyScalar()];
+      useOddMultiples();
       if (proof.ask("baseFixed") !== table) reject("the second call returns another table");
       proof.requireSum(
         "multiplyFixedSecret",

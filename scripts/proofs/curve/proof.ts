@@ -71,6 +71,8 @@ export class Proof {
           reject(`address ${at} is written, but is not part of a result`);
         continue;
       }
+      if (isWrite && kernel.isArgumentBlock(at))
+        reject(`address ${at} is written, but belongs to the caller`);
       if (isWrite) this.written.add(at);
       if (kernel.isScratch(at)) continue;
       if (isWrite || !(this.hasCache || this.written.has(at))) kernel.recordUse(at, isWrite);

@@ -50,6 +50,9 @@ const GAPS = {
   "routing/routeResults": 1,
 };
 
+/** Every operation runs twice, so that it meets the state that each of the others has left. */
+const OPERATION_SEQUENCE = [...Object.values(OPERATIONS), ...Object.values(OPERATIONS)];
+
 const PAGE_COUNT = 64;
 const LOCATION_OFFSET = 16;
 
@@ -152,7 +155,7 @@ function runIndex(
   stageKeys(machine, keySize, [1, 2, 1]);
   stageKeys(machine, keySize, count(40));
   machine.call("finishIndex");
-  for (const operation of Object.values(OPERATIONS)) {
+  for (const operation of OPERATION_SEQUENCE) {
     makeSecret(machine, "keysAddress", BATCH * keySize);
     machine.call("accessKeys", operation, 2);
   }
@@ -185,8 +188,7 @@ function runValues(
     machine.call("stageValues", 4);
     machine.call("finishValues", 3);
   }
-  // The first operation also runs at the end, so that it meets the state that each of the others has left.
-  for (const operation of [...Object.values(OPERATIONS), OPERATIONS.read]) {
+  for (const operation of OPERATION_SEQUENCE) {
     fill();
     machine.call("accessValues", operation, 2);
   }

@@ -7,7 +7,7 @@ import { reject } from "../proof-error.ts";
 import { Machine } from "../wasm/machine.ts";
 import { Memory } from "../wasm/memory.ts";
 import type { WasmModule } from "../wasm/module.ts";
-import type { Byte, Domain, Use } from "../wasm/values.ts";
+import { type Byte, type Domain, type Use, Vector } from "../wasm/values.ts";
 
 export const SECRET = Symbol("secret");
 export type Secret = typeof SECRET;
@@ -25,6 +25,13 @@ export function createSecretMachine(
   const domain: Domain<Secret> = {
     compute: () => SECRET,
     assemble: () => SECRET,
+    // Another size could select the other value.
+    select(chosen, other) {
+      if (!(other instanceof Vector)) return other === SECRET ? SECRET : chosen;
+      return other.bytes.every((byte) => typeof byte === "number")
+        ? chosen
+        : new Vector<Secret>({ lanes: [SECRET, SECRET] });
+    },
     resolve: (_, use) => reveal(machine, use) ?? reject(`a secret reaches ${use}`),
   };
   const machine = new Machine(module, domain, new Memory(initial));

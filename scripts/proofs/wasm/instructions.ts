@@ -105,7 +105,9 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   drop: (_, { stack }) => void stack.pop(),
   // Engines may compile `select` to a branch.
   select(machine, frame) {
-    frame.stack.splice(popCondition(machine, frame) ? -1 : -2, 1);
+    const [other] = frame.stack.splice(popCondition(machine, frame) ? -1 : -2, 1);
+    const chosen = frame.stack.pop()!;
+    frame.stack.push(machine.domain.select?.(chosen, other!) ?? chosen);
   },
   "local.get": (_, { stack, locals }, { index }) => void stack.push(locals[index]!),
   "local.set"(_, { stack, locals }, { index }) {

@@ -22,6 +22,8 @@ export interface Domain<Unknown> {
   compute(operation: Operation, a: Word<Unknown>, b: Word<Unknown>, c: Word<Unknown>): Word<Unknown>;
   /** Returns the word that consists of these little-endian bytes, which are not simply those of another word. */
   assemble(bytes: readonly Byte<Unknown>[]): Word<Unknown>;
+  /** Returns the result of a `select` whose condition is known. Defaults to the chosen value. */
+  select?(chosen: Value<Unknown>, other: Value<Unknown>): Value<Unknown>;
   /** Returns the value of a word that the machine must know. @throws ProofError if the domain does not allow that. */
   resolve(word: Unknown, use: Use): bigint;
 }
