@@ -56,7 +56,7 @@ export const SECRET_CALLS: Readonly<Record<string, readonly (readonly number[])[
   wipe: [[]],
 };
 
-const VARIABLE_TIME = "It runs in variable time, and its callers pass only public data.";
+export const VARIABLE_TIME = "It runs in variable time, and its callers pass only public data.";
 const TABLE = "It builds a table for a public generator.";
 const NO_DATA = "It receives no data.";
 
