@@ -283,6 +283,23 @@ test("a restored service rejects a cursor from a clock that was ahead, and redel
     .toMatchObject([{ invoice: { idempotency_key: "a" } }]);
 });
 
+test("a restored service redelivers on request even if a deposit follows the rejected cursor", async () => {
+  await using shop = await TestShop.open();
+  const invoice = await shop.create("a", { expires_at: String(EXPIRY + 2 * DAY) });
+  const backup = await shop.backUp();
+  await shop.create("lost", { expires_at: String(EXPIRY + DAY) });
+  shop.now = EXPIRY + DAY;
+  await expect.poll(followExpiries(shop)).toEqual(["lost"]);
+  const path = `/invoices/events?after=${(await shop.call("/invoices/events")).body.cursor}`;
+  shop.now = EXPIRY;
+  await shop.restore(backup);
+  await shop.pay(invoice, [100n]);
+  await expect.poll(async () => (await shop.call("/invoices/events")).body.invoice_events).toHaveLength(1);
+  expect((await shop.call(`${path}&redeliver=true`)).body.invoice_events).toMatchObject([
+    { cause: "deposit" },
+  ]);
+});
+
 test("a cursor from a store that lacked an invoice does not skip its expiry", async () => {
   await using shop = await TestShop.open();
   const older = await shop.backUp();

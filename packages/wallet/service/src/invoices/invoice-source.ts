@@ -42,6 +42,8 @@ export function invoiceSource(invoices: Invoices): FeedSource {
   async function read(after = START, limit: number): Promise<readonly FeedItem[]> {
     let { expiry, deposit } = skipped.get(after) ?? parseCursor(after);
     const times = invoices.readTimes();
+    // Check the position among the expiries first, so that whether a cursor is valid does not depend on the limit.
+    await engine.invoices.listByExpiry(expiry, invoices.now, 0);
     const items: FeedItem[] = [];
     const add = (id: string, cause: Cause, invoice: InvoiceStatus) => {
       const cursor = formatCursor({ expiry, deposit });
