@@ -10,7 +10,7 @@ const TITLES: Record<Invoice["state"], string> = {
   paid: "Issuing your ticket",
   overpaid: "Issuing your ticket",
   expired: "This order has expired",
-  paid_late: "Your payment arrived too late. Contact us for a refund.",
+  paid_late: "Your payment arrived too late",
 };
 
 export default async function OrderPage({ params }: { readonly params: Promise<{ id: string }> }) {
@@ -24,11 +24,13 @@ export default async function OrderPage({ params }: { readonly params: Promise<{
       </>
     );
   }
-  const { state, cancelled_at, checkout_url } = await service.invoices.get(invoiceId);
+  const { state, cancelled_at, checkout_url, received } = await service.invoices.get(invoiceId);
+  const hasEnded = cancelled_at !== null || state === "expired" || state === "paid_late";
   return (
     <>
       <meta httpEquiv="refresh" content="3" />
       <h1>{cancelled_at === null ? TITLES[state] : "This order was canceled"}</h1>
+      {hasEnded && received.value !== "0" && <p>We received a payment. Contact us for a refund.</p>}
       {checkout_url !== null && <a href={checkout_url}>View the invoice</a>}
     </>
   );
