@@ -175,9 +175,9 @@ export const POINT_CLAIMS: readonly Claim[] = [
   },
   {
     subject: "encodeDoubled",
-    statement: "encodes the doubles of up to 4 points",
+    statement: "encodes the doubles of up to 6 points",
     prove(kernel) {
-      for (const count of [1, 2, 3, 4]) {
+      for (const count of [1, 2, 3, 6]) {
         const proof = new CodecProof(kernel);
         const [{ at, values }, out] = [proof.points(count), proof.allocate(32 * count)];
         proof.machine.call(
