@@ -41,7 +41,7 @@ function listOperands({ definition }: Atom): readonly Integer[] {
   }
 }
 
-/** Returns the atoms that `x` depends on, oldest first. It does not look at or beyond the excluded ones. */
+/** Returns the atoms that `x` depends on, oldest first. The search stops at the excluded ones. */
 export function listAtoms(x: Integer, isExcluded: (atom: Atom) => boolean = () => false): Atom[] {
   const atoms = new Set<Atom>();
   const visit = ({ terms }: Integer) => {

@@ -45,7 +45,7 @@ export class Proof {
   readonly logarithms = new Logarithms();
   /** The static addresses that have been written. */
   readonly written = new Set<number>();
-  /** Set this if the code keeps a cache in static memory, whose first content the proof may read. */
+  /** Set this if the code has a cache in static memory, whose first content the proof may read. */
   hasCache = false;
   readonly #writable = new Uint8Array(MEMORY_BYTES);
   #free: number;

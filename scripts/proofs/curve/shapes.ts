@@ -12,7 +12,7 @@ export interface Limb extends Range {
 
 /** The layout of one or two objects, each of which consists of some numbers. */
 export interface Shape {
-  /** What the numbers mean. Objects of one kind have their coordinates in the same order. */
+  /** The meaning of the numbers. Objects of one kind have their coordinates in the same order. */
   readonly kind: "element" | "bytes" | "point" | "cached" | "entry" | "bucket";
   readonly size: number;
   /** The limbs of each coordinate of each object. */

@@ -13,7 +13,7 @@ export interface Frame<Unknown> {
   readonly blocks: { readonly height: number; readonly resultCount: number }[];
 }
 
-/** What an instruction can use, apart from its frame. */
+/** The parts of the machine that an instruction can use, apart from its frame. */
 export interface Context<Unknown> {
   readonly module: WasmModule;
   readonly domain: Domain<Unknown>;

@@ -44,7 +44,7 @@ const branch: Handler = (_, frame, { index, target }) => {
 
 const pushConstant: Handler = (_, { stack }, { constant }) => void stack.push(constant);
 
-function selectBits(name: string): Handler {
+function mapBits(name: string): Handler {
   const [narrow, wide] = [mapLanes(4, getOperation(`i32.${name}`)), mapLanes(2, getOperation(`i64.${name}`))];
   const { arity } = getOperation(`i32.${name}`);
   // Both widths give the same bits. The choice only avoids splitting or joining unknown words.
@@ -151,10 +151,10 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
     const { bytes } = popVector(frame.stack);
     machine.store(popAddress(machine, frame) + offset, bytes);
   },
-  "v128.and": selectBits("and"),
-  "v128.or": selectBits("or"),
-  "v128.xor": selectBits("xor"),
-  "v128.bitselect": selectBits("bitselect"),
+  "v128.and": mapBits("and"),
+  "v128.or": mapBits("or"),
+  "v128.xor": mapBits("xor"),
+  "v128.bitselect": mapBits("bitselect"),
   "i8x16.shuffle"(_, { stack }, { bytes }) {
     const [b, a] = [popVector(stack).bytes, popVector(stack).bytes];
     stack.push(new Vector({ bytes: bytes.map((i) => (i < 16 ? a[i]! : b[i - 16]!)) }));
