@@ -7,7 +7,7 @@ import { createElement, StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { renderToString } from "react-dom/server";
-import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { useBalance, useHistory, usePayment, useWallet } from "./index.ts";
 
 const MOB = 10n ** 12n;
@@ -37,6 +37,13 @@ function switchDevice() {
   worker = port1;
   onTestFinished(() => port1.close());
 }
+
+// Later test files share this worker, and libraries that find `window` assume that they run in a browser.
+afterAll(async () => {
+  // React's scheduler may still have a task that reads `window`.
+  await new Promise((resolve) => setTimeout(resolve, 50));
+  vi.unstubAllGlobals();
+});
 
 /** Mounts a hook in StrictMode. The component has no elements, so React DOM needs only an empty container. */
 function mount<T>(useHook: () => T) {
