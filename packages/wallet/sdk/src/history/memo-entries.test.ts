@@ -75,6 +75,16 @@ test.each<[string, TxOut[], string[], string[]?]>([
     [changeAt(0n, 400n, 1n), changeAt(7n, 500n, 1n), outputTo(ownChange, 87n)],
     ["received 400?", "received 500?", "sent 13?"],
   ],
+  [
+    "forged memos next to change without a memo",
+    [changeAt(3n, 400n, 1n), changeAt(5n, 20n, 1n), outputTo(alice.defaultSubaddress, 87n)],
+    ["received 20?", "received 400?", "received 87", "sent 100?"],
+  ],
+  ...[20n, 400n].map((value): [string, TxOut[], string[]] => [
+    `a forged memo on ${value} for the subaddress of a spend without a memo`,
+    [changeAt(0n, value, 1n), outputTo(alice.defaultSubaddress, 87n)],
+    [`received ${value}?`, "received 87", "sent 100?"],
+  ]),
   ["change that needs an unseen input", [changeAt(7n, 95n, 12n)], ["received 95?", "sent 100?"]],
   [
     "a merge into an ordinary subaddress",

@@ -34,15 +34,9 @@ export function readMemoEntries(memos: MemoReader, flows: Flows, isAdopted = fal
     const read = (trustsAllMemos: boolean) =>
       memos.read(turnover, new Set(turnover.spent.filter(isGift)), trustsAllMemos);
     const isUnverified = memos.mayHaveSpentMore(blockIndex, tokenId);
-    let readings = read(isAdopted && isUnverified);
-    // If inputs have no other change, change memos can show that the spend had more inputs than the wallet knows.
-    if (
-      !isUnverified &&
-      readings.some(({ source, created }) => source === undefined && created.length === 0)
-    ) {
-      const trusting = read(true);
-      if (trusting.some(hasUnseenInputs)) readings = trusting;
-    }
+    // If only one output can be the change, its memo can show that the spend had more inputs than the wallet knows.
+    const hasOneCandidate = turnover.spent.length > 0 && turnover.received.length === 1;
+    const readings = read(isUnverified ? isAdopted : hasOneCandidate && read(true).some(hasUnseenInputs));
     const hasLooseChange = readings.some(
       ({ entry, created }) => entry.kind === "received" && created.some(hasChangeMemo),
     );

@@ -180,8 +180,8 @@ export class MemoReader {
 
   /**
    * Returns the claims to accept as change. Change can go to any subaddress, where any sender can forge its memo, so the
-   * claims must account exactly for the inputs that nothing else explains. If the block has other spends without memos,
-   * or inputs that the wallet does not know, only change that returns to a spending subaddress is accepted.
+   * claims must account exactly for the inputs that nothing else explains. If the wallet lacks key images, that sum is
+   * unknown, and only change that returns to a spending subaddress is accepted.
    */
   #selectGenuine(
     claims: readonly Claim[],
@@ -189,20 +189,16 @@ export class MemoReader {
     openGifts: ReadonlySet<UnverifiedTxOut>,
   ): readonly Claim[] {
     if (claims.length === 0) return claims;
-    const spentFrom = new Set(turnover.spent.map(({ subaddressIndex }) => subaddressIndex));
-    const returning = claims.filter(({ output }) => spentFrom.has(output.subaddressIndex));
-    if (this.mayHaveSpentMore(turnover.blockIndex, turnover.tokenId)) return returning;
+    if (this.mayHaveSpentMore(turnover.blockIndex, turnover.tokenId)) {
+      const spentFrom = new Set(turnover.spent.map(({ subaddressIndex }) => subaddressIndex));
+      return claims.filter(({ output }) => spentFrom.has(output.subaddressIndex));
+    }
     const readings = this.#explain(turnover, new Set(openGifts), new Set());
-    const remainder = readings.find(({ source }) => source === undefined);
-    if (remainder === undefined) return [];
-    const { kind, amount } = remainder.entry;
-    const [match, ...others] = kind === "sent" ? findExactMatches(claims, amount) : [];
+    const remainder = readings.find(({ source }) => source === undefined)?.entry;
+    const [match = [], ...others] =
+      remainder?.kind === "sent" ? findExactMatches(claims, remainder.amount) : [];
     // If several combinations fit, one of them has a forged memo, and nothing shows which.
-    if (match !== undefined) return others.length === 0 ? match : [];
-    if (remainder.created.length === 0) return returning;
-    // The remaining inputs have their own change, so a claim that exceeds them is not evidence of unseen inputs.
-    const inputs = turnover.spent.reduce((sum, output) => sum + output.amount.value, 0n);
-    return returning.filter(({ explains }) => explains <= inputs);
+    return others.length === 0 ? match : [];
   }
 
   /** @param trusted The outputs on ordinary subaddresses that are accepted as change. */
