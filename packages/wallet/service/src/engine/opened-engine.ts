@@ -56,6 +56,7 @@ import { RestoreHorizon } from "./payments/restore-horizon.ts";
 import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "./store/account-record.ts";
 import { openAuditEntries } from "./store/audit-entries.ts";
 import type { Tables } from "./store/tables.ts";
+import { hasCompleteFeeds } from "./sync-monitor.ts";
 import { removeRows, type Update } from "./views/account-index.ts";
 import { accountNotFound, logNotFound, Queries } from "./views/queries.ts";
 import { createReads, readCurrent } from "./views/reads.ts";
@@ -132,7 +133,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const feed = new DepositFeed(
       { connection, tables, writer },
       lastCursor,
-      () => this.syncStatus.isSynced,
+      () => hasCompleteFeeds(this.syncStatus),
       options.depositTimes,
     );
     const findAccount = (id: string) => accounts.get(id)?.opened;

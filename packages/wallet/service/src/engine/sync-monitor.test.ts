@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SyncMonitor } from "./sync-monitor.ts";
+import { hasCompleteFeeds, SyncMonitor } from "./sync-monitor.ts";
 
 function monitored(isStalled = () => false) {
   let now = 0;
@@ -31,6 +31,14 @@ test("stays ready while it keeps up with a busy network, but not once it stalls"
   expect(at(30, [28n, 27n, 27n])).toMatchObject({ state: "ledgerBehind", isReady: false, lagSeconds: 11 });
   expect(at(31, [28n, 28n, 28n]).isReady).toBe(true);
   expect(at(60, [28n, 28n, 28n], false)).toMatchObject({ state: "unreachable", isReady: false });
+});
+
+test("the feeds become complete on a network so busy that the service is never synced", () => {
+  const at = monitored();
+  const isComplete = (seconds: number, scanned = seconds - 1) =>
+    hasCompleteFeeds(at(seconds, [BigInt(seconds), BigInt(seconds), BigInt(scanned)]));
+  expect(Array.from({ length: 20 }, (_, i) => isComplete(100 + i)).indexOf(true)).toBe(17);
+  expect(isComplete(130, 118)).toBe(false);
 });
 
 test("the age of the deposits grows while the network is silent or a block is unscanned", () => {

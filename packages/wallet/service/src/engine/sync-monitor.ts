@@ -20,6 +20,9 @@ const MAX_SILENCE_MS = 15_000;
  */
 const HEIGHT_MEMORY_MS = 10_000;
 
+/** How long a ready service may follow a busy network without being synced before its feeds count as complete. */
+const MAX_TRAILING_MS = 15_000;
+
 export interface SyncProgress {
   readonly heights: EngineHeights;
   readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
@@ -44,6 +47,8 @@ export class SyncMonitor {
    */
   #reports: readonly { readonly blockCount: bigint; readonly at: number }[] = [];
   #hasCaughtUp = false;
+  /** The time since which the service has been ready, but not synced. */
+  #trailingSince: number | undefined;
   /** The network height that the service is working towards, and when that height was first seen. */
   #target: { readonly blockCount: bigint; readonly since: number; readonly reportedAt: number } | undefined;
   /** The time of the latest response whose blocks are all in the deposit feed. */
@@ -101,10 +106,13 @@ export class SyncMonitor {
     // Reaching the target also counts as catching up, because Fog may always be a block behind on a busy network.
     this.#hasCaughtUp ||= isSynced || (hasReachedTarget && hasResponse && !hasBacklog);
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
+    const isReady = this.#hasCaughtUp && state !== "unreachable" && !isStalled && isKeepingUp;
+    this.#trailingSince = isReady && !isSynced ? (this.#trailingSince ?? now) : undefined;
     return {
       state,
       isSynced,
-      isReady: this.#hasCaughtUp && state !== "unreachable" && !isStalled && isKeepingUp,
+      isReady,
+      isTrailing: now - (this.#trailingSince ?? now) > MAX_TRAILING_MS,
       networkBlockCount: heights.network,
       syncedBlockCount: synced,
       blocksBehind,
@@ -125,4 +133,12 @@ export class SyncMonitor {
     const average = lags.reduce((sum, lag) => sum + lag, 0n) / (this.#laggingCount || 1n);
     this.#meter.update(network - average, network);
   }
+}
+
+/** Returns whether the feeds have every event that an earlier store can have delivered, so that waiting cannot make a cursor valid. */
+export function hasCompleteFeeds({
+  isSynced,
+  isTrailing = false,
+}: Pick<SyncStatus, "isSynced" | "isTrailing">): boolean {
+  return isSynced || isTrailing;
 }

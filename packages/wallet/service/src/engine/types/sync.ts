@@ -46,6 +46,8 @@ export interface SyncStatus {
   readonly progress?:
     | { readonly blocksPerSecond: number; readonly remainingSeconds: number | undefined }
     | undefined;
+  /** @internal Whether the service keeps up, but blocks arrive so often that waiting for `isSynced` may never end. */
+  readonly isTrailing?: boolean;
   /** @internal The deposit feed has every block that the network had this many milliseconds ago. */
   readonly depositAgeMs?: number;
   /**

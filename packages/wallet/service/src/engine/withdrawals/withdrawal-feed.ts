@@ -13,6 +13,7 @@ import type { SyncStatus, WithdrawalEvent, WithdrawalEvents } from "../engine.ts
 import { WalletServiceError } from "../error.ts";
 import type { LogsContext } from "../payments/payment-logs.ts";
 import type { QueuedWithdrawal } from "../store/tables.ts";
+import { hasCompleteFeeds } from "../sync-monitor.ts";
 import { type LogRecord, transactionLogOf } from "../views/log-record.ts";
 import { enqueueWithdrawal, hashEvent, nameEvent, nameOutcome } from "./withdrawal-queue.ts";
 
@@ -81,13 +82,13 @@ export class WithdrawalFeed implements WithdrawalEvents {
 
   async read(after: string | undefined, limit: number): Promise<readonly WithdrawalEvent[]> {
     const { connection, tables, writer, onFailure } = this.#context;
-    const { state, isSynced } = this.#readStatus();
-    if (state === "ledgerMismatch") return [];
+    const status = this.#readStatus();
+    if (status.state === "ledgerMismatch") return [];
     await writer
       .flush()
       .then(() => this.publish())
       .catch(onFailure);
-    const position = await read(connection, this.#locate(after, isSynced));
+    const position = await read(connection, this.#locate(after, hasCompleteFeeds(status)));
     const events: WithdrawalEvent[] = [];
     const doubted: LogRecord[] = [];
     for await (const row of stream(
@@ -130,17 +131,17 @@ export class WithdrawalFeed implements WithdrawalEvents {
   }
 
   /** Returns the position of the last event that a cursor covers. */
-  *#locate(cursor: string | undefined, isSynced: boolean): Read<number> {
+  *#locate(cursor: string | undefined, isComplete: boolean): Read<number> {
     const seq = parseMark(cursor).count - 1;
     const [row] = yield* this.#context.tables.withdrawals.find({ seq });
     if (row?.value.cursor === cursor) return seq;
-    const advice = isSynced
+    const advice = isComplete
       ? "repeat the request with redeliver=true, and skip the event ids that you have processed"
       : "retry when the service has caught up";
     throw new WalletServiceError(
       "UnknownCursor",
       `resuming from this cursor would skip or repeat withdrawal events, for example after a restore: ${advice}`,
-      { data: { recovery: isSynced ? "redeliver" : "wait" }, retryable: !isSynced },
+      { data: { recovery: isComplete ? "redeliver" : "wait" }, retryable: !isComplete },
     );
   }
 
