@@ -2,7 +2,7 @@ import { keyImagesOf, txHash } from "@mobilecoin-ts/transaction";
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 import type { TxContext } from "../enclave-api/index.ts";
 import type { Task } from "./task.ts";
-import { decodeTx, shrinkEncoding, txListCodec } from "./tx-decoding.ts";
+import { decodeProposedTx, txListCodec } from "./tx-decoding.ts";
 
 /** The fields of an unvalidated transaction that the enclave's main thread needs. */
 export interface ProposedFields extends Omit<TxContext, "locallyEncryptedTx"> {
@@ -50,7 +50,7 @@ export const intakeTask: Task<readonly Uint8Array[], readonly Intake[]> = {
 };
 
 function takeIn(bytes: Uint8Array): Intake {
-  const tx = decodeTx(bytes);
+  const { tx, replacement } = decodeProposedTx(bytes);
   const { prefix, signature, feeMapDigest } = tx;
   const fields = {
     txHash: txHash(tx),
@@ -62,5 +62,5 @@ function takeIn(bytes: Uint8Array): Intake {
     tombstoneBlock: prefix.tombstoneBlock,
     outputTokenIds: signature.outputTokenIds,
   };
-  return { fields, feeMapDigest, replacement: shrinkEncoding(tx, bytes) };
+  return { fields, feeMapDigest, replacement };
 }

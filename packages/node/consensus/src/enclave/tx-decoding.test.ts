@@ -1,8 +1,9 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { txCodec } from "@mobilecoin-ts/transaction";
+import { f, message } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
-import { decodeTx, MAX_TX_BYTES, shrinkEncoding, splitTxList, txListCodec } from "./tx-decoding.ts";
+import { decodeProposedTx, decodeTx, MAX_TX_BYTES, splitTxList, txListCodec } from "./tx-decoding.ts";
 
 const { tx } = new TestLedger(1).payment(0);
 const bytes = txCodec.encode(tx);
@@ -21,7 +22,15 @@ const outputsWithout = (count: number): Uint8Array => {
   );
 };
 
-const shrink = (encoding: Uint8Array) => shrinkEncoding(decodeTx(encoding), encoding);
+const shrink = (encoding: Uint8Array) => decodeProposedTx(encoding).replacement;
+
+/** Returns the transaction with nested unknown groups, in the message that `path` selects by its field numbers. */
+function withGroups(count: number, path: readonly number[]): Uint8Array {
+  const groups = concat(new Uint8Array(count).fill(0x7b), new Uint8Array(count).fill(0x7c));
+  const wrap = (content: Uint8Array, tag: number) =>
+    message<{ readonly content: Uint8Array }>("Field", { content: f.bytes(tag) }).encode({ content });
+  return concat(bytes, path.reduceRight(wrap, groups));
+}
 
 describe("a received transaction", () => {
   test("keeps its bytes", () => {
@@ -32,6 +41,20 @@ describe("a received transaction", () => {
   test("is stripped of large unknown fields", () => {
     expect(shrink(concat(bytes, unknownField(16_000)))).toEqual(bytes);
   });
+
+  test.each([[[]], [[1]], [[2]], [[1, 2]], [[1, 1, 2]], [[1, 1, 2, 3]], [[1, 1, 2, 3, 1]]])(
+    "is relayed so that the reference can decode it, with the deepest groups in the fields %j",
+    (path) => {
+      const deepest = withGroups(100 - path.length, path);
+      const list = message<{ readonly txs: readonly unknown[] }>("TxList", { txs: f.repeated(1, txCodec) });
+      const relay = (encoding: Uint8Array | undefined) =>
+        list.decode(txListCodec.encode([encoding ?? deepest]));
+      expect(() => relay(deepest)).toThrow();
+      expect(relay(shrink(deepest)).txs).toEqual([txCodec.decode(deepest)]);
+      expect(shrink(withGroups(99 - path.length, path))).toBeUndefined();
+      expect(() => shrink(withGroups(101 - path.length, path))).toThrow("cannot decode the transaction");
+    },
+  );
 
   test.each<[string, Uint8Array]>([
     ["garbage", Uint8Array.of(1, 2, 3)],

@@ -27,25 +27,39 @@ const BOUND = { tx: 1024, txOut: 400, proof: 40, element: 80, ring: 200, scalar:
 
 const LIMITS = { maxBytes: MAX_TX_BYTES, maxElements: MAX_ELEMENTS, maxMessages: MAX_MESSAGES };
 
+/** The reference decodes 100 levels, and a relayed transaction is nested in a list. Only unknown groups can be this deep. */
+const RELAY_LIMITS = { ...LIMITS, maxDepth: 99 };
+
 /** Decodes an untrusted transaction. @throws ConsensusError `Serialization` */
 export function decodeTx(bytes: Uint8Array): Tx {
   return decoded(() => decodePackedTx(bytes, LIMITS));
 }
 
 /**
- * Returns a new encoding if `bytes` is longer than the decoded content requires, so that the extra data is not stored or
- * relayed. Returns undefined if the original bytes can be retained.
+ * Decodes a proposed transaction. If its bytes must not be stored and relayed, because they have much extra data or a
+ * reference peer could not decode them, it also returns a new encoding.
  *
- * @throws ConsensusError `Serialization` if the new encoding exceeds the decoding limits.
+ * @throws ConsensusError `Serialization`
  */
-export function shrinkEncoding(tx: Tx, bytes: Uint8Array): Uint8Array | undefined {
-  if (bytes.length <= sizeBound(tx)) return undefined;
+export function decodeProposedTx(bytes: Uint8Array): { tx: Tx; replacement: Uint8Array | undefined } {
+  const relayable = decoded(() => decodeIfRelayable(bytes));
+  const tx = relayable ?? decodeTx(bytes);
+  if (relayable !== undefined && bytes.length <= sizeBound(tx)) return { tx, replacement: undefined };
   // Encoding writes the required fields that the sender omitted, so the result can be longer and have more messages.
   const encoded = txCodec.encode(tx);
-  if (encoded.length > bytes.length) return undefined;
+  if (relayable !== undefined && encoded.length > bytes.length) return { tx, replacement: undefined };
   // Reject the transaction here, because a decoding error during validation would fail its whole batch.
   decodeTx(encoded);
-  return encoded;
+  return { tx, replacement: encoded };
+}
+
+function decodeIfRelayable(bytes: Uint8Array): Tx | undefined {
+  try {
+    return decodePackedTx(bytes, RELAY_LIMITS);
+  } catch (error) {
+    if (error instanceof WireError && error.code === "Limit") return undefined;
+    throw error;
+  }
 }
 
 function sizeBound({ prefix, signature }: Tx): number {
