@@ -36,7 +36,7 @@ export function nodeValueRules(
 
 /**
  * Returns the values without the last transactions if they exceed what the enclave accepts for one block. Any number of
- * leaders can contribute to a ballot, and every node would stop after externalizing an oversized one.
+ * leaders can contribute to a ballot, and no node of this implementation could form an oversized one.
  */
 function limitToBlock(values: readonly ConsensusValue[], txManager: TxManager): readonly ConsensusValue[] {
   const lengthOf = txManager.measureProvenTxs();

@@ -35,19 +35,19 @@ test("forms the block again if other values are externalized, without waiting fo
 test("forms the block again if the parent has changed", async () => {
   maker.formEarly(ballot(0));
   node.ledger.store.appendBlock(chain[1]!);
-  expect((await maker.append(ballot(0))).parentId).toEqual(chain[1]!.block.id);
+  expect((await maker.append(ballot(0)))?.parentId).toEqual(chain[1]!.block.id);
 });
 
 test("forms the block again if the early attempt failed", async () => {
   node.formBlock.mockRejectedValueOnce(new Error("the enclave is busy"));
   maker.formEarly(ballot(0));
-  expect((await maker.append(ballot(0))).index).toBe(1n);
+  expect((await maker.append(ballot(0)))?.index).toBe(1n);
 });
 
 test("forms a block again once if an enclave worker exits", async () => {
   const exited = new Error("an enclave worker thread exited");
   node.formBlock.mockRejectedValueOnce(exited);
-  expect((await maker.append(ballot(0))).index).toBe(1n);
+  expect((await maker.append(ballot(0)))?.index).toBe(1n);
   node.formBlock.mockRejectedValue(exited);
   await expect(maker.append(ballot(1))).rejects.toBe(exited);
 });

@@ -1,3 +1,4 @@
+import { EnclaveError } from "@mobilecoin-ts/enclave";
 import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
@@ -68,18 +69,20 @@ export class BlockMaker {
   }
 
   /**
-   * Forms a block from values in ballot order, appends it and returns it.
+   * Forms a block from values in ballot order, appends it and returns it. Returns undefined if the values exceed what
+   * the enclave accepts for one block.
    *
    * @throws NodeError `Ledger`, `NotInCache`, and any error from the enclave or the ledger. The node must stop if this
    * throws.
    */
-  async append(values: readonly ConsensusValue[]): Promise<Block> {
+  async append(values: readonly ConsensusValue[]): Promise<Block | undefined> {
     const { store, txManager, metadataOf, clock } = this.#options;
     const early = this.#findEarly(values);
     this.#early = undefined;
     // A worker thread that exits is replaced, so a second attempt can succeed. It reports any lasting error.
-    const { block, contents, signature } =
-      (await early?.formed) ?? (await this.#form(values).catch(() => this.#form(values)));
+    const formed = (await early?.formed) ?? (await this.#form(values).catch(() => this.#form(values)));
+    if (formed === undefined) return undefined;
+    const { block, contents, signature } = formed;
     // The enclave has no clock, so the host adds the timestamp, which the signature does not cover.
     const signedAt = BigInt(Math.floor(clock.timestamp() / 1000));
     const metadata = await metadataOf(block);
@@ -94,10 +97,11 @@ export class BlockMaker {
     return compareSequences(early.values, values, compareConsensusValues) === 0 ? early : undefined;
   }
 
-  async #form(values: readonly ConsensusValue[]): Promise<FormedBlock> {
+  /** Returns undefined if the values are too large for the enclave. */
+  async #form(values: readonly ConsensusValue[]): Promise<FormedBlock | undefined> {
     const { store, enclave, txManager, mintManager } = this.#options;
     const txHashes = values.flatMap((value) => (value.kind === "txHash" ? [value.hash] : []));
-    return enclave.formBlock({
+    const forming = enclave.formBlock({
       parent: store.latestBlock(),
       transactions: txManager.provenTxs(txHashes),
       mintConfigTxs: values.flatMap((value) => (value.kind === "mintConfigTx" ? [value.tx] : [])),
@@ -109,6 +113,10 @@ export class BlockMaker {
         return [configured];
       }),
       rootElement: store.rootElement(),
+    });
+    return forming.catch((error: unknown) => {
+      if (error instanceof EnclaveError && error.code === "TooLarge") return undefined;
+      throw error;
     });
   }
 }

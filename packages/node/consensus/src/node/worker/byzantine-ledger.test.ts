@@ -1,3 +1,4 @@
+import { EnclaveError } from "@mobilecoin-ts/enclave";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { ConsensusMessage, ConsensusValue } from "../../messages/index.ts";
 import { mintConfigTx } from "../testing/test-mints.ts";
@@ -104,6 +105,24 @@ describe("an externalized value", () => {
     node.receive(decided);
     await until(() => expect(node.onFatal.mock.calls).toEqual([[failure]]));
     expect(node.ledger.store.blockCount()).toBe(1n);
+  });
+
+  test("is fetched from peers if it is too large for the enclave, and the node then continues", async () => {
+    node.formBlock.mockRejectedValue(new EnclaveError("TooLarge", "the input of formBlock is too large"));
+    node.catchUp
+      .mockRejectedValueOnce(new Error("no peer has the block yet"))
+      .mockImplementation(async () => {
+        expect(node.worker.status).toMatchObject({ behind: true, serving: false });
+        node.ledger.store.appendBlock(chain[1]!);
+        return { appended: 1, targetBlockIndex: 1n };
+      });
+    const next = vote(2);
+    node.receive(decided);
+    node.receive(next);
+    await node.clock.skipPauses(taken(next));
+    expect(node.onBlock.mock.calls).toEqual([[chain[1]!.block]]);
+    expect(node.worker.isServing).toBe(true);
+    expect(node.onFatal).not.toHaveBeenCalled();
   });
 });
 

@@ -416,6 +416,14 @@ export class ByzantineLedger {
     }
     if (this.#options.quorumSet.members.length > 0) await this.#flushStatements();
     const block = await this.#blockMaker.append(values);
+    if (block === undefined) {
+      this.#log.warn(
+        { slotIndex, values: values.length },
+        "the block is too large for the enclave; fetching it from peers",
+      );
+      this.#catchingUp.requireNextBlock();
+      return;
+    }
     txManager.removeExpired(count + 1n - MAX_EXTERNALIZED_SLOTS);
     this.#startSlot();
     this.#catchingUp.markSynced();

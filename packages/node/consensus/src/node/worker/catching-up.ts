@@ -39,6 +39,8 @@ export type Participation = "takesPart" | "rejoins" | "behind";
 export class CatchingUp {
   readonly #options: CatchingUpOptions;
   #state: SyncState = { kind: "inSync" };
+  /** The node cannot participate until its ledger has this many blocks. */
+  #requiredCount = 1n;
 
   constructor(options: CatchingUpOptions) {
     this.#options = options;
@@ -60,7 +62,7 @@ export class CatchingUp {
   async step(): Promise<Participation> {
     const { store, network, clock, log, metrics, graceMs = DEFAULT_BEHIND_GRACE_MS } = this.#options;
     const count = store.blockCount();
-    const isNetworkAhead = count === 0n || network.isBehind(count - 1n);
+    const isNetworkAhead = count < this.#requiredCount || network.isBehind(count - 1n);
     const before = this.#state;
     this.#state = nextSyncState(before, isNetworkAhead, clock.now(), graceMs);
     if (this.#state.kind !== "behind") {
@@ -82,6 +84,12 @@ export class CatchingUp {
   /** Marks the node as synced because it has just externalized a block. */
   markSynced(): void {
     this.#state = { kind: "inSync" };
+  }
+
+  /** Leaves consensus until the next block, which the node has externalized but cannot form, has been fetched. */
+  requireNextBlock(): void {
+    this.#requiredCount = this.#options.store.blockCount() + 1n;
+    this.#state = afterSyncAttempt(0, false, this.#options.clock.now());
   }
 
   /** Makes one catch-up attempt (04 section 2.11.1). */
