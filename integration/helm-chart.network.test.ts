@@ -75,6 +75,54 @@ test("Fog's host, capacity, partitions and ingest clusters reach its servers", (
   expect(specs.get("NetworkPolicy/fog-ingest")?.ingress).toMatchObject([{ ports: [{ port: "peer" }] }]);
 });
 
+test("pod settings apply to every pod, and a section's settings extend them", () => {
+  const toleration = (key: string) => ({ key, operator: "Exists" });
+  const apart = { topologyKey: "rack", labelSelector: { matchLabels: { team: "ledger" } } };
+  const { specs } = render({
+    enclaves: "sgx",
+    nodeSelector: { pool: "general", os: "linux" },
+    tolerations: [toleration("general")],
+    affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [apart] } },
+    podAnnotations: { note: "a: b\n{{ c }}" },
+    podLabels: { team: "ledger" },
+    serviceAccountName: "chain",
+    podSecurityContext: { runAsUser: 1_000_680_000, runAsGroup: 0 },
+    consensus: { serviceAccountName: "validator", podSecurityContext: { supplementalGroups: [109] } },
+    sgx: { nodeSelector: { pool: "sgx" }, tolerations: [toleration("sgx")] },
+    fog: { podLabels: { team: "fog" } },
+  });
+  expect(specs.get("StatefulSet/node1")?.template).toMatchObject({
+    metadata: {
+      labels: { app: "consensus-node", team: "ledger" },
+      annotations: { note: "a: b\n{{ c }}", "prometheus.io/port": "8000" },
+    },
+    spec: {
+      nodeSelector: { pool: "sgx", os: "linux", dcap: "true" },
+      tolerations: [{ key: "dcap" }, { key: "general" }, { key: "sgx" }],
+      affinity: {
+        podAntiAffinity: {
+          requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: "kubernetes.io/hostname" }, apart],
+        },
+      },
+      serviceAccountName: "validator",
+      securityContext: { runAsUser: 1_000_680_000, runAsGroup: 0, fsGroup: 10001, supplementalGroups: [109] },
+    },
+  });
+  const general = {
+    nodeSelector: { pool: "general" },
+    tolerations: [{ key: "general" }],
+    serviceAccountName: "chain",
+  };
+  for (const workload of ["Deployment/fog-report", "Job/recovery-database-migrations"])
+    expect(specs.get(workload)?.template).toMatchObject({
+      metadata: { labels: { team: "fog" } },
+      spec: general,
+    });
+  expect(specs.get("CronJob/recovery-database-backup")?.jobTemplate).toMatchObject({
+    spec: { template: { metadata: { labels: { team: "ledger" } }, spec: general } },
+  });
+});
+
 test("a node's sealed key can be moved while the node cannot start", () => {
   const { containers } = render({}).pod("StatefulSet/node1");
   expect(containers.find(({ name }) => name === "ledger-distribution")?.volumeMounts).toContainEqual(
@@ -134,6 +182,8 @@ test.each([
   [{ enclaves: "sgx", resources: { "fog-view-store": { memory: "2Gi" } } }, "below the 16 GiB"],
   [{ fog: { overseer: { cluster: "fog-ingest-b" } } }, "must name one of fog.ingest.clusters"],
   [{ gateway: { host: "explorer.example.com" } }, "explorer.example.com is used twice"],
+  [{ fog: { podLabels: { app: "fog" } } }, "podLabels cannot set app"],
+  [{ podSecurityContext: { runAsUser: 0 } }, "runAsUser"],
   [{ chainId: "main" }, "rejects simulated enclaves"],
   [{ monitoringNamespace: "mobilecoin" }, "dedicated namespace"],
 ])("%j is rejected", (values, message) => {

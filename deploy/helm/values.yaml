@@ -7,12 +7,25 @@ image: registry.example.com/mobilecoin-ts:0.5.0
 imagePullSecrets: []
 # Either sgx or simulated. Simulated enclaves protect nothing, and public networks reject them.
 enclaves: simulated
-# The storage class cannot change after installation. To change a `disk` size, see docs/operators/kubernetes-upgrades.md.
-storageClass: standard
+# If it is empty, a new installation uses the cluster's default class, and an existing one keeps its class. To change the
+# class or a `disk` size, see docs/operators/kubernetes-upgrades.md.
+storageClass: ""
 # Adds the Namespace to the output of `helm template`. For `helm install`, the namespace must already exist.
 renderNamespace: false
 # The namespace of Prometheus, whose pods may connect to the unauthenticated admin ports.
 monitoringNamespace: monitoring
+
+# The settings of every pod. The sections sgx, consensus, objectStore, postgres, fog, walletService, gateway and explorer
+# accept the same keys for their own pods: see docs/operators/helm-chart.md.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+podAnnotations: {}
+podLabels: {}
+# An existing service account, such as one that is bound to a cloud identity.
+serviceAccountName: ""
+# Accepts runAsUser, runAsGroup and fsGroup (default: 10001), and supplementalGroups.
+podSecurityContext: {}
 
 ingress:
   className: haproxy

@@ -29,9 +29,9 @@ export class Installation {
   }
 
   /** Runs `helm install` or `helm upgrade` with the example's values and `overrides`. */
-  helm(command: string, overrides: object = {}): Promise<string> {
-    const values = ["--values", join(CHART, "examples", `${this.example}.yaml`), "--values", "-"];
-    const args = [...command.split(" "), "mobilecoin", CHART, "--namespace", this.namespace, ...values];
+  helm(command: string, overrides: object = {}, chart = CHART): Promise<string> {
+    const values = ["--values", join(chart, "examples", `${this.example}.yaml`), "--values", "-"];
+    const args = [...command.split(" "), "mobilecoin", chart, "--namespace", this.namespace, ...values];
     return this.plane.run("helm", args, JSON.stringify(overrides));
   }
 

@@ -1,14 +1,19 @@
 /** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrades.md and docs/upgrading.md. */
-import { equal, match, notEqual, rejects } from "node:assert/strict";
+import { deepEqual, equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { renderChart } from "../../deploy/chart.ts";
+import { toYaml } from "../../deploy/yaml.ts";
 import { ROOT } from "../deployment/paths.ts";
 import type { Checks } from "../deployment/sandbox/sandbox.ts";
 import type { Installation } from "./installation.ts";
 
 /** Release 0.3, the last one without a chart. */
 export const OLD_RELEASE = "8f8a040";
+/** Release 0.4, the first one with a chart. */
+const OLD_CHART_RELEASE = "0b208017";
 const OLD_FILES = ["0-namespace", "1-storage", "2-consensus", "2-migrations", "3-fog"];
 const NEXT_IMAGE = "registry.example.com/mobilecoin-ts:next";
 const IMAGE = ".spec.template.spec.containers[0].image";
@@ -16,15 +21,28 @@ const USER_CAPACITY = '.spec.template.spec.containers[0].env[?(@.name=="MC_USER_
 const DURABLE = "persistentvolumeclaims,statefulsets,deployments,services,ingresses";
 const INGEST_KINDS = "statefulset,service,pdb,networkpolicy";
 const INGEST_PODS = "pods --selector instance=fog-ingest";
+const DEFAULT_CLASS = {
+  apiVersion: "storage.k8s.io/v1",
+  kind: "StorageClass",
+  metadata: { name: "gp3", annotations: { "storageclass.kubernetes.io/is-default-class": "true" } },
+  provisioner: "example.com/disks",
+};
+const POOL = {
+  nodeSelector: { pool: "chain" },
+  tolerations: [{ key: "dedicated", value: "chain", effect: "NoSchedule" }],
+  podLabels: { team: "ledger" },
+};
 
 export function* install(site: Installation): Checks {
   yield [
-    "helm install creates pods that the restricted profile admits",
+    "helm install creates pods that the restricted profile admits, and claims of the default class",
     async () => {
       await site.kubectl(`create namespace ${site.namespace}`);
       await site.kubectl(`label namespace ${site.namespace} pod-security.kubernetes.io/enforce=restricted`);
+      await site.apply(JSON.stringify(DEFAULT_CLASS));
       await site.helm("install");
       await site.waitForPods();
+      deepEqual(await listClasses(site), ["gp3"]);
     },
   ];
   yield* upgradeAndUninstall(site);
@@ -32,6 +50,51 @@ export function* install(site: Installation): Checks {
     "a second installation reuses the volumes",
     () =>
       site.preserving("persistentvolumeclaims", () => site.helm("install").then(() => site.waitForPods())),
+  ];
+}
+
+export function* upgrade(site: Installation): Checks {
+  yield [
+    "release 0.4 is installed with its chart",
+    async () => {
+      using directory = mkdtempDisposableSync(join(tmpdir(), "helm-chart-"));
+      const input = execFileSync("git", ["archive", `${OLD_CHART_RELEASE}:deploy/helm`], { cwd: ROOT });
+      execFileSync("tar", ["--extract", "--directory", directory.path], { input });
+      await site.kubectl(`create namespace ${site.namespace}`);
+      await site.apply(JSON.stringify(DEFAULT_CLASS));
+      await site.helm("install", {}, directory.path);
+      await site.waitForPods();
+    },
+  ];
+  yield [
+    "helm upgrade keeps its workloads, volumes and storage class, and moves its pods to a pool",
+    async () => {
+      const fog = { ingest: { clusters: [await pinCluster(site), { name: "fog-ingest-b" }] } };
+      await rejects(
+        site.helm("upgrade", { fog, podSecurityContext: { runAsUser: 2000 } }),
+        /belong to user 10001/,
+      );
+      await site.preserving(DURABLE, async () => {
+        await site.helm("upgrade --reuse-values", { fog });
+        await site.rollBack(1);
+        await site.preserving(INGEST_PODS, () => site.helm("upgrade", { ...POOL, fog }));
+        await site.waitForPods();
+      });
+      deepEqual(await listClasses(site), [findOldClass(site)]);
+      equal(await site.get("pod/fog-ingest-b-0", ".spec.nodeSelector.pool"), "chain");
+    },
+  ];
+  yield [
+    "a storage class can be corrected while no claim is bound",
+    async () => {
+      const values = { storageClass: "gp3" };
+      await rejects(site.helm("upgrade", values), /if no claim is bound yet/);
+      await site.kubectl("delete statefulsets --all");
+      await site.kubectl("delete persistentvolumeclaims --all");
+      await site.helm("upgrade", values);
+      await site.waitForPods();
+      deepEqual(await listClasses(site), ["gp3"]);
+    },
   ];
 }
 
@@ -59,25 +122,40 @@ export function* adopt(site: Installation): Checks {
 export function* apply(site: Installation): Checks {
   yield ["release 0.3 is installed with kubectl", () => applyOldRelease(site)];
   yield [
-    "kubectl applies the rendered files over it",
+    "kubectl applies files that are rendered with its storage class",
     async () => {
-      const files = [...OLD_FILES, "4-apps"].map((file) =>
-        readFileSync(join(ROOT, findFile(site, file)), "utf8"),
-      );
+      const objects = renderChart(site.example, { renderNamespace: true, storageClass: findOldClass(site) });
       await site.kubectl("delete --ignore-not-found job/recovery-database-migrations");
-      await site.preserving(DURABLE, () => site.apply(files.join("---\n")));
+      await site.preserving(DURABLE, () => site.apply(toYaml(...[...objects.values()].flat())));
       equal(await site.get("statefulset/fog-ingest", ".spec.updateStrategy.type"), "OnDelete");
     },
   ];
 }
 
-function findFile({ example }: Installation, name: string): string {
-  return `deploy/kubernetes/${example}/${name}.yaml`;
+/** Returns the storage class that an example had up to release 0.4. */
+function findOldClass({ example }: Installation): string {
+  return example === "sgx" ? "fast" : "standard";
+}
+
+async function listClasses(site: Installation): Promise<string[]> {
+  const names = await site.get("persistentvolumeclaims", ".items[*].spec.storageClassName");
+  return [...new Set(names.split(" "))];
+}
+
+async function pinCluster(site: Installation) {
+  return {
+    name: "fog-ingest",
+    image: await site.get("statefulset/fog-ingest", IMAGE),
+    userCapacity: Number(await site.get("statefulset/fog-ingest", USER_CAPACITY)),
+  };
 }
 
 async function applyOldRelease(site: Installation): Promise<void> {
   const files = OLD_FILES.map((file) =>
-    execFileSync("git", ["show", `${OLD_RELEASE}:${findFile(site, file)}`], { cwd: ROOT, encoding: "utf8" }),
+    execFileSync("git", ["show", `${OLD_RELEASE}:deploy/kubernetes/${site.example}/${file}.yaml`], {
+      cwd: ROOT,
+      encoding: "utf8",
+    }),
   );
   await site.apply(files.join("---\n"));
   await site.waitForPods();
@@ -85,12 +163,7 @@ async function applyOldRelease(site: Installation): Promise<void> {
 
 function* upgradeAndUninstall(site: Installation): Checks {
   const next = { name: "fog-ingest-b" };
-  const pinCluster = async () => ({
-    name: "fog-ingest",
-    image: await site.get("statefulset/fog-ingest", IMAGE),
-    userCapacity: Number(await site.get("statefulset/fog-ingest", USER_CAPACITY)),
-  });
-  const upgrade = (clusters: readonly object[]) =>
+  const upgradeTo = (clusters: readonly object[]) =>
     site.helm("upgrade", {
       image: NEXT_IMAGE,
       fog: { ingest: { clusters }, overseer: { cluster: next.name }, view: { partitions: 2 } },
@@ -107,7 +180,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
     "helm upgrade rejects other disks and another kind of enclave before it changes anything",
     async () => {
       const enclaves = site.example === "sgx" ? "simulated" : "sgx";
-      const old = await pinCluster();
+      const old = await pinCluster(site);
       const pinned = { image: NEXT_IMAGE, fog: { ingest: { clusters: [old] } } };
       const upgradeWith = (values: object) => site.helm("upgrade", { ...pinned, ...values });
       await rejects(upgradeWith({ consensus: { disk: "1Ti" } }), /has size 512Gi/);
@@ -125,8 +198,8 @@ function* upgradeAndUninstall(site: Installation): Checks {
   yield [
     "helm upgrade changes the image and a host, and adds an ingest cluster next to the old one",
     async () => {
-      const old = await pinCluster();
-      await site.preserving(DURABLE, () => upgrade([old, next]));
+      const old = await pinCluster(site);
+      await site.preserving(DURABLE, () => upgradeTo([old, next]));
       await site.waitForPods();
       for (const object of [
         "statefulset/node1",
@@ -145,7 +218,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
     () =>
       site.preserving(`${INGEST_KINDS} fog-ingest ${next.name}`, async () => {
         await site.rollBack(1);
-        await upgrade([next]);
+        await upgradeTo([next]);
       }),
   ];
   yield [

@@ -22,7 +22,6 @@ function object<Kind extends string, Spec extends z.ZodRawShape>(apiVersion: str
 }
 
 const claim = object("v1", "PersistentVolumeClaim", {
-  storageClassName: notApplied,
   accessModes: notApplied,
   resources: notApplied,
 });
@@ -43,7 +42,7 @@ const ingressRule = z.strictObject({
 const ingressAnnotations = z.strictObject({
   "haproxy.org/server-proto": z.literal("h2").optional(),
   "haproxy.org/backend-config-snippet": notApplied,
-  "haproxy.org/timeout-client": notApplied,
+  "haproxy.org/ssl-redirect-port": notApplied,
   "haproxy.org/timeout-server": notApplied,
 });
 

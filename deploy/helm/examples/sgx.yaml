@@ -2,7 +2,6 @@
 chainId: example
 image: registry.example.com/mobilecoin-ts:0.5.0-sgx
 enclaves: sgx
-storageClass: fast
 fog:
   overseer:
     enabled: true

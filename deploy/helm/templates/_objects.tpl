@@ -38,7 +38,9 @@ spec:
       kind: PersistentVolumeClaim
       metadata: { name: {{ $name }} }
       spec:
-        storageClassName: {{ quote $.root.Values.storageClass }}
+        {{- with include "mobilecoin.storageClass" $.root }}
+        storageClassName: {{ quote . }}
+        {{- end }}
         accessModes: [ReadWriteOnce]
         resources: { requests: { storage: {{ $size }} } }
     {{- end }}
@@ -95,7 +97,8 @@ An Ingress that terminates TLS. Takes `host`, `routes` (the Service for each pat
 list of HAProxy `rules`. A port named http speaks HTTP/1.1, and the others speak HTTP/2.
 */}}
 {{- define "mobilecoin.ingress" -}}
-{{- $annotations := dict "haproxy.org/timeout-client" "239s" "haproxy.org/timeout-server" "239s" -}}
+{{- /* By default, the controller redirects HTTP to port 8443, on which it listens inside its pod. */ -}}
+{{- $annotations := dict "haproxy.org/ssl-redirect-port" "443" "haproxy.org/timeout-server" "239s" -}}
 {{- if ne .port "http" }}{{ $_ := set $annotations "haproxy.org/server-proto" "h2" }}{{ end -}}
 {{- $annotations = mergeOverwrite $annotations .root.Values.ingress.annotations -}}
 {{- with .rules -}}

@@ -13,29 +13,24 @@ The parts that all pods share. Unless noted otherwise, each template takes a pod
 {{/* Starts a pod template. The caller continues its `spec`. */}}
 {{- define "mobilecoin.pod" -}}
 {{- $values := .root.Values -}}
-{{- $isSgx := and .enclave (eq $values.enclaves "sgx") -}}
-{{- $peers := dict "matchLabels" (.spreadBy | default (dict "app" .app)) | toJson -}}
+{{- $settings := include "mobilecoin.podSettings" . | fromJson -}}
+{{- $peers := dict "matchLabels" (.spreadBy | default (dict "app" .app)) -}}
+{{- $required := "requiredDuringSchedulingIgnoredDuringExecution" -}}
+{{- $apart := dig "podAntiAffinity" $required list $settings.affinity -}}
+{{- $apart = prepend $apart (dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $peers) -}}
 metadata:
-  labels: { app: {{ .app }}, instance: {{ quote .name }} }
-  {{- if .metricsPort }}
-  annotations:
-    prometheus.io/scrape: "true"
-    prometheus.io/port: {{ quote .metricsPort }}
-    {{- if $isSgx }}
-    sgx.intel.com/quote-provider: aesmd
-    {{- end }}
+  labels: {{- merge (dict "app" .app "instance" .name) $settings.podLabels | toYaml | nindent 4 }}
+  {{- with $settings.podAnnotations }}
+  annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  affinity:
-    podAntiAffinity:
-      requiredDuringSchedulingIgnoredDuringExecution:
-        - { topologyKey: kubernetes.io/hostname, labelSelector: {{ $peers }} }
+  affinity: {{- mergeOverwrite $settings.affinity (dict "podAntiAffinity" (dict $required $apart)) | toYaml | nindent 4 }}
   topologySpreadConstraints:
-    - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {{ $peers }} }
-  {{- if $isSgx }}
-  nodeSelector: { {{ quote $values.sgx.nodeLabel }}: "true" }
-  tolerations:
-    - { key: {{ quote $values.sgx.nodeLabel }}, operator: Equal, value: "true", effect: NoSchedule }
+    - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {{ toJson $peers }} }
+  {{- range $key, $value := pick $settings "nodeSelector" "tolerations" "serviceAccountName" }}
+  {{- if $value }}
+  {{- dict $key $value | toYaml | nindent 2 }}
+  {{- end }}
   {{- end }}
   {{- with $values.imagePullSecrets }}
   imagePullSecrets:
@@ -49,9 +44,9 @@ spec:
   enableServiceLinks: false
   securityContext:
     runAsNonRoot: true
-    runAsUser: 10001
-    runAsGroup: 10001
-    fsGroup: 10001
+    {{- range $key, $value := $settings.podSecurityContext }}
+    {{ $key }}: {{ toJson $value }}
+    {{- end }}
     fsGroupChangePolicy: OnRootMismatch
     seccompProfile: { type: RuntimeDefault }
 {{- end }}

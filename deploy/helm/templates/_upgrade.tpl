@@ -3,20 +3,44 @@ Checks that compare the values with the installed workloads. Helm applies object
 must be rejected while the chart is rendered. `helm template` has no cluster to look up, so it skips these checks.
 */}}
 
-{{/* Fails if a StatefulSet's volume claims would change, which Kubernetes forbids. Takes a pod description with `disks`. */}}
+{{/*
+Returns the storage class, or nothing for the cluster's default. Takes the root context. Without a value, an installation keeps
+the class of its StatefulSets, or that of the claim that an uninstalled release has left.
+*/}}
+{{- define "mobilecoin.storageClass" -}}
+{{- $installed := lookup "v1" "PersistentVolumeClaim" .Release.Namespace "backups" -}}
+{{- range lookup "apps/v1" "StatefulSet" .Release.Namespace "" | dig "items" list -}}
+  {{- if eq .metadata.name (dig "selector" "matchLabels" "instance" "" .spec) -}}
+    {{- range .spec.volumeClaimTemplates }}{{ $installed = . }}{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{ .Values.storageClass | default (dig "spec" "storageClassName" "" $installed) }}
+{{- end }}
+
+{{/* Fails if a StatefulSet's volume claims or their owner would change. Takes a pod description with `disks`. */}}
 {{- define "mobilecoin.requireSameDisks" -}}
-{{- range lookup "apps/v1" "StatefulSet" .root.Release.Namespace .name | dig "spec" "volumeClaimTemplates" list }}
-  {{- include "mobilecoin.requireSameClaim" (dict "root" $.root "owner" $.name "claim" . "size" (get $.disks .metadata.name)) }}
+{{- with lookup "apps/v1" "StatefulSet" .root.Release.Namespace .name }}
+  {{- range .spec.volumeClaimTemplates }}
+    {{- include "mobilecoin.requireSameClaim" (dict "root" $.root "owner" $.name "claim" . "size" (get $.disks .metadata.name)) }}
+  {{- end }}
+  {{- $user := (include "mobilecoin.podSettings" $ | fromJson).podSecurityContext.runAsUser | int64 }}
+  {{- $oldUser := dig "template" "spec" "securityContext" "runAsUser" $user .spec | int64 }}
+  {{- if ne $user $oldUser }}
+    {{- fail (printf "the files on the volumes of %s belong to user %d, but the values specify %d: restore podSecurityContext.runAsUser" $.name $oldUser $user) }}
+  {{- end }}
 {{- end }}
 {{- end }}
 
 {{/* Fails if an installed claim or claim template differs from the values. Takes `root`, `owner`, `claim` and `size`. */}}
 {{- define "mobilecoin.requireSameClaim" -}}
-{{- $class := .root.Values.storageClass }}
 {{- $oldClass := .claim.spec.storageClassName | default "" }}
+{{- $class := .root.Values.storageClass | default $oldClass }}
 {{- $oldSize := .claim.spec.resources.requests.storage }}
-{{- if or (ne $class $oldClass) (ne (include "mobilecoin.mebibytes" .size) (include "mobilecoin.mebibytes" $oldSize)) }}
-  {{- fail (printf "the volume %s of %s has size %s and storage class %q, but the values specify %s and %q: restore the values, or resize the disk as docs/operators/kubernetes-upgrades.md describes" .claim.metadata.name .owner $oldSize $oldClass .size $class) }}
+{{- if ne $class $oldClass }}
+  {{- fail (printf "the volume %s of %s has storage class %q, but the values specify %q: restore the values, or if no claim is bound yet, correct the class as docs/operators/kubernetes-upgrades.md describes" .claim.metadata.name .owner $oldClass $class) }}
+{{- end }}
+{{- if ne (include "mobilecoin.mebibytes" .size) (include "mobilecoin.mebibytes" $oldSize) }}
+  {{- fail (printf "the volume %s of %s has size %s, but the values specify %s: restore the values, or resize the disk as docs/operators/kubernetes-upgrades.md describes" .claim.metadata.name .owner $oldSize .size) }}
 {{- end }}
 {{- end }}
 

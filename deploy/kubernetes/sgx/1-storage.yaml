@@ -7,7 +7,6 @@ metadata:
   annotations:
     helm.sh/resource-policy: keep
 spec:
-  storageClassName: fast
   accessModes:
     - ReadWriteOnce
   resources:
@@ -59,7 +58,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -78,10 +76,10 @@ spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: object-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -94,9 +92,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -159,7 +157,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -178,10 +175,10 @@ spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: recovery-database
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -194,9 +191,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -270,10 +267,10 @@ spec:
           affinity:
             podAntiAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
-                - topologyKey: kubernetes.io/hostname
-                  labelSelector:
+                - labelSelector:
                     matchLabels:
                       app: recovery-database-backup
+                  topologyKey: kubernetes.io/hostname
           topologySpreadConstraints:
             - topologyKey: topology.kubernetes.io/zone
               maxSkew: 1
@@ -286,9 +283,9 @@ spec:
           enableServiceLinks: false
           securityContext:
             runAsNonRoot: true
-            runAsUser: 10001
-            runAsGroup: 10001
             fsGroup: 10001
+            runAsGroup: 10001
+            runAsUser: 10001
             fsGroupChangePolicy: OnRootMismatch
             seccompProfile:
               type: RuntimeDefault

@@ -120,7 +120,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -136,17 +135,17 @@ spec:
         app: consensus-node
         instance: node1
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: consensus-node
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -157,18 +156,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -447,7 +446,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -463,17 +461,17 @@ spec:
         app: consensus-node
         instance: node2
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: consensus-node
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -484,18 +482,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -774,7 +772,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -790,17 +787,17 @@ spec:
         app: consensus-node
         instance: node3
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: consensus-node
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -811,18 +808,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1091,7 +1088,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1118,7 +1115,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1145,7 +1142,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1172,7 +1169,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1199,7 +1196,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1226,7 +1223,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy

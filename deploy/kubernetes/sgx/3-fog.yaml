@@ -199,16 +199,16 @@ spec:
         app: fog-overseer
         instance: fog-overseer
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "4266"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-overseer
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -221,9 +221,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -307,16 +307,16 @@ spec:
         app: fog-report
         instance: fog-report
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-report
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -329,9 +329,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -454,17 +454,17 @@ spec:
         app: fog-view
         instance: fog-view
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-view
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -475,18 +475,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -652,17 +652,17 @@ spec:
         app: fog-view-store
         instance: fog-view-store-0
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-view-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -673,18 +673,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -857,17 +857,17 @@ spec:
         app: fog-view-store
         instance: fog-view-store-1
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-view-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -878,18 +878,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1060,7 +1060,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1071,7 +1070,6 @@ spec:
       metadata:
         name: state
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1087,18 +1085,18 @@ spec:
         app: fog-ingest
         instance: fog-ingest
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-ingest
                   instance: fog-ingest
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -1110,18 +1108,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1427,7 +1425,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1443,17 +1440,17 @@ spec:
         app: fog-ledger
         instance: fog-ledger
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-ledger
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -1464,18 +1461,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1764,7 +1761,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1780,17 +1776,17 @@ spec:
         app: key-image-store
         instance: key-image-store-0
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: key-image-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -1801,18 +1797,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -2105,7 +2101,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -2121,17 +2116,17 @@ spec:
         app: key-image-store
         instance: key-image-store-1
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
         sgx.intel.com/quote-provider: aesmd
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: key-image-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -2142,18 +2137,18 @@ spec:
       nodeSelector:
         dcap: "true"
       tolerations:
-        - key: dcap
+        - effect: NoSchedule
+          key: dcap
           operator: Equal
           value: "true"
-          effect: NoSchedule
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -2436,7 +2431,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy

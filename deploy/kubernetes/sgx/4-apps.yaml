@@ -76,16 +76,16 @@ spec:
         app: gateway
         instance: gateway
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: gateway
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -98,9 +98,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -185,7 +185,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -196,7 +195,6 @@ spec:
       metadata:
         name: index
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -212,16 +210,16 @@ spec:
         app: explorer
         instance: explorer
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: explorer
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -234,9 +232,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -448,7 +446,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -459,7 +456,6 @@ spec:
       metadata:
         name: wallet
       spec:
-        storageClassName: fast
         accessModes:
           - ReadWriteOnce
         resources:
@@ -478,10 +474,10 @@ spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: wallet-service
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -494,9 +490,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -642,7 +638,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/backend-config-snippet: http-request deny if { path,url_dec -m sub metrics }
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -671,7 +667,7 @@ metadata:
     haproxy.org/backend-config-snippet: |-
       http-response set-header Strict-Transport-Security max-age=31536000
       http-response replace-header Set-Cookie (.*) '\1; Secure'
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy

@@ -120,7 +120,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -136,16 +135,16 @@ spec:
         app: consensus-node
         instance: node1
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: consensus-node
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -158,9 +157,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -427,7 +426,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -443,16 +441,16 @@ spec:
         app: consensus-node
         instance: node2
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: consensus-node
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -465,9 +463,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -734,7 +732,6 @@ spec:
       metadata:
         name: data
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -750,16 +747,16 @@ spec:
         app: consensus-node
         instance: node3
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: consensus-node
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -772,9 +769,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1031,7 +1028,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1058,7 +1055,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1085,7 +1082,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1112,7 +1109,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1139,7 +1136,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy
@@ -1166,7 +1163,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy

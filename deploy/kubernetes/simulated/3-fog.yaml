@@ -199,16 +199,16 @@ spec:
         app: fog-overseer
         instance: fog-overseer
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "4266"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-overseer
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -221,9 +221,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -307,16 +307,16 @@ spec:
         app: fog-report
         instance: fog-report
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-report
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -329,9 +329,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -454,16 +454,16 @@ spec:
         app: fog-view
         instance: fog-view
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-view
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -476,9 +476,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -633,16 +633,16 @@ spec:
         app: fog-view-store
         instance: fog-view-store-0
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-view-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -655,9 +655,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -819,16 +819,16 @@ spec:
         app: fog-view-store
         instance: fog-view-store-1
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-view-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -841,9 +841,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1003,7 +1003,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1014,7 +1013,6 @@ spec:
       metadata:
         name: state
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1030,17 +1028,17 @@ spec:
         app: fog-ingest
         instance: fog-ingest
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-ingest
                   instance: fog-ingest
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -1054,9 +1052,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1350,7 +1348,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1366,16 +1363,16 @@ spec:
         app: fog-ledger
         instance: fog-ledger
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: fog-ledger
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -1388,9 +1385,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1667,7 +1664,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -1683,16 +1679,16 @@ spec:
         app: key-image-store
         instance: key-image-store-0
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: key-image-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -1705,9 +1701,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -1988,7 +1984,6 @@ spec:
       metadata:
         name: blocks
       spec:
-        storageClassName: standard
         accessModes:
           - ReadWriteOnce
         resources:
@@ -2004,16 +1999,16 @@ spec:
         app: key-image-store
         instance: key-image-store-1
       annotations:
-        prometheus.io/scrape: "true"
         prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - topologyKey: kubernetes.io/hostname
-              labelSelector:
+            - labelSelector:
                 matchLabels:
                   app: key-image-store
+              topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
           maxSkew: 1
@@ -2026,9 +2021,9 @@ spec:
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -2299,7 +2294,7 @@ metadata:
   namespace: mobilecoin
   annotations:
     haproxy.org/server-proto: h2
-    haproxy.org/timeout-client: 239s
+    haproxy.org/ssl-redirect-port: "443"
     haproxy.org/timeout-server: 239s
 spec:
   ingressClassName: haproxy

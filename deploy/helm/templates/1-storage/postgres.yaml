@@ -34,7 +34,9 @@ kind: PersistentVolumeClaim
 {{ include "mobilecoin.metadata" (dict "root" $ "name" "backups") }}
   annotations: { helm.sh/resource-policy: keep }
 spec:
-  storageClassName: {{ quote $.Values.storageClass }}
+  {{- with include "mobilecoin.storageClass" $ }}
+  storageClassName: {{ quote . }}
+  {{- end }}
   accessModes: [ReadWriteOnce]
   resources: { requests: { storage: {{ .backupDisk }} } }
 ---
