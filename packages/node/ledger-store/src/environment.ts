@@ -1,5 +1,5 @@
 import { createHook } from "node:async_hooks";
-import { existsSync } from "node:fs";
+import { existsSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { open, type RootDatabase, type RootDatabaseOptionsWithPath } from "lmdb";
@@ -9,6 +9,9 @@ import { hasReaderTable } from "./unlocked-read-guard.ts";
 
 /** An LMDB environment with binary keys and values. The keys of the root database are the table names. */
 export type Environment = RootDatabase<Uint8Array, Uint8Array>;
+
+/** The text that LMDB adds to an error if it has also printed the failure. */
+const FAILED_PAGE_WRITE = "Attempting to write page";
 
 export interface EnvironmentOptions {
   readonly readOnly: boolean;
@@ -51,6 +54,7 @@ export function openEnvironment(
     keyEncoding: "binary",
     encoding: "binary",
   });
+  if (!readOnly) endLineAfterFailedWrites(root);
   // Without locks, nothing may be read until the caller has checked that there is no writer.
   if (!hasReaderTable(root)) return root;
   const tables = [...root.getKeys()].map((name) => new TextDecoder().decode(name));
@@ -64,6 +68,31 @@ export function openEnvironment(
       data: { folder: directory },
     },
   );
+}
+
+/**
+ * Keeps LMDB's own text out of the next log line. If a page cannot be written, the native library prints the reason to
+ * standard error without a line break, and it has no option to prevent that.
+ */
+function endLineAfterFailedWrites(root: Environment): void {
+  const transact = root.transactionSync.bind(root);
+  root.transactionSync = (action, flags) => {
+    try {
+      return transact(action, flags);
+    } catch (error) {
+      if (error instanceof Error && error.message.includes(FAILED_PAGE_WRITE)) endErrorLine();
+      throw error;
+    }
+  };
+}
+
+function endErrorLine(): void {
+  try {
+    // `process.stderr` would be too late in a worker thread, where it is asynchronous.
+    writeSync(2, "\n");
+  } catch {
+    // Standard error is closed or on the same full disk, so LMDB's text was not written either.
+  }
 }
 
 /** Opens the environment and reads once, because the first read is what acquires a slot in the reader table. */
