@@ -68,14 +68,16 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/service/src/resources/watch-resources.ts": 1,
   "packages/node/service/src/server/tls-files.ts": 1,
   "packages/protocol/attestation/src/files/development-authority-files.ts": 2,
-  "packages/protocol/fog/src/report-resolver.ts": 2,
+  "packages/protocol/fog/src/report-resolver.ts": 1,
   "packages/wallet/sdk/src/network/connect/network-services.ts": 2,
   "packages/wallet/sdk/src/network/signed-network.ts": 1,
+  "packages/wallet/sdk/src/network/wrong-clock.ts": 1,
   "packages/wallet/sdk/src/scan/plan-scan.ts": 1,
   "packages/wallet/client/src/service/verify-webhook.ts": 1,
   "packages/wallet/service/src/feed/webhooks/signature.ts": 1,
 
   // Daily limits and deadlines that must outlast the process.
+  "packages/base/runtime/src/files/write-file-atomically.ts": 1,
   "packages/wallet/sdk/src/payments/journal/journal.ts": 1,
   "packages/wallet/sdk/src/payments/submit/leases.ts": 1,
   "packages/wallet/service/src/engine/accounts/auto-merging.ts": 1,

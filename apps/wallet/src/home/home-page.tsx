@@ -4,10 +4,12 @@ import { DueGifts } from "../pay/gifts/due-gifts.tsx";
 import { Outbox } from "../payments/outbox.tsx";
 import { useIntents } from "../payments/use-intents.ts";
 import { type AccountView, useAccount } from "../session/index.ts";
+import { isClockSuspect } from "../session/wrong-clock.ts";
 import { ScanOffer, SubaddressOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
 import { AccountSwitch } from "./accounts.tsx";
 import { Balances, HideButton, OtherBalances } from "./balances.tsx";
+import { ClockNotice } from "./clock-notice.tsx";
 import { EntryDays } from "./entry-days.tsx";
 import { Faucet } from "./faucet.tsx";
 import { entryPage } from "./history/entry-pages.ts";
@@ -104,6 +106,7 @@ function HomeBalance({ view, onRefresh }: HomeBalanceProps) {
   if (view.syncStatus.state === "reading" || view.syncStatus.state === "stopped") {
     return <ScanProgress syncStatus={view.syncStatus} />;
   }
+  if (isClockSuspect(view.syncStatus)) return <ClockNotice onRetry={onRefresh} />;
   if (view.syncStatus.state === "offline") {
     return (
       <Notice

@@ -17,6 +17,9 @@ export const messages = defineMessages("home", {
   unreachable: "Can’t reach the network",
   unreachableAdvice:
     "Your balance hasn’t loaded yet, but your funds aren’t affected. Check your connection. The wallet will keep retrying.",
+  wrongClock: "This device’s clock may be wrong",
+  wrongClockAdvice:
+    "The wallet can’t verify the servers at the time this device shows. Your funds aren’t affected. Check the date, time and time zone. If they’re correct, try again later.",
   loading: "Loading your balance. The first time takes a few seconds.",
   scanProgress: (blocks: string, total: string) => `Scanned ${blocks} of ${total} blocks`,
   pauseScan: "Pause",

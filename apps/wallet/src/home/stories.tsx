@@ -1,3 +1,4 @@
+import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import type { ComponentChildren } from "preact";
 import { SessionProvider } from "../session/index.ts";
 import {
@@ -18,6 +19,11 @@ import { SecureAccountSheet } from "./notices.tsx";
 import { giftHistory } from "./testing/gift-history.ts";
 
 const MOB = 10n ** 12n;
+const wrongClock = {
+  state: "offline",
+  since: SAMPLE_NOW,
+  error: new SdkError("AttestationRefused", "the evidence is not valid yet", { data: { clock: "behind" } }),
+} as const;
 const error = new Error("no response");
 
 function story(session: SampleSessionOptions, children: ComponentChildren = <Home />) {
@@ -69,6 +75,8 @@ export const stories = {
   ),
   "home/loading": story({ view: loadingView }),
   "home/lagging": story({ view: { syncStatus: { state: "lagging", behind: 1_204n }, asOf: new Date() } }),
+  "home/wrong-clock": story({ view: { syncStatus: wrongClock } }),
+  "home/wrong-clock-at-start": story({ view: { ...loadingView, syncStatus: wrongClock } }),
   "home/offline": story({ view: { syncStatus: { state: "offline", since: SAMPLE_NOW, error } } }),
   "home/error": story({
     view: { ...loadingView, syncStatus: { state: "offline", since: SAMPLE_NOW, error } },

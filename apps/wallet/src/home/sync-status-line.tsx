@@ -2,6 +2,7 @@ import { Button, Icon, number, relativeTime } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { AccountView } from "../session/index.ts";
+import { isClockSuspect } from "../session/wrong-clock.ts";
 import { BalanceNote } from "./balance-note.tsx";
 import { messages } from "./messages.ts";
 import { ScanProgress } from "./scan-progress.tsx";
@@ -29,7 +30,7 @@ export function SyncStatusLine({ view, onRefresh }: SyncStatusLineProps) {
   return (
     <div>
       {syncStatus.state === "offline" && (
-        <Warning text={messages.offline}>
+        <Warning text={isClockSuspect(syncStatus) ? messages.wrongClock : messages.offline}>
           <Button kind="quiet" onClick={onRefresh}>
             {messages.tryAgain}
           </Button>

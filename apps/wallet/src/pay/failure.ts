@@ -1,5 +1,6 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { SdkErrorCode } from "@mobilecoin-ts/sdk/worker";
+import { isClockError } from "../session/wrong-clock.ts";
 import { VaultError } from "../vault/error.ts";
 
 /** The reason a funds transfer failed, at the level of detail that matters to the user. */
@@ -20,6 +21,8 @@ export type FailureReason =
   /** Another device with the same account spent the funds. */
   | "spentElsewhere"
   | "untrusted"
+  /** A server's evidence is not valid at this device's time. */
+  | "wrongClock"
   | "outdated"
   | "storage"
   | "tooYoung"
@@ -110,6 +113,7 @@ export function failureReasonOf(error: unknown): FailureReason {
   if (error instanceof VaultError && (error.code === "StorageFull" || error.code === "StorageUnavailable"))
     return "storage";
   if (!(error instanceof CodedError)) return "unexpected";
+  if (isClockError(error)) return "wrongClock";
   // A dynamic import that cannot be downloaded throws a TypeError.
   if (error.code === "DeviceNotConnected" && error.cause instanceof TypeError) return "deviceNotLoaded";
   if (error.code === "GiftUnavailable") return GIFTS[String(error.data.state)] ?? "giftClaimed";

@@ -122,6 +122,8 @@ export const messages = defineMessages("pay", {
     refused: "The network rejected the transaction.",
     expired: "The transaction expired before the network confirmed it.",
     spentElsewhere: "Another payment from this account used the same funds. Check your balance and Activity.",
+    wrongClock:
+      "This device’s clock may be wrong, so the wallet can’t verify the server. Check the date, time and time zone, then try again.",
     untrusted: "A server failed verification, so the wallet won’t use it. Try again later.",
     outdated: "This version of the wallet is out of date. Reload the page to update.",
     storage: "The wallet can’t save data in this browser. Free up some space and try again.",

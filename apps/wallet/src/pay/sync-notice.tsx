@@ -1,10 +1,13 @@
 import { Notice } from "@mobilecoin-ts/ui";
+import { ClockNotice } from "../home/clock-notice.tsx";
 import { useAccount } from "../session/index.ts";
+import { isClockSuspect } from "../session/wrong-clock.ts";
 import { messages } from "./messages.ts";
 
 /** Warns if the network is unreachable or ahead of the displayed state. */
 export function SyncNotice() {
   const { syncStatus } = useAccount().view.value;
+  if (isClockSuspect(syncStatus)) return <ClockNotice />;
   if (syncStatus.state === "offline") {
     return (
       <Notice tone="lagging" title={messages.offline}>

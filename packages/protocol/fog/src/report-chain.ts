@@ -1,4 +1,5 @@
 import { type Certificate, parseCertificate, verifyPinnedChain } from "@mobilecoin-ts/attestation";
+import { requireChainDates } from "@mobilecoin-ts/attestation/internal";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { FogError } from "./error.ts";
 
@@ -34,8 +35,11 @@ export function verifyReportChain(chain: readonly Uint8Array[], time: Date): Rep
   } catch (cause) {
     throw rejection("the reports' certificate chain is invalid", cause);
   }
-  if (time < root.notBefore || time > root.notAfter)
-    throw rejection("the root certificate is expired or not yet valid");
+  try {
+    requireChainDates("Fog authority", [root], time);
+  } catch (cause) {
+    throw rejection("the root certificate is expired or not yet valid", cause);
+  }
   return { leafPublicKey: ed25519KeyOf(leaf.spki), authoritySpki: root.spki };
 }
 

@@ -9,6 +9,7 @@ import {
   verifyDcapEvidence,
   verifyIasReport,
 } from "@mobilecoin-ts/attestation";
+import { diagnoseRejection } from "@mobilecoin-ts/attestation/internal";
 import { CurveError, Point } from "@mobilecoin-ts/curve";
 import type { FogPublicKey, FogResolver } from "@mobilecoin-ts/transaction";
 import { FogError } from "./error.ts";
@@ -27,6 +28,11 @@ export interface ReportResolverOptions {
   readonly time?: () => Date;
   /** Called after each evidence check with the normalized report URL and either the verified evidence or the error. */
   readonly onEvidence?: (reportUrl: string, outcome: VerifiedEvidence | AttestationError) => void;
+}
+
+interface VerifiedReport {
+  readonly verified: VerifiedEvidence;
+  readonly expiry: bigint;
 }
 
 /**
@@ -48,7 +54,7 @@ export class ReportResolver implements FogResolver {
 
   /** Returns the verified ingress key for an address, and its expiry. @throws FogError */
   resolve(address: PublicAddress): FogPublicKey {
-    const { fogReportUrl, fogReportId } = address;
+    const { fogReportUrl } = address;
     if (fogReportUrl === "") throw new FogError("NoFogReportUrl", "the address has no Fog");
     const list = this.#lists.get(normalReportUrl(fogReportUrl));
     if (list === undefined) {
@@ -57,24 +63,64 @@ export class ReportResolver implements FogResolver {
         "the Fog reports for this address have not been fetched",
       );
     }
-    this.#requireAuthority(address, list);
-    const report = list.reports.find((candidate) => candidate.fogReportId === fogReportId);
-    if (report === undefined) {
-      throw new FogError("NoMatchingReportId", "the Fog server has no report with the address's report id");
-    }
-    if (report.evidence === undefined) throw new FogError("IngestReport", "the report has no evidence");
-    const key = this.#ingressKeyOf(report.evidence, normalReportUrl(fogReportUrl));
+    const time = this.#options.time?.() ?? new Date();
+    const { verified, expiry } = this.#verifyNow(address, list, time);
+    const key = verified.reportData.customIdentity;
     try {
-      return { ingressPublicKey: Point.decode(key), expiry: report.publicKeyExpiry };
+      return { ingressPublicKey: Point.decode(key), expiry };
     } catch (cause) {
       if (!(cause instanceof CurveError)) throw cause;
       throw new FogError("IngestReport", "the key in the report is not a valid point", cause);
     }
   }
 
+  /** Verifies an address's report at the local time, and passes the outcome of the evidence check to `onEvidence`. */
+  #verifyNow(address: PublicAddress, list: FogReportList, time: Date): VerifiedReport {
+    const { onEvidence } = this.#options;
+    const url = normalReportUrl(address.fogReportUrl);
+    const verifyAt = (at: Date) => this.#verifyAt(address, list, at);
+    try {
+      const report = verifyAt(time);
+      onEvidence?.(url, report.verified);
+      return report;
+    } catch (rejection) {
+      if (!(rejection instanceof FogError)) throw rejection;
+      const cause = diagnoseRejection(rejection, time, verifyAt);
+      const error =
+        cause instanceof AttestationError
+          ? new FogError(rejection.code, `the Fog report could not be verified: ${cause.message}`, cause)
+          : cause;
+      if (
+        error instanceof FogError &&
+        error.code === "IngestReport" &&
+        error.cause instanceof AttestationError
+      )
+        onEvidence?.(url, error.cause);
+      throw error;
+    }
+  }
+
+  #verifyAt(address: PublicAddress, list: FogReportList, time: Date): VerifiedReport {
+    this.#requireAuthority(address, list, time);
+    const report = list.reports.find(({ fogReportId }) => fogReportId === address.fogReportId);
+    if (report === undefined) {
+      throw new FogError("NoMatchingReportId", "the Fog server has no report with the address's report id");
+    }
+    if (report.evidence === undefined) throw new FogError("IngestReport", "the report has no evidence");
+    try {
+      return { verified: this.#verifyEvidence(report.evidence, time), expiry: report.publicKeyExpiry };
+    } catch (cause) {
+      if (!(cause instanceof AttestationError)) throw cause;
+      throw new FogError(
+        "IngestReport",
+        `the enclave behind the report is not trusted: ${cause.message}`,
+        cause,
+      );
+    }
+  }
+
   /** Checks the chain of trust: the address signs the root, the root signs the leaf, and the leaf signs the reports. */
-  #requireAuthority(address: PublicAddress, list: FogReportList): void {
-    const time = this.#options.time?.() ?? new Date();
+  #requireAuthority(address: PublicAddress, list: FogReportList, time: Date): void {
     const { leafPublicKey, authoritySpki } = verifyReportChain(list.chain, time);
     try {
       verifyFogAuthority(address, authoritySpki);
@@ -91,30 +137,10 @@ export class ReportResolver implements FogResolver {
     }
   }
 
-  /** Verifies the evidence and returns its 32-byte ingress key. */
-  #ingressKeyOf(evidence: AttestationEvidence, reportUrl: string): Uint8Array {
-    const { onEvidence } = this.#options;
-    try {
-      const verified = this.#verify(evidence);
-      onEvidence?.(reportUrl, verified);
-      return verified.reportData.customIdentity;
-    } catch (cause) {
-      if (!(cause instanceof AttestationError)) throw cause;
-      onEvidence?.(reportUrl, cause);
-      throw new FogError(
-        "IngestReport",
-        `the enclave behind the report is not trusted: ${cause.message}`,
-        cause,
-      );
-    }
-  }
-
-  #verify(evidence: AttestationEvidence): VerifiedEvidence {
-    const { identities, root, iasRootDer, allowDebug = false, time } = this.#options;
-    if (evidence.case === "dcapEvidence") {
-      const now = time?.() ?? new Date();
-      return verifyDcapEvidence(evidence.value, { identities, root, allowDebug, time: now });
-    }
+  #verifyEvidence(evidence: AttestationEvidence, time: Date): VerifiedEvidence {
+    const { identities, root, iasRootDer, allowDebug = false } = this.#options;
+    if (evidence.case === "dcapEvidence")
+      return verifyDcapEvidence(evidence.value, { identities, root, allowDebug, time });
     return verifyIasReport(evidence.value, {
       identities,
       allowDebug,

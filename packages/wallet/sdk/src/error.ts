@@ -11,6 +11,15 @@ export interface ServiceFailure extends ErrorData {
   readonly taken: "no";
 }
 
+/** The part of an error's `data` that points to this device's clock. */
+export type ClockFailure = {
+  /**
+   * Set if the server's evidence or certificate is not valid at the local time, so this device's clock may be `behind`
+   * or `ahead`. Ask the user to check the date and time, and then retry.
+   */
+  readonly clock?: "behind" | "ahead";
+};
+
 /**
  * Maps each SDK error code to the type of its `data`. The `@remedy` tag describes how to handle the error, and the
  * `@retryable` tag describes when `retryable` is true. The error reference is generated from these comments.
@@ -159,10 +168,11 @@ export interface SdkErrorData {
   /**
    * The wallet could not get the key that it needs to encrypt a Fog hint. The recipient's or the sender's Fog service
    * has not published a valid, unexpired key.
-   * @remedy Retry later, or ask the recipient for a different address.
+   * @remedy If `clock` is set, ask the user to check the date and time. Otherwise, retry later, or ask the recipient for
+   * a different address.
    * @retryable if the service may publish a key later
    */
-  readonly FogKeyUnavailable: ErrorData;
+  readonly FogKeyUnavailable: ErrorData & ClockFailure;
   /**
    * A service is unavailable. Its servers do not respond, belong to another network, or block this client's address or
    * country.
@@ -170,7 +180,7 @@ export interface SdkErrorData {
    * connection.
    * @retryable unless the servers denied access
    */
-  readonly ServiceUnavailable: ServiceFailure;
+  readonly ServiceUnavailable: ServiceFailure & ClockFailure;
   /**
    * A service rejected the app's credentials, even after they were refreshed.
    * @remedy Sign in again.
@@ -197,11 +207,14 @@ export interface SdkErrorData {
   readonly BadAnswer: ServiceFailure;
   /**
    * A service runs an enclave that the network description does not trust. `found` and `expected` are hex-encoded
-   * measurements.
-   * @remedy Update the network description (see `updatedNetwork`) or the app.
+   * measurements. If `clock` is set, only the evidence's dates were rejected, and this device's clock may be `behind`
+   * or `ahead`.
+   * @remedy If `clock` is set, ask the user to check the date and time. Otherwise, update the network description (see
+   * `updatedNetwork`) or the app.
    * @retryable no
    */
-  readonly AttestationRefused: ServiceFailure & { readonly found: string; readonly expected: string };
+  readonly AttestationRefused: ServiceFailure &
+    ClockFailure & { readonly found: string; readonly expected: string };
   /**
    * A network description is malformed or incomplete.
    * @remedy Correct the field that the message identifies.

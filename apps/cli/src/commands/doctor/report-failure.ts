@@ -1,5 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AttestationError } from "@mobilecoin-ts/attestation";
+import { findClockError } from "@mobilecoin-ts/attestation/internal";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { ServerCheck } from "./server-check.ts";
@@ -8,7 +9,14 @@ import type { ServerCheck } from "./server-check.ts";
 export function reportFailure(check: ServerCheck, uri: ServiceUri, error: unknown): void {
   const { findings, about, chainId } = check;
   const { code, rawMessage, cause } = ConnectError.from(error);
-  if (error instanceof AttestationError && error.code === "HandshakeRead") {
+  const clockError = findClockError(error);
+  if (clockError !== undefined) {
+    findings.problem(
+      about,
+      `attestation failed: ${clockError.message}`,
+      "synchronize the clocks of this machine and the server, and check that the server can refresh its evidence",
+    );
+  } else if (error instanceof AttestationError && error.code === "HandshakeRead") {
     findings.problem(
       about,
       `the attested handshake failed, probably because the server's responder id is not ${uri.responderId}`,

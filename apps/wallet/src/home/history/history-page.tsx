@@ -1,6 +1,8 @@
 import { Button, Empty, LinkButton, Notice, number, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { type AccountView, useAccount, useWholeHistory } from "../../session/index.ts";
+import { isClockSuspect } from "../../session/wrong-clock.ts";
+import { ClockNotice } from "../clock-notice.tsx";
 import { useListPosition } from "../list-position.ts";
 import { messages as homeMessages } from "../messages.ts";
 import { ScanProgress } from "../scan-progress.tsx";
@@ -140,6 +142,7 @@ function SyncNotice({ view: { syncStatus, blockIndex } }: { readonly view: Accou
   if (syncStatus.state === "reading" || syncStatus.state === "stopped") {
     return <ScanProgress syncStatus={syncStatus} />;
   }
+  if (isClockSuspect(syncStatus)) return <ClockNotice onRetry={() => void refresh()} />;
   if (syncStatus.state !== "offline") return null;
   return (
     <Notice

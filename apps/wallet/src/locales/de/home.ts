@@ -105,6 +105,9 @@ export const home: Pick<
     unreachable: "Netzwerk nicht erreichbar",
     unreachableAdvice:
       "Dein Kontostand wurde noch nicht geladen, dein Guthaben ist davon aber nicht betroffen. Prüfe deine Verbindung. Die Wallet versucht es automatisch weiter.",
+    wrongClock: "Die Uhr dieses Geräts geht möglicherweise falsch",
+    wrongClockAdvice:
+      "Mit der Uhrzeit dieses Geräts kann die Wallet die Server nicht prüfen. Dein Guthaben ist davon nicht betroffen. Prüfe Datum, Uhrzeit und Zeitzone. Wenn sie stimmen, versuche es später erneut.",
     loading: "Dein Guthaben wird geladen. Beim ersten Mal dauert das ein paar Sekunden.",
     scanProgress: (blocks, total) => `${blocks} von ${total} Blöcken durchsucht`,
     pauseScan: "Pausieren",

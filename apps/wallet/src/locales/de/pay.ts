@@ -136,6 +136,8 @@ export const pay: Pick<
       expired: "Die Transaktion ist abgelaufen, bevor das Netzwerk sie bestätigt hat.",
       spentElsewhere:
         "Eine andere Zahlung von diesem Konto hat dieselben Coins verwendet. Prüfe dein Guthaben und deine Aktivitäten.",
+      wrongClock:
+        "Die Uhr dieses Geräts geht möglicherweise falsch, deshalb kann die Wallet den Server nicht prüfen. Prüfe Datum, Uhrzeit und Zeitzone und versuche es dann erneut.",
       untrusted:
         "Ein Server hat die Prüfung nicht bestanden und wird deshalb nicht verwendet. Versuche es später erneut.",
       outdated: "Diese Version der Wallet ist veraltet. Lade die Seite neu, um sie zu aktualisieren.",

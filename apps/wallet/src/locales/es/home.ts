@@ -100,6 +100,9 @@ export const home: Pick<
     unreachable: "No hay conexión con la red",
     unreachableAdvice:
       "Tu saldo aún no se ha cargado, pero esto no afecta a tus fondos. Revisa tu conexión. La billetera seguirá intentándolo.",
+    wrongClock: "Puede que el reloj de este dispositivo esté mal",
+    wrongClockAdvice:
+      "La billetera no puede verificar los servidores con la hora de este dispositivo. Esto no afecta a tus fondos. Revisa la fecha, la hora y la zona horaria. Si son correctas, inténtalo más tarde.",
     loading: "Cargando tu saldo. La primera vez tarda unos segundos.",
     scanProgress: (blocks, total) => `Bloques revisados: ${blocks} de ${total}`,
     pauseScan: "Pausar",

@@ -136,6 +136,8 @@ export const pay: Pick<
       refused: "La red rechazó la transacción.",
       expired: "La transacción venció antes de que la red la confirmara.",
       spentElsewhere: "Otro pago de esta cuenta usó los mismos fondos. Revisa tu saldo y tu actividad.",
+      wrongClock:
+        "Puede que el reloj de este dispositivo esté mal, así que la billetera no puede verificar el servidor. Revisa la fecha, la hora y la zona horaria, y vuelve a intentarlo.",
       untrusted:
         "Un servidor no superó la verificación, así que la billetera no lo usará. Inténtalo más tarde.",
       outdated:

@@ -110,6 +110,9 @@ export const home: Pick<
     unreachable: "Réseau inaccessible",
     unreachableAdvice:
       "Votre solde n’a pas encore été chargé, mais vos fonds ne sont pas affectés. Vérifiez votre connexion. Le portefeuille réessaiera automatiquement.",
+    wrongClock: "L’horloge de cet appareil est peut-être déréglée",
+    wrongClockAdvice:
+      "Le portefeuille ne peut pas vérifier les serveurs avec l’heure de cet appareil. Vos fonds ne sont pas affectés. Vérifiez la date, l’heure et le fuseau horaire. S’ils sont corrects, réessayez plus tard.",
     loading: "Chargement de votre solde. Cela prend quelques secondes la première fois.",
     scanProgress: (blocks, total) => `Blocs analysés : ${blocks} sur ${total}`,
     pauseScan: "Suspendre",

@@ -140,6 +140,8 @@ export const pay: Pick<
       expired: "La transaction a expiré avant d’être confirmée par le réseau.",
       spentElsewhere:
         "Un autre paiement de ce compte a utilisé les mêmes fonds. Consultez votre solde et votre historique.",
+      wrongClock:
+        "L’horloge de cet appareil est peut-être déréglée. Le portefeuille ne peut donc pas vérifier le serveur. Vérifiez la date, l’heure et le fuseau horaire, puis réessayez.",
       untrusted:
         "La vérification d’un serveur a échoué. Le portefeuille ne l’utilisera donc pas. Réessayez plus tard.",
       outdated: "Cette version du portefeuille est obsolète. Actualisez la page pour le mettre à jour.",

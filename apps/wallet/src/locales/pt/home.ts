@@ -97,6 +97,9 @@ export const home: Pick<
     unreachable: "Sem conexão com a rede",
     unreachableAdvice:
       "Seu saldo ainda não carregou, mas isso não afeta seu dinheiro. Confira sua conexão. A carteira vai continuar tentando.",
+    wrongClock: "O relógio deste dispositivo pode estar errado",
+    wrongClockAdvice:
+      "A carteira não consegue verificar os servidores com a hora deste dispositivo. Isso não afeta seu dinheiro. Confira a data, a hora e o fuso horário. Se estiverem corretos, tente de novo mais tarde.",
     loading: "Carregando seu saldo. Na primeira vez, leva alguns segundos.",
     scanProgress: (blocks, total) => `Blocos analisados: ${blocks} de ${total}`,
     pauseScan: "Pausar",

@@ -125,6 +125,8 @@ export const pay: Pick<
       refused: "A rede recusou a transação.",
       expired: "A transação expirou antes de ser confirmada pela rede.",
       spentElsewhere: "Outro pagamento desta conta usou o mesmo dinheiro. Confira seu saldo e o Extrato.",
+      wrongClock:
+        "O relógio deste dispositivo pode estar errado, então a carteira não consegue verificar o servidor. Confira a data, a hora e o fuso horário e tente de novo.",
       untrusted:
         "Um servidor não passou na verificação, então a carteira não vai usá-lo. Tente de novo mais tarde.",
       outdated: "Esta versão da carteira está desatualizada. Recarregue a página para atualizar.",

@@ -81,11 +81,12 @@ function Evidence({ check, proof }: { readonly check: EnclaveCheck; readonly pro
 
 function Rejection({ check, refusal }: { readonly check: EnclaveCheck; readonly refusal: EnclaveRefusal }) {
   const { code, step, found } = refusal;
+  const reason = reasonOf(refusal);
   return (
     <div class="stack">
       <div class="stack stack-close">
-        <p>{messages.reasons[reasonOf(refusal)]}</p>
-        <p class="quiet">{messages.rejectionAdvice}</p>
+        <p>{messages.reasons[reason]}</p>
+        {reason !== "time" && <p class="quiet">{messages.rejectionAdvice}</p>}
       </div>
       <dl class="certificate-details">
         <Detail title={messages.step}>

@@ -1,6 +1,7 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { verificationError } from "../error.ts";
 import type { Certificate, SignedObject } from "./certificate.ts";
+import { dateError } from "./clock.ts";
 import type { RevocationList } from "./crl.ts";
 import { verifySignature } from "./signatures.ts";
 
@@ -80,7 +81,8 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
 export function requireChainDates(step: string, certificates: readonly Certificate[], time: Date): void {
   for (const { subjectText, notBefore, notAfter } of certificates) {
     if (time < notBefore) {
-      throw verificationError(
+      throw dateError(
+        notBefore.getTime(),
         "CertificateNotYetValid",
         step,
         `certificate "${subjectText}" valid from ${notBefore.toISOString()}`,
@@ -88,7 +90,8 @@ export function requireChainDates(step: string, certificates: readonly Certifica
       );
     }
     if (time > notAfter) {
-      throw verificationError(
+      throw dateError(
+        notAfter.getTime(),
         "CertificateExpired",
         step,
         `certificate "${subjectText}" valid until ${notAfter.toISOString()}`,
@@ -105,7 +108,8 @@ export function requireChainDates(step: string, certificates: readonly Certifica
 export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Date, grace: number): void {
   for (const { thisUpdate, nextUpdate } of crls) {
     if (time < thisUpdate) {
-      throw verificationError(
+      throw dateError(
+        thisUpdate.getTime(),
         "CrlNotYetValid",
         step,
         `a revocation list issued at ${thisUpdate.toISOString()}`,
@@ -113,7 +117,8 @@ export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Dat
       );
     }
     if (nextUpdate !== undefined && time.getTime() >= nextUpdate.getTime() + grace) {
-      throw verificationError(
+      throw dateError(
+        nextUpdate.getTime() + grace - 1,
         "CrlExpired",
         step,
         `a revocation list that expired at ${nextUpdate.toISOString()}`,

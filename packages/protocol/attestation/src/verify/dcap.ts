@@ -7,6 +7,7 @@ import { completeDcapEvidence } from "../session/evidence-payload.ts";
 import { anchorOf } from "./anchor.ts";
 import { type Certificate, parseCertificate } from "./certificate.ts";
 import { requireChainDates, requireCrlDates, type VerifiedChain, verifyChain } from "./chain.ts";
+import { dateError } from "./clock.ts";
 import { parseRevocationList, type RevocationList } from "./crl.ts";
 import { type PlatformTcb, pckChainOf, platformTcbOf, SGX_EXTENSION } from "./pck-certificates.ts";
 import { parseQeIdentity, type QeIdentity, requireQeReport } from "./qe-identity.ts";
@@ -229,14 +230,16 @@ function requireTcbInfo(
   const from = parseStatementTime(info.issueDate, step);
   const until = parseStatementTime(info.nextUpdate, step);
   if (time < from)
-    throw verificationError(
+    throw dateError(
+      from.getTime(),
       "TcbInfoNotYetValid",
       step,
       `an issue date in the future (${info.issueDate})`,
       "a current document",
     );
   if (time >= until)
-    throw verificationError(
+    throw dateError(
+      until.getTime() - 1,
       "TcbInfoExpired",
       step,
       `a document that expired at ${info.nextUpdate}`,
@@ -266,7 +269,8 @@ function requireQeIdentity(
   if (time === undefined) return;
   const { issueDate: from, nextUpdate: until } = identity;
   if (time < from) {
-    throw verificationError(
+    throw dateError(
+      from.getTime(),
       "QeIdentityNotYetValid",
       step,
       `an issue date in the future (${from.toISOString()})`,
@@ -274,7 +278,8 @@ function requireQeIdentity(
     );
   }
   if (time >= until) {
-    throw verificationError(
+    throw dateError(
+      until.getTime() - 1,
       "QeIdentityExpired",
       step,
       `a document that expired at ${until.toISOString()}`,

@@ -1,9 +1,11 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { FogError } from "@mobilecoin-ts/fog";
+import type { CodedErrorOptions } from "@mobilecoin-ts/runtime";
 import type { BlockCount, FogResolver } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { PaymentReads } from "./ledger-access.ts";
+import { explainWrongClock } from "./wrong-clock.ts";
 
 /**
  * Fetches and verifies the keys for encrypting Fog hints to these addresses. Each key is valid for at least the next
@@ -29,8 +31,10 @@ export async function fogKeysFor(
     return { resolve: (address) => keys.get(nameOf(address))! };
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
-    throw unavailable(cause.message, {
+    const wrongClock = explainWrongClock(cause);
+    throw unavailable(wrongClock?.message ?? cause.message, {
       cause,
+      data: wrongClock?.data ?? {},
       retryable: cause.code === "Rpc" || cause.code === "NoReports",
     });
   }
@@ -40,9 +44,6 @@ function nameOf({ viewPublicKey }: PublicAddress): string {
   return bytesToHex(viewPublicKey);
 }
 
-function unavailable(
-  reason: string,
-  options?: { readonly cause?: FogError; readonly retryable: boolean },
-): SdkError {
+function unavailable(reason: string, options?: CodedErrorOptions): SdkError {
   return new SdkError("FogKeyUnavailable", `no Fog key is available for the payment: ${reason}`, options);
 }

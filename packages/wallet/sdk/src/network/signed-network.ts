@@ -142,7 +142,10 @@ export function updatedNetwork(
     );
   }
   if (expires < time.toISOString().slice(0, 10)) {
-    throw notTrustedError("expired", `it was valid until ${expires}; ask its publisher for a new one`);
+    throw notTrustedError(
+      "expired",
+      `it was valid until ${expires}; ask its publisher for a new one, or correct this device's clock if it is ahead`,
+    );
   }
   return replacement.asOf > network.asOf ? replacement : network;
 }

@@ -1,3 +1,4 @@
+import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { EngineEvent, TransactionLog, WalletEngine } from "../engine/engine.ts";
 
@@ -90,7 +91,13 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
       if (reason !== undefined && !wasMismatched)
         logger.error({ cause: "ledgerMismatch", reason }, "the ledger cannot follow the network");
       wasMismatched = reason !== undefined;
-      if (isReachable && !wasMismatched)
+      const clock = event.error instanceof CodedError ? event.error.data.clock : undefined;
+      if (isReachable && clock !== undefined)
+        logger.warn(
+          { err: event.error, clock },
+          "this machine's clock may be wrong, so the network cannot be verified; retrying",
+        );
+      else if (isReachable && !wasMismatched)
         logger.warn({ err: event.error }, "the network is unreachable; retrying");
       isReachable = false;
     } else if (event.type === "blocks") {

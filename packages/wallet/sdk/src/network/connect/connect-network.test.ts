@@ -2,13 +2,14 @@ import { toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError, createRouterTransport, type Interceptor } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { txCodec } from "@mobilecoin-ts/transaction";
-import { beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { SdkError } from "../../error.ts";
 import { parseViewKeys } from "../../signing/view-keys.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 import { Wallet } from "../../wallet/wallet.ts";
+import { fogKeysFor } from "../fog-keys.ts";
 import { type ConnectOptions, connectNetwork } from "./connect-network.ts";
 import type { EnclaveCheck } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
@@ -284,6 +285,52 @@ describe("a network connection", () => {
       { transport },
     );
     expect(await connection.provenTxOuts([0n])).toHaveLength(1);
+  });
+
+  describe.each([
+    ["behind", "2001-01-01"],
+    ["ahead", "2101-01-01"],
+  ])("with a clock that is %s", (clock, now) => {
+    const setClock = () => {
+      vi.setSystemTime(now);
+      onTestFinished(() => void vi.useRealTimers());
+    };
+
+    test("rejects every service and Fog report, and names the clock", async () => {
+      await using connection = connect();
+      setClock();
+      const calls = [
+        ["AttestationRefused", () => connection.propose(tx)],
+        ["AttestationRefused", () => connection.provenTxOuts([0n])],
+        ["AttestationRefused", () => new Wallet({ account, ledger: connection }).sync()],
+        ["FogKeyUnavailable", () => fogKeysFor([account.defaultSubaddress], connection, 1n, 2n)],
+      ] as const;
+      for (const [code, call] of calls) {
+        const error = await rejectionOf(call());
+        expect(error).toMatchObject({ code, data: { clock } });
+        expect(error.message).toContain("this device's clock may be wrong");
+        expect(error.message).not.toMatch(/trusted|update/);
+      }
+      expect(proposalsTo(first) + proposalsTo(second)).toBe(0);
+    });
+
+    test("does not blame the clock for an untrusted enclave or another Fog authority", async () => {
+      const other = await MemoryServer.start(memory, 7);
+      await using connection = connect({
+        transport: ({ kind }) =>
+          kind === "fogReport" ? memory.reports.transport : createRouterTransport(other.routes),
+      });
+      const stranger = account.withFog({
+        ...account.fog!,
+        authoritySpki: Uint8Array.of(1),
+      }).defaultSubaddress;
+      setClock();
+      const untrusted = await rejectionOf(connection.provenTxOuts([0n]));
+      expect(untrusted.message).toContain("is not running a trusted enclave: found MRENCLAVE");
+      const unendorsed = await rejectionOf(fogKeysFor([stranger], connection, 1n, 2n));
+      expect(unendorsed.message).toContain("does not endorse");
+      expect([untrusted.data.clock, unendorsed.data.clock]).toEqual([undefined, undefined]);
+    });
   });
 
   test("reports which enclaves passed attestation, and why others failed", async () => {

@@ -2,6 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { AttestationError } from "@mobilecoin-ts/attestation";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../../error.ts";
+import { explainWrongClock } from "../wrong-clock.ts";
 import { isBlocked } from "./http-response.ts";
 import { mayNeedGrpc } from "./http-transport.ts";
 
@@ -71,6 +72,7 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
       data: { service, uri, taken: "no", ...data },
     });
 
+  const wrongClock = explainWrongClock(error);
   if (error instanceof AttestationError) {
     const mismatch = findIdentityMismatch(error);
     if (mismatch === undefined) {
@@ -79,6 +81,10 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
         `could not establish an attested session: ${error.message}; retry later`,
         true,
       );
+    }
+    if (wrongClock !== undefined) {
+      const data = { ...mismatch, ...wrongClock.data };
+      return failure("AttestationRefused", `could not be verified: ${wrongClock.message}`, false, data);
     }
     const { found, expected } = mismatch;
     return failure(
@@ -90,6 +96,13 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
     );
   }
   if (!(error instanceof ConnectError)) return error;
+  if (wrongClock !== undefined)
+    return failure(
+      "ServiceUnavailable",
+      `could not be verified: ${wrongClock.message}`,
+      true,
+      wrongClock.data,
+    );
   const { code, rawMessage: reason } = error;
   if (isBlocked(error)) return failure("ServiceUnavailable", `denied access with ${reason}`, false);
   if (mayNeedGrpc(error))

@@ -1,0 +1,2 @@
+export { requireChainDates } from "./verify/chain.ts";
+export { diagnoseRejection, findClockError } from "./verify/clock.ts";
