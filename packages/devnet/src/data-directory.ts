@@ -57,7 +57,7 @@ const IGNORED_ENTRIES: ReadonlySet<string> = new Set([
  * files that `removeNetwork` keeps.
  */
 const ALLOWED_WITHOUT_NETWORK: ReadonlyMap<string, RegExp> = new Map([
-  ["accounts", /\.(?:json|subaddresses)$/i],
+  ["accounts", /\.(?:json|subaddresses|lock|part)$/i],
   ["attestation", new RegExp(`^(?:${DEVELOPMENT_KEY_FILE}|${DEVELOPMENT_CERTIFICATE_FILE})`)],
   ["seal", /^seal-root/],
 ]);

@@ -16,11 +16,11 @@ import {
   withDefault,
 } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
 import { DEFAULT_APP_URL, DEFAULT_COMBINED_FOG_URL, type ServiceUrls } from "./fog/service-urls.ts";
 import type { NetworkPlan, NodePlan } from "./plan-types.ts";
-import { replaceFile } from "./replace-file.ts";
 import { topologyOf } from "./topology.ts";
 
 /** The chain id of a local network, so that `main` and `test` clients do not mistake it for their own network. */
@@ -136,7 +136,7 @@ export function storeNetworkPlan(
     services,
     nodes,
   };
-  replaceFile(path(dataDir), formatJson(networkSchema.write(network)), 0o600);
+  writeFileAtomicallySync(path(dataDir), formatJson(networkSchema.write(network)), { secret: true });
   return readNetworkPlan(dataDir);
 }
 

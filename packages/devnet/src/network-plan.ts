@@ -4,13 +4,13 @@ import { pathToFileURL } from "node:url";
 import { formatNetworkConfig, peerOf } from "@mobilecoin-ts/consensus";
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import type { BlockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { ServiceUrls } from "./fog/service-urls.ts";
 import { type StoredNode, storeNetworkPlan } from "./network-file.ts";
 import type { NetworkPlan, NodePlan } from "./plan-types.ts";
 import { freePorts, isFree } from "./ports.ts";
-import { replaceFile } from "./replace-file.ts";
 import { settleTokens } from "./tokens-file.ts";
 import { topologyOf } from "./topology.ts";
 
@@ -115,7 +115,7 @@ function writeNodeFiles(plan: NetworkPlan, node: NodePlan): void {
       members: members.map((member) => ({ kind: "node" as const, responderId: peerResponderId(at(member)) })),
     },
   };
-  replaceFile(networkFile(node), formatNetworkConfig(network, "toml"));
+  writeFileAtomicallySync(networkFile(node), formatNetworkConfig(network, "toml"));
 }
 
 function peerUri(node: NodePlan, broadcasts: boolean): ServiceUri {

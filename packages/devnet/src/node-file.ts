@@ -1,6 +1,7 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { sleep } from "@mobilecoin-ts/runtime";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { DevnetError } from "./error.ts";
 
 /**
@@ -23,18 +24,15 @@ function path(dataDir: string): string {
 /** How long a node may take to respond before it is considered busy, in milliseconds. */
 const PROBE_TIMEOUT_MS = 10_000;
 
-/** How long a process may take to fill the node file that it has created, in milliseconds. */
+/** How long an older release may take to fill the node file that it has created, in milliseconds. */
 const WRITE_TIMEOUT_MS = 1000;
 
 /** Locks a data directory by creating its node file. Returns false if the file already exists. */
 export function takeNodeFile(dataDir: string, file: NodeFile): boolean {
-  try {
-    writeFileSync(path(dataDir), `${JSON.stringify(file)}\n`, { mode: 0o600, flag: "wx" });
-    return true;
-  } catch (error) {
-    if (error instanceof Error && "code" in error && error.code === "EEXIST") return false;
-    throw error;
-  }
+  return writeFileAtomicallySync(path(dataDir), `${JSON.stringify(file)}\n`, {
+    secret: true,
+    exclusive: true,
+  });
 }
 
 export function removeNodeFile(dataDir: string): void {

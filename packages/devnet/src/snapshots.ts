@@ -8,6 +8,7 @@ import { copyFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
 import { readNetworkPlan, storeNetworkPlan } from "./network-file.ts";
@@ -21,7 +22,6 @@ import {
   snapshotManifestFile,
   snapshotsFolder,
 } from "./remove-network.ts";
-import { replaceFile } from "./replace-file.ts";
 import { isReverting, revertIdFile, revertJournalFile } from "./revert-record.ts";
 
 const TOKENS = "tokens.json";
@@ -72,7 +72,7 @@ export async function saveSnapshot({ dataDir, blockVersion }: NetworkPlan, name:
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     await copyState(dataDir, directory);
     const manifest = { name, sequence: (earlier.at(-1)?.sequence ?? 0) + 1, blockVersion };
-    replaceFile(snapshotManifestFile(directory), JSON.stringify(manifest));
+    writeFileAtomicallySync(snapshotManifestFile(directory), JSON.stringify(manifest));
     kept = [...earlier.filter((snapshot) => snapshot.name !== name), { ...manifest, directory }];
   } finally {
     // This also deletes the incomplete copies that failures and kills have left behind.
@@ -85,7 +85,7 @@ export async function saveSnapshot({ dataDir, blockVersion }: NetworkPlan, name:
 
 /** Commits a stopped network to a revert. `restoreSnapshot` performs it. */
 export function beginRevert(dataDir: string, { name }: Snapshot): void {
-  replaceFile(revertJournalFile(dataDir), JSON.stringify(name));
+  writeFileAtomicallySync(revertJournalFile(dataDir), JSON.stringify(name));
 }
 
 /** Restores the snapshot of a revert that has begun, if there is one. Call `finishRevert` afterwards. */
@@ -99,7 +99,7 @@ export async function restoreSnapshot(dataDir: string): Promise<void> {
   await copyState(snapshot.directory, dataDir);
   const plan = readNetworkPlan(dataDir);
   storeNetworkPlan({ ...plan, blockVersion: blockVersion(snapshot.blockVersion) }, plan.nodes);
-  replaceFile(revertIdFile(dataDir), createId());
+  writeFileAtomicallySync(revertIdFile(dataDir), createId());
 }
 
 /** Marks the restored state as complete, which lets wallets open the ledgers. */
@@ -109,7 +109,7 @@ export function finishRevert(dataDir: string): void {
 
 async function copyState(from: string, to: string): Promise<void> {
   for (const name of STATE_DIRECTORIES) await copyDirectory(from, to, name);
-  replaceFile(join(to, TOKENS), readFileSync(join(from, TOKENS)));
+  writeFileAtomicallySync(join(to, TOKENS), readFileSync(join(from, TOKENS)));
 }
 
 /** Copies the state files under a relative path. Empty directories are copied too, because Fog's database needs them. */

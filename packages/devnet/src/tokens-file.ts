@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   type BlockchainConfig,
@@ -17,10 +17,10 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { type BlockVersion, DEFAULT_MINIMUM_FEE, MOB_TOKEN_ID, supports } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "./error.ts";
 import type { NetworkPlan } from "./plan-types.ts";
-import { replaceFile } from "./replace-file.ts";
 
 /** The non-MOB tokens of a local network, each with one governor (04 section 2.17). */
 const MINTED_TOKENS: readonly bigint[] = [1n, 2n];
@@ -83,7 +83,7 @@ export function writeMinimumFee(dataDir: string, minimumFee: bigint): void {
   const tokens = JSON.parse(readTextFile(tokensFile(dataDir)));
   tokens.tokens.find((entry: { readonly token_id: number }) => entry.token_id === 0).minimum_fee =
     Number(minimumFee);
-  replaceFile(tokensFile(dataDir), `${JSON.stringify(tokens, undefined, 2)}\n`);
+  writeFileAtomicallySync(tokensFile(dataDir), `${JSON.stringify(tokens, undefined, 2)}\n`);
 }
 
 /** Returns the current MOB entry in `tokens.json`, including any user edits. */
@@ -107,7 +107,7 @@ function writeTokens(dataDir: string, mob: object, version: BlockVersion): void 
     ids.length === 0 ? undefined : signGovernors(governors, TEST_MINTING_TRUST_ROOT_SEED);
   const fees = new Map(ids.map((tokenId) => [tokenId, MINTED_TOKEN_FEE]));
   const file = JSON.parse(formatTokensConfig({ fees, governors, governorsSignature }));
-  replaceFile(
+  writeFileAtomicallySync(
     tokensFile(dataDir),
     `${JSON.stringify({ ...file, tokens: [mob, ...file.tokens] }, undefined, 2)}\n`,
   );
@@ -116,10 +116,10 @@ function writeTokens(dataDir: string, mob: object, version: BlockVersion): void 
 /** Returns the 32-byte public key of a token's governor, creating the private key on first use. */
 function governorOf(dataDir: string, tokenId: bigint): Uint8Array {
   const file = governorKeyFile(dataDir, tokenId);
-  if (existsSync(file))
-    return ed25519PublicKey(decodeEd25519PrivateDer(decodePem("PRIVATE KEY", readTextFile(file))));
-  const seed = systemRandom(32);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(seed)), { mode: 0o600, flag: "wx" });
-  return ed25519PublicKey(seed);
+  if (!existsSync(file)) {
+    mkdirSync(dirname(file), { recursive: true });
+    const pem = encodePem("PRIVATE KEY", encodeEd25519PrivateDer(systemRandom(32)));
+    writeFileAtomicallySync(file, pem, { secret: true, exclusive: true });
+  }
+  return ed25519PublicKey(decodeEd25519PrivateDer(decodePem("PRIVATE KEY", readTextFile(file))));
 }

@@ -16,8 +16,8 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { DocumentError } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type StatedEnclave, statedEnclaveOf } from "@mobilecoin-ts/enclave";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { DevnetError } from "./error.ts";
-import { replaceFile } from "./replace-file.ts";
 
 /**
  * Returns the path of the trusted identities file that wallets use to verify the network's enclaves (05 section 2.13).
@@ -49,9 +49,9 @@ export function writeTrustedEnclave(
 ): void {
   if (stated !== undefined) {
     parseSigStruct(stated);
-    replaceFile(sigStructFile(dataDir), stated);
+    writeFileAtomicallySync(sigStructFile(dataDir), stated);
   } else if (readStatedEnclave(dataDir) === undefined) {
-    replaceFile(sigStructFile(dataDir), simulatedSigStruct(measured));
+    writeFileAtomicallySync(sigStructFile(dataDir), simulatedSigStruct(measured));
   }
   const { mrEnclave } = readStatedEnclave(dataDir) ?? measured;
   writeTrustedIdentities(dataDir, { consensus: mrEnclave });
@@ -68,7 +68,7 @@ export function writeTrustedFog(dataDir: string, enclaves: FogEnclaves): void {
   if (consensus.kind !== "mrEnclave")
     throw new Error("a local network's consensus enclave must be identified by MRENCLAVE");
   const measured = Object.entries(enclaves).map(([name, identity]) => {
-    replaceFile(join(dataDir, `${name}-enclave.css`), simulatedSigStruct(identity));
+    writeFileAtomicallySync(join(dataDir, `${name}-enclave.css`), simulatedSigStruct(identity));
     return [name, identity.mrEnclave] as const;
   });
   writeTrustedIdentities(dataDir, { consensus: consensus.mrEnclave, ...Object.fromEntries(measured) });
@@ -86,7 +86,7 @@ function writeTrustedIdentities(dataDir: string, measurements: Readonly<Record<s
     },
   ]);
   const releases = new Map([["devnet", new Map(identities)]]);
-  replaceFile(trustedIdentitiesFile(dataDir), formatTrustedIdentities({ releases }));
+  writeFileAtomicallySync(trustedIdentitiesFile(dataDir), formatTrustedIdentities({ releases }));
 }
 
 /** Returns the identity that the network's enclaves report, or undefined if they report their own measurement. */

@@ -3,15 +3,17 @@ import {
   type BigIntStats,
   chmodSync,
   chownSync,
+  lstatSync,
   readFileSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from "node:fs";
-import { basename, dirname, join } from "node:path";
-import type { Command } from "commander";
+import { basename, dirname, join, resolve } from "node:path";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../core/cli-error.ts";
 
 /**
@@ -33,14 +35,8 @@ export interface OutputRule {
   readonly isOwn?: (content: Uint8Array) => boolean;
   /** Whether the user allows replacing any file. Present only for commands that have `--overwrite`. */
   readonly overwrite?: boolean | undefined;
-}
-
-/** Adds `--overwrite` to a command that writes its result to a file. */
-export function addOverwriteOption(command: Command): Command {
-  return command.option(
-    "--overwrite",
-    "replace the output file regardless of its contents (default: replace only files that this command wrote)",
-  );
+  /** Whether the result contains a key, so that only its owner may read the file. */
+  readonly secret?: boolean;
 }
 
 /**
@@ -69,7 +65,7 @@ export function requireFreeOutput(path: string, rule: OutputRule): void {
 }
 
 /**
- * Writes a command's result. An existing file is replaced atomically by renaming a new file over it.
+ * Writes a command's result. The file is created or replaced atomically.
  *
  * @throws CliError if `requireFreeOutput` rejects the path or the file cannot be written.
  */
@@ -77,7 +73,10 @@ export function writeOutput(path: string, content: string | Uint8Array, rule: Ou
   requireFreeOutput(path, rule);
   const target = statOf(path);
   try {
-    if (target === undefined || isStream(path, target)) writeFileSync(path, content);
+    const secret = rule.secret === true;
+    if (target === undefined) writeFileAtomicallySync(followBrokenLink(path), content, { secret });
+    else if (isStream(path, target)) writeFileSync(path, content);
+    else if (secret) writeFileAtomicallySync(realpathSync(path), content, { secret });
     else replace(realpathSync(path), content, target);
   } catch (cause) {
     throw new CliError(`cannot write ${path}`, {
@@ -87,6 +86,28 @@ export function writeOutput(path: string, content: string | Uint8Array, rule: Ou
   }
 }
 
+/** Creates a file that only its owner can read. @throws CliError if the file exists or cannot be written. */
+export function createSecretFile(path: string, content: string): void {
+  try {
+    if (writeFileAtomicallySync(path, content, { secret: true, exclusive: true })) return;
+  } catch (cause) {
+    throw new CliError(`cannot write ${path}`, {
+      cause,
+      advice: "check that the directory exists and that you can write to it; nothing was changed",
+    });
+  }
+  throw new CliError(`cannot write ${path}: it already exists and may contain a key that is still in use`, {
+    advice: "choose another file; an existing file is never overwritten",
+  });
+}
+
+/** Returns the missing file that a symbolic link points to, or the path itself if it is not a link. */
+function followBrokenLink(path: string): string {
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  return isLink ? resolve(realpathSync(dirname(path)), readlinkSync(path)) : path;
+}
+
+/** Replaces a file, and keeps its owner and permissions. */
 function replace(path: string, content: string | Uint8Array, old: BigIntStats): void {
   const next = join(dirname(path), `.${basename(path)}.${randomUUID()}`);
   try {

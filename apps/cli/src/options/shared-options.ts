@@ -75,3 +75,11 @@ export function parseWholeNumber(min: number, max: number): (text: string) => nu
     return value;
   };
 }
+
+/** Adds `--overwrite` to a command that writes its result to a file. */
+export function addOverwriteOption(command: Command): Command {
+  return command.option(
+    "--overwrite",
+    "replace the output file regardless of its contents (default: replace only files that this command wrote)",
+  );
+}

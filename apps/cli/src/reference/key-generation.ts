@@ -89,6 +89,9 @@ export function writeKeyFiles(directory: string, { name, file }: SampleKey): voi
     b58pub: utf8(formatB58PubFile(address)),
   };
   for (const [suffix, content] of Object.entries(contents)) {
-    writeOutput(join(directory, `${name}.${suffix}`), content, { isOwn: (old) => equalBytes(old, content) });
+    writeOutput(join(directory, `${name}.${suffix}`), content, {
+      isOwn: (old) => equalBytes(old, content),
+      secret: suffix === "json",
+    });
   }
 }

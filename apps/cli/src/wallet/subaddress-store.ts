@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../core/cli-error.ts";
 
 /** A subaddress that the user has created, with its optional name. */
@@ -99,10 +100,11 @@ export class SubaddressStore {
     const path = join(this.#directory, `${index}.json`);
     try {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
-      writeFileSync(path, `${JSON.stringify({ name })}\n`, { mode: 0o600, flag: "wx" });
-      return true;
+      return writeFileAtomicallySync(path, `${JSON.stringify({ name })}\n`, {
+        secret: true,
+        exclusive: true,
+      });
     } catch (cause) {
-      if (cause instanceof Error && "code" in cause && cause.code === "EEXIST") return false;
       throw new CliError(`cannot save the subaddress to ${path}`, {
         cause,
         advice: "check that you can write to the directory",

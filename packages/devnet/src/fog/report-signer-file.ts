@@ -4,7 +4,7 @@ import { encodeEd25519PrivateDer, encodePem } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { createDevelopmentReportSigner, type ReportSigner } from "@mobilecoin-ts/fog";
 import { parseReportSigner } from "@mobilecoin-ts/fog-report";
-import { replaceFile } from "../replace-file.ts";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { REPORT_CHAIN_FILE } from "./fog-info.ts";
 
 /**
@@ -17,8 +17,13 @@ export async function loadOrCreateReportSigner(directory: string): Promise<Repor
   if (!existsSync(chainFile) || !existsSync(keyFile)) {
     const { chain, privateKey } = await createDevelopmentReportSigner(new Date());
     mkdirSync(directory, { recursive: true });
-    replaceFile(keyFile, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(privateKey)), 0o600);
-    replaceFile(chainFile, chain.map((certificate) => encodePem("CERTIFICATE", certificate)).join(""));
+    writeFileAtomicallySync(keyFile, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(privateKey)), {
+      secret: true,
+    });
+    writeFileAtomicallySync(
+      chainFile,
+      chain.map((certificate) => encodePem("CERTIFICATE", certificate)).join(""),
+    );
   }
   return parseReportSigner(readTextFile(chainFile), readTextFile(keyFile), new Date());
 }

@@ -2,9 +2,9 @@ import { parseSigStruct, simulatedMeasurement, simulatedSigStruct } from "@mobil
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
-import { addOverwriteOption, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { TrustOptions } from "../../files/trust-files.ts";
-import { addJsonOption, examples } from "../../options/shared-options.ts";
+import { addJsonOption, addOverwriteOption, examples } from "../../options/shared-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
 import { programNamed, programOption } from "./programs.ts";

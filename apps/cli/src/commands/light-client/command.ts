@@ -17,9 +17,14 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { addOverwriteOption, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
-import { addJsonOption, examples, parseBlockIndex } from "../../options/shared-options.ts";
+import {
+  addJsonOption,
+  addOverwriteOption,
+  examples,
+  parseBlockIndex,
+} from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer } from "../../server/server-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";

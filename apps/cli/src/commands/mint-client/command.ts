@@ -1,10 +1,9 @@
 import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
-import { addOverwriteOption } from "../../files/output-file.ts";
 import type { OpenNode } from "../../network/node-connection.ts";
 import { collectList, withEnvironment } from "../../options/environment.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
-import { examples } from "../../options/shared-options.ts";
+import { addOverwriteOption, examples } from "../../options/shared-options.ts";
 import { userPath } from "../../options/user-path.ts";
 import type {
   CheckOptions,

@@ -2,9 +2,8 @@ import type { Token } from "@mobilecoin-ts/sdk";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import type { SignNetworkFileOptions } from "../../files/network-files.ts";
-import { addOverwriteOption } from "../../files/output-file.ts";
 import { withEnvironment } from "../../options/environment.ts";
-import { examples } from "../../options/shared-options.ts";
+import { addOverwriteOption, examples } from "../../options/shared-options.ts";
 import type { DescribeOptions } from "./describe-network.ts";
 import { addNewNetworkCommands } from "./new-network.ts";
 

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type PublicAddress, parsePubFile, readPrintable } from "@mobilecoin-ts/account";
 import {
@@ -27,7 +27,7 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { DEFAULT_FEE_MAP, governorsMapDigest } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
-import { writeOutput } from "../../files/output-file.ts";
+import { createSecretFile, writeOutput } from "../../files/output-file.ts";
 import { userPath } from "../../options/user-path.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { type DescribedNode, type NetworkDescription, readDescription } from "./description.ts";
@@ -53,18 +53,14 @@ export class NetworkGenerator {
     const seed = systemRandom(32);
     const publicKey = ed25519PublicKey(seed);
     mkdirSync(dirname(file), { recursive: true });
+    createSecretFile(file, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(seed)));
     try {
-      writeFileSync(file, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(seed)), {
-        mode: 0o600,
-        flag: "wx",
-      });
-    } catch (cause) {
-      const advice = "choose another file; nothing was changed";
-      if (existsSync(file))
-        throw new CliError(`${file} already exists and may contain a key that is still in use`, { advice });
-      throw new CliError(`cannot write ${file}`, { cause, advice });
+      writeOutput(`${file}.pub`, encodePem("PUBLIC KEY", encodeEd25519PublicDer(publicKey)), {});
+    } catch (error) {
+      // The key has not been used yet, and would block a retry.
+      rmSync(file);
+      throw error;
     }
-    writeOutput(`${file}.pub`, encodePem("PUBLIC KEY", encodeEd25519PublicDer(publicKey)), {});
     printLine(this.#terminal, `${bytesToHex(publicKey)}  ${file}.pub`);
   }
 

@@ -1,7 +1,6 @@
 import type { Command } from "commander";
-import { addOverwriteOption } from "../../files/output-file.ts";
 import { required } from "../../options/service-options.ts";
-import { examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { addOverwriteOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { printClientToken } from "../../server/client-token.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { DESCRIPTION_HELP } from "./description.ts";

@@ -1,9 +1,8 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
-import { addOverwriteOption } from "../../files/output-file.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
 import { maxFeeOption, parseTokenId, yesOption } from "../../options/payment-options.ts";
-import { examples } from "../../options/shared-options.ts";
+import { addOverwriteOption, examples } from "../../options/shared-options.ts";
 import { addWalletOptions } from "../../options/wallet-options.ts";
 import type { PayoutOptions } from "./run-payout.ts";
 

@@ -1,4 +1,3 @@
-import { writeFileSync } from "node:fs";
 import { AccountError, addressOfPrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
@@ -20,7 +19,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
-import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { createSecretFile, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { accountInfoOf } from "../../ledger-device/open-device.ts";
 import { confirmSigning } from "../../terminal/confirm-signing.ts";
@@ -68,7 +67,7 @@ export function importSecrets(output: string, phrase: string): void {
 }
 
 export async function writeAccountInfo({ terminal }: CommandContext, options: SignerOptions): Promise<void> {
-  const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined);
+  const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined, { secret: true });
   await using keys = await keyHolderOf(terminal, options);
   write(accountInfoFile.format(accountInfoOf(keys.viewKeys, accountIndex(options))));
 }
@@ -227,12 +226,14 @@ function readSecrets({ secretFile }: SignerOptions): SignerSecrets {
 function resultWriter(
   { secretFile, output, overwrite, ...rest }: SignerOptions & { readonly input?: string },
   isResult: (json: string) => boolean,
+  { secret = false } = {},
 ): (json: string) => void {
   requireJson(output);
   const rule = {
     inputs: [secretFile, rest.input],
     isOwn: (content: Uint8Array) => isResult(decodeText(content)),
     overwrite,
+    secret,
   };
   requireFreeOutput(output, rule);
   return (json) => writeOutput(output, json, rule);
@@ -247,12 +248,5 @@ function writeSecrets(path: string, createSecrets: () => SignerSecrets): void {
   const text = formatJson(
     new Map([...mapOf(parseJson(signerSecretsFile.format(secrets))), ["account_info", accountInfo]]),
   );
-  try {
-    writeFileSync(path, text, { mode: 0o600, flag: "wx" });
-  } catch (cause) {
-    throw new CliError(`cannot write ${path}`, {
-      cause,
-      advice: "an existing file is never overwritten",
-    });
-  }
+  createSecretFile(path, text);
 }

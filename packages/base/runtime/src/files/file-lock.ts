@@ -5,9 +5,9 @@ import { DatabaseSync } from "node:sqlite";
 const BUSY = 5;
 
 /**
- * An exclusive operating system lock on an empty file, held by one process, thread or object at a time. It is released
- * when the process exits for any reason, and it works across containers that share the directory. It uses SQLite
- * because Node.js has no other file locking API. Methods throw SQLite's error if the file is unusable.
+ * An operating system lock on an empty file, held by one process, thread or object at a time unless it is shared. It is
+ * released when the process exits for any reason, and it works across containers that share the directory. It uses
+ * SQLite because Node.js has no other file locking API. Methods throw SQLite's error if the file is unusable.
  */
 export class FileLock {
   readonly #database: DatabaseSync;
@@ -23,10 +23,19 @@ export class FileLock {
 
   /** Tries to acquire the lock, and returns whether it succeeded. */
   take(): boolean {
+    // This transaction is never committed. Without the write, SQLite would accept a read-only file and take only a
+    // shared lock.
+    return this.#begin("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE; PRAGMA user_version = 1");
+  }
+
+  /** Tries to acquire the lock together with other sharers, which prevents `take`. Returns whether it succeeded. */
+  share(): boolean {
+    return this.#begin("BEGIN; SELECT 1 FROM sqlite_schema");
+  }
+
+  #begin(statements: string): boolean {
     try {
-      // This transaction is never committed. Without the write, SQLite would accept a read-only file and take only a
-      // shared lock.
-      this.#database.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE; PRAGMA user_version = 1");
+      this.#database.exec(statements);
       return true;
     } catch (error) {
       if (this.#database.isTransaction) this.release();

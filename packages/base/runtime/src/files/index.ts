@@ -1,2 +1,2 @@
 export { FileLock } from "./file-lock.ts";
-export { syncDirectory, writeFileAtomically } from "./write-file-atomically.ts";
+export { syncDirectory, writeFileAtomically, writeFileAtomicallySync } from "./write-file-atomically.ts";

@@ -40,9 +40,9 @@ test("a server is ready only with the published key, recovers it from a peer, an
   await one[Symbol.asyncDispose]();
 
   // Interrupt the first recovery just before it writes the new state.
-  const obstacle = `${cluster.stateFile("one")}.next`;
+  const obstacle = `${cluster.stateFile("one")}.part`;
   mkdirSync(obstacle);
-  await expect(cluster.start("one", { enclave: cluster.site("new microcode") })).rejects.toThrow(".next");
+  await expect(cluster.start("one", { enclave: cluster.site("new microcode") })).rejects.toThrow(".part");
   rmdirSync(obstacle);
   {
     await using updated = await cluster.start("one", { enclave: cluster.site("new microcode") });

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, renameSync } from "node:fs";
-import { open, rename } from "node:fs/promises";
 import { create, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { concat } from "@mobilecoin-ts/crypto";
 import type { SavedIngressKey } from "@mobilecoin-ts/recovery";
+import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import type { Logger } from "@mobilecoin-ts/service";
 import { decodeApiMessage, f, message } from "@mobilecoin-ts/wire";
 import { type IngestStateFile, IngestStateFileSchema } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
@@ -72,7 +72,7 @@ export class StateFile {
 
   /** Copies the file to `.bak`. The file stays in place, so a crash before the next write loses nothing. */
   async backUp(): Promise<void> {
-    await replaceFile(this.#findBackupPath(), readFileSync(this.path));
+    await writeFileAtomically(this.#findBackupPath(), readFileSync(this.path), { secret: true });
   }
 
   /** Renames the file to `.bak`, so that it does not block the next start. */
@@ -96,18 +96,8 @@ export class StateFile {
     this.#written = this.#written.then(async () => {
       const bytes = this.#newest;
       this.#newest = undefined;
-      if (bytes !== undefined) await replaceFile(this.path, bytes);
+      if (bytes !== undefined) await writeFileAtomically(this.path, bytes, { secret: true });
     });
     return this.#written;
   }
-}
-
-async function replaceFile(path: string, bytes: Uint8Array): Promise<void> {
-  const next = `${path}.next`;
-  {
-    await using file = await open(next, "w", 0o600);
-    await file.writeFile(bytes);
-    await file.sync();
-  }
-  await rename(next, path);
 }

@@ -1,6 +1,7 @@
-import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { EnclaveError } from "../error.ts";
 
 const LENGTH = 32;
@@ -16,16 +17,8 @@ export function loadOrCreateSealRoot(directory: string): Uint8Array {
   const file = join(directory, "seal-root");
   if (!existsSync(file)) {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
-    const next = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`;
-    writeFileSync(next, systemRandom(LENGTH), { mode: 0o600, flush: true });
-    try {
-      // Use a hard link instead of a rename, so that if two processes race, both use the file that was created first.
-      linkSync(next, file);
-    } catch (error) {
-      if (!existsSync(file)) throw error;
-    } finally {
-      rmSync(next, { force: true });
-    }
+    // If two processes race, both use the file that was created first.
+    writeFileAtomicallySync(file, systemRandom(LENGTH), { secret: true, exclusive: true });
   }
   const root = new Uint8Array(readFileSync(file));
   if (root.length !== LENGTH) {

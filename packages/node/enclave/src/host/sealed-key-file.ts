@@ -1,13 +1,5 @@
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  writeSync,
-} from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { EnclaveError } from "../error.ts";
 
 /** The maximum size of a sealed key, in bytes. */
@@ -38,14 +30,6 @@ export class SealedKeyFile {
 
   /** Replaces the file's contents atomically. */
   write(sealed: Uint8Array): void {
-    const next = `${this.path}.next`;
-    const file = openSync(next, "w", 0o600);
-    try {
-      writeSync(file, sealed);
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
-    renameSync(next, this.path);
+    writeFileAtomicallySync(this.path, sealed, { secret: true });
   }
 }

@@ -1,8 +1,9 @@
-import { createPrivateKey, type KeyObject, randomUUID, X509Certificate } from "node:crypto";
-import { link, mkdir, open, readFile, rename, rm, stat } from "node:fs/promises";
+import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
+import { mkdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { p256 } from "@noble/curves/nist.js";
 import { AttestationError } from "../error.ts";
@@ -49,7 +50,8 @@ export async function loadOrCreateDevelopmentAuthority(
   let text = await readIfExists(path);
   if (text === undefined) {
     const created = await createDevelopmentRoot({ now: now(), ...(random === undefined ? {} : { random }) });
-    await createOnce(path, formatSecrets(created));
+    // If another process creates the file first, its authority is used.
+    writeFileAtomicallySync(path, formatSecrets(created), { secret: true, exclusive: true });
     text = (await readIfExists(path)) ?? "";
   }
   await requirePrivate(path);
@@ -63,7 +65,8 @@ export async function loadOrCreateDevelopmentAuthority(
   const authority = new DevelopmentAuthority(secrets);
   const certificate = new X509Certificate(authority.root.der).toString();
   const certificatePath = join(directory, DEVELOPMENT_CERTIFICATE_FILE);
-  if ((await readIfExists(certificatePath)) !== certificate) await replace(certificatePath, certificate);
+  if ((await readIfExists(certificatePath)) !== certificate)
+    writeFileAtomicallySync(certificatePath, certificate);
   return authority;
 }
 
@@ -146,7 +149,7 @@ export async function saveDevelopmentAuthority(
 ): Promise<void> {
   await mkdir(directory, { recursive: true });
   const path = join(directory, DEVELOPMENT_KEY_FILE);
-  await replace(path, formatSecrets(authority), 0o600);
+  writeFileAtomicallySync(path, formatSecrets(authority), { secret: true });
   await loadOrCreateDevelopmentAuthority(directory);
 }
 
@@ -186,43 +189,5 @@ async function readIfExists(path: string): Promise<string | undefined> {
   } catch (error) {
     if (error instanceof Error && "code" in error && error.code === "ENOENT") return undefined;
     throw error;
-  }
-}
-
-/** Creates a file atomically, unless it already exists. */
-async function createOnce(path: string, content: string): Promise<void> {
-  await viaTemporary(path, content, 0o600, async (temporary) => {
-    try {
-      await link(temporary, path);
-    } catch (error) {
-      // Another process created the file first, so use its authority.
-      if (!(error instanceof Error && "code" in error && error.code === "EEXIST")) throw error;
-    }
-  });
-}
-
-/** Writes a file atomically, replacing any existing one. */
-async function replace(path: string, content: string, mode = 0o644): Promise<void> {
-  await viaTemporary(path, content, mode, (temporary) => rename(temporary, path));
-}
-
-async function viaTemporary(
-  path: string,
-  content: string,
-  mode: number,
-  install: (temporary: string) => Promise<void>,
-): Promise<void> {
-  const temporary = `${path}.${randomUUID()}`;
-  try {
-    const file = await open(temporary, "wx", mode);
-    try {
-      await file.writeFile(content);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await install(temporary);
-  } finally {
-    await rm(temporary, { force: true });
   }
 }

@@ -1,8 +1,8 @@
-import { mkdir, open } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { sleep, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
-import { FileLock } from "@mobilecoin-ts/runtime/files";
+import { FileLock, syncDirectory } from "@mobilecoin-ts/runtime/files";
 import { SdkError } from "../error.ts";
 import { diskFailure } from "./disk-failure.ts";
 
@@ -75,14 +75,4 @@ export class DirectoryLock {
     if (created !== undefined) await syncDirectory(dirname(created));
     return new FileLock(join(this.#directory, LOCK_FILE));
   }
-}
-
-/**
- * Flushes a directory to disk, so that new and renamed files are durable. On Windows, this happens automatically, and
- * directories cannot be opened for flushing.
- */
-export async function syncDirectory(directory: string): Promise<void> {
-  if (process.platform === "win32") return;
-  await using handle = await open(directory);
-  await handle.sync();
 }

@@ -1,13 +1,12 @@
-import { open, readdir, readFile, rename, rm } from "node:fs/promises";
+import { readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { syncDirectory, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
-import { DirectoryLock, syncDirectory } from "./directory-lock.ts";
+import { DirectoryLock } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
 
 const EXTENSION = ".record";
-/** The name of the temporary file used for atomic writes. The lock holder writes a record to it and then renames it. */
-const NEXT_FILE = "next";
 const LMDB_FILE = "data.mdb";
 
 /**
@@ -105,17 +104,9 @@ class FileStore implements Store {
   }
 
   async #write(name: string, bytes: Uint8Array): Promise<void> {
-    const next = join(this.#directory, NEXT_FILE);
     try {
-      {
-        await using file = await open(next, "w", 0o600);
-        await file.writeFile(bytes);
-        await file.sync();
-      }
-      await rename(next, this.#path(name));
-      await syncDirectory(this.#directory);
+      await writeFileAtomically(this.#path(name), bytes, { secret: true });
     } catch (cause) {
-      await rm(next, { force: true }).catch(() => {});
       throw diskFailure(this.#directory, cause);
     }
   }

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
-import { closeSync, fsyncSync, openSync, readSync, renameSync, rmSync, writeSync } from "node:fs";
-import { equalBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { closeSync, openSync, readSync } from "node:fs";
+import { concat, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import type { StoredRecord } from "@mobilecoin-ts/sdk/files";
 import { WalletServiceError } from "../engine/error.ts";
 
@@ -19,32 +20,20 @@ const MAX_LENGTH = 64 * 1024 * 1024;
 
 /** Writes records to a file and returns their count. The file appears only once it is complete and durable. */
 export async function writeBackupFile(path: string, records: AsyncIterable<StoredRecord>): Promise<number> {
-  const partial = `${path}.partial`;
-  const file = openSync(partial, "w", 0o600);
-  const hash = createHash("sha256");
-  const write = (bytes: Uint8Array) => {
-    hash.update(bytes);
-    for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
-  };
   let count = 0;
-  try {
-    write(HEAD);
+  async function* encode() {
+    const hash = createHash("sha256").update(HEAD);
+    yield HEAD;
     for await (const { name, bytes } of records) {
-      write(lengthsOf(name.length, bytes.length));
-      write(utf8(name));
-      write(bytes);
+      const record = concat(lengthsOf(name.length, bytes.length), utf8(name), bytes);
+      hash.update(record);
+      yield record;
       count++;
     }
-    write(lengthsOf(0, 0));
-    writeSync(file, hash.digest());
-    fsyncSync(file);
-  } catch (error) {
-    rmSync(partial, { force: true });
-    throw error;
-  } finally {
-    closeSync(file);
+    const end = lengthsOf(0, 0);
+    yield concat(end, hash.update(end).digest());
   }
-  renameSync(partial, path);
+  await writeFileAtomically(path, encode(), { secret: true });
   return count;
 }
 
