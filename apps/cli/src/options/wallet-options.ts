@@ -35,9 +35,17 @@ export function addAccountOptions(command: Command): Command {
 
 export function addWalletOptions(command: Command): Command {
   return addFogOptions(addJsonOption(addAccountOptions(command)))
-    .option("--ledger-db <folder>", "scan this ledger, which ledger-sync keeps current, instead of using Fog")
+    .addOption(ledgerDbOption())
     .addOption(sinceOption())
     .addOption(deviceEmulatorOption());
+}
+
+/** Returns `--ledger-db`, which selects a local ledger to scan. */
+export function ledgerDbOption(): Option {
+  return new Option(
+    "--ledger-db <folder>",
+    "scan this ledger, which ledger-sync keeps current, instead of using Fog",
+  );
 }
 
 /** Returns `--since`, which sets the start of a scan. */

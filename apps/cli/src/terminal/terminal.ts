@@ -2,7 +2,7 @@ import type { Readable, Writable } from "node:stream";
 
 /** A command's streams: results go to `out`, and everything else to `err`. */
 export interface Terminal {
-  readonly out: Writable;
+  readonly out: Writable & { readonly isTTY?: boolean };
   readonly err: Writable & { readonly isTTY?: boolean };
   /** The source of answers to confirmation prompts (default: standard input). */
   readonly input?: Readable & { readonly isTTY?: boolean };

@@ -9,23 +9,57 @@ import { normalizePassphrase } from "../terminal/secret-text.ts";
  *
  * @throws CliError if the passphrase is missing or empty.
  */
-export async function readAccountPassphrase(
-  { terminal, running }: CommandContext,
+export function readAccountPassphrase(
+  context: CommandContext,
   file: string | undefined,
   account: string,
   isNew: boolean,
 ): Promise<string> {
-  let text = file === undefined ? process.env.MC_PASSWORD || undefined : readTextFile(file);
+  const prompt = isNew
+    ? () => promptWithConfirmation(`Passphrase to encrypt "${account}": `, context.terminal)
+    : () => promptSecret(`Passphrase for "${account}": `, context.terminal);
+  return readPassphrase(context, account, {
+    file,
+    option: "--passphrase-file",
+    variable: "MC_PASSWORD",
+    prompt,
+  });
+}
+
+/** Reads the passphrase that replaces an account's current one. @throws CliError if it is missing or empty. */
+export function readNewAccountPassphrase(
+  context: CommandContext,
+  file: string | undefined,
+  account: string,
+): Promise<string> {
+  return readPassphrase(context, account, {
+    file,
+    option: "--new-passphrase-file",
+    variable: "MC_CHANGED_PASSWORD",
+    prompt: () => promptWithConfirmation(`New passphrase for "${account}": `, context.terminal),
+  });
+}
+
+interface PassphraseSources {
+  readonly file: string | undefined;
+  readonly option: string;
+  readonly variable: string;
+  readonly prompt: () => Promise<string>;
+}
+
+async function readPassphrase(
+  { terminal, running }: CommandContext,
+  account: string,
+  { file, option, variable, prompt }: PassphraseSources,
+): Promise<string> {
+  let text = file === undefined ? process.env[variable] || undefined : readTextFile(file);
   // The devnet prompt owns the terminal, and would echo the passphrase.
-  if (text === undefined && running === undefined && (terminal.input ?? process.stdin).isTTY === true) {
-    text = isNew
-      ? await promptWithConfirmation(`Passphrase to encrypt "${account}": `, terminal)
-      : await promptSecret(`Passphrase for "${account}": `, terminal);
-  }
+  if (text === undefined && running === undefined && (terminal.input ?? process.stdin).isTTY === true)
+    text = await prompt();
   const passphrase = normalizePassphrase(text ?? "");
   if (passphrase !== "") return passphrase;
   throw new CliError(`the account "${account}" needs a passphrase that is not empty`, {
-    advice: "enter one on a terminal, pass --passphrase-file, or set MC_PASSWORD; nothing was changed",
+    advice: `enter one on a terminal, pass ${option}, or set ${variable}; nothing was changed`,
   });
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import {
   type AccountKey,
@@ -20,6 +20,7 @@ import {
   devnetFogAccountName,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { FileLock, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { z } from "zod";
 import { CliError } from "../core/cli-error.ts";
 import {
@@ -40,6 +41,9 @@ const NAME = /^[a-z0-9][a-z0-9_-]{0,31}$/i;
 const DEVICE_SUFFIX = ".ledger-device.json";
 const ENCRYPTED_SUFFIX = ".encrypted.json";
 const KEY_FILE = /(?:\.ledger-device|\.encrypted)?\.json$/i;
+/** The suffixes of an account's files, including the temporary files of killed commands, but not a user's copies. */
+const OWN_SUFFIX =
+  /^(?:\.subaddresses|(?:\.ledger-device|\.encrypted|\.network)?\.json(?:\.[\w-]+\.part)?)$/i;
 
 /** The names of the accounts that the origin block funds. Key files cannot use these names. */
 const ORIGIN_ACCOUNTS: ReadonlySet<string> = new Set(
@@ -83,6 +87,8 @@ export class AccountStore {
   readonly #options: AccountStoreOptions;
   readonly #decrypted = new Map<string, NamedAccount>();
   readonly #directory: string;
+  /** The account that this store has locked with `lockForChange`. */
+  #changing: string | undefined;
 
   constructor(dataDir: string, options: AccountStoreOptions) {
     this.#options = options;
@@ -119,10 +125,20 @@ export class AccountStore {
   async open(name: string): Promise<NamedAccount> {
     const stored = this.#decrypted.get(name) ?? this.#read(name);
     if ("key" in stored) return stored;
+    return { name, key: accountKeyOfKeyFile(await this.#unlock(name, stored)) };
+  }
+
+  /** Returns an account's key file, or undefined for a Ledger account. Throws the same errors as `open`. */
+  async openKeyFile(name: string): Promise<KeyFile | undefined> {
+    const stored = this.#load(name);
+    if ("ciphertext" in stored) return this.#unlock(name, stored);
+    return "kind" in stored ? stored : undefined;
+  }
+
+  async #unlock(name: string, stored: EncryptedKeyFile): Promise<KeyFile> {
     const keyFile = decryptKeyFile(stored, await this.#options.readPassphrase(name, false));
-    const account = { name, key: accountKeyOfKeyFile(keyFile) };
-    this.#decrypted.set(name, account);
-    return account;
+    this.#decrypted.set(name, { name, key: accountKeyOfKeyFile(keyFile) });
+    return keyFile;
   }
 
   /** Returns the text of a key file to import as `name`. @throws Error if the file or its passphrase is invalid. */
@@ -170,10 +186,8 @@ export class AccountStore {
 
   #writeNetwork(name: string, firstBlock: bigint | undefined): void {
     const path = join(this.#directory, `${name}.network.json`);
-    const temporary = `${path}.${process.pid}.tmp`;
     const text = JSON.stringify({ chainId: this.#options.chainId, firstBlock: firstBlock?.toString() });
-    writeFileSync(temporary, text, { mode: 0o600, flush: true });
-    renameSync(temporary, path);
+    writeFileAtomicallySync(path, text, { secret: true });
   }
 
   #readNetwork(name: string): z.infer<typeof accountNetwork> | undefined {
@@ -192,20 +206,35 @@ export class AccountStore {
   #read(name: string): NamedAccount | EncryptedKeyFile {
     const funded = this.#funded().get(name);
     if (funded !== undefined) return { name, key: funded() };
+    const stored = this.#load(name);
+    if ("ciphertext" in stored) return stored;
+    return "kind" in stored ? { name, key: accountKeyOfKeyFile(stored) } : { name, ...stored };
+  }
+
+  /** Returns the path of an account's key file. @throws CliError if the account does not exist or has no file. */
+  requireKeyFile(name: string): string {
     const path = this.#files().get(name);
-    if (path === undefined) {
-      const createHint = NAME.test(name)
-        ? `. Create it with: mobilecoin account new ${name}${this.#options.suggestedFlags}`
-        : "";
-      throw new CliError(`there is no account "${name}"`, {
-        advice: `available accounts: ${this.names().join(", ") || "none"}${createHint}`,
+    if (path !== undefined) return path;
+    if (this.#funded().has(name)) {
+      throw new CliError(`"${name}" is a funded devnet account, which has no key file`, {
+        advice: `its recovery phrase is public, and is shown by: mobilecoin account list${this.#options.suggestedFlags}`,
       });
     }
+    const createHint = NAME.test(name)
+      ? `. Create it with: mobilecoin account new ${name}${this.#options.suggestedFlags}`
+      : "";
+    throw new CliError(`there is no account "${name}"`, {
+      advice: `available accounts: ${this.names().join(", ") || "none"}${createHint}`,
+    });
+  }
+
+  #load(name: string): KeyFile | DeviceAccount | EncryptedKeyFile {
+    const path = this.requireKeyFile(name);
     try {
       const text = readTextFile(path);
-      if (path.toLowerCase().endsWith(DEVICE_SUFFIX)) return { name, ...parseDeviceAccount(text) };
+      if (path.toLowerCase().endsWith(DEVICE_SUFFIX)) return parseDeviceAccount(text);
       if (path.toLowerCase().endsWith(ENCRYPTED_SUFFIX)) return parseEncryptedKeyFile(text);
-      return { name, key: accountKeyOfKeyFile(parseKeyFile(text)) };
+      return parseKeyFile(text);
     } catch (cause) {
       throw new CliError(`cannot load the key file of account "${name}" (${path})`, { cause });
     }
@@ -260,13 +289,105 @@ export class AccountStore {
       // The key file is written last, so that the account never exists with the settings of a deleted one.
       if (devnet !== undefined) rmSync(networkPath, { force: true });
       else this.#writeNetwork(name, firstBlock);
-      writeFileSync(path, text, { mode: 0o600, flag: "wx", flush: true });
+      if (writeFileAtomicallySync(path, text, { secret: true, exclusive: true })) return;
     } catch (cause) {
+      if (existsSync(networkPath) && !this.#files().has(name)) rmSync(networkPath, { force: true });
       throw new CliError(`cannot save the account to ${path}`, {
         cause,
         advice: "check that you can write to the directory; nothing was changed",
       });
     }
+    throw createNameInUseError(name);
+  }
+
+  /**
+   * Replaces an account's key file with one that is encrypted with `passphrase`. After a failure or a kill, either the
+   * old file or the new one is in effect. The caller must hold `lockForChange`.
+   *
+   * @throws CliError if the file cannot be written.
+   */
+  encrypt(name: string, keyFile: KeyFile, passphrase: string): void {
+    const current = this.requireKeyFile(name);
+    const isEncrypted = current.toLowerCase().endsWith(ENCRYPTED_SUFFIX);
+    const path = isEncrypted ? realpathSync(current) : join(this.#directory, name + ENCRYPTED_SUFFIX);
+    try {
+      writeFileAtomicallySync(path, encryptKeyFile(keyFile, passphrase), { secret: true });
+      if (!isEncrypted) rmSync(current);
+    } catch (cause) {
+      throw new CliError(`cannot save the account to ${path}`, {
+        cause,
+        advice:
+          "check that you can write to the directory, and keep the old passphrase until this command succeeds",
+      });
+    }
+  }
+
+  /** Deletes an account's keys, settings and subaddress names. The caller must hold `lockForChange`. */
+  remove(name: string): void {
+    const current = this.requireKeyFile(name);
+    const others = readdirSync(this.#directory)
+      .filter((file) => file.startsWith(`${name}.`) && OWN_SUFFIX.test(file.slice(name.length)))
+      .map((file) => join(this.#directory, file));
+    // The key file goes first, so that the account never exists without its settings.
+    for (const path of [current, ...others]) rmSync(path, { recursive: true, force: true });
+  }
+
+  /**
+   * Keeps other commands from removing or changing an account until the result is disposed of. Any number of commands
+   * can use an account concurrently.
+   *
+   * @throws CliError if another command is removing or changing the account.
+   */
+  lockForUse(name: string): Disposable {
+    using cleanup = new DisposableStack();
+    if (this.#changing === name || !this.#files().has(name)) return cleanup.move();
+    let isShared: boolean;
+    try {
+      isShared = cleanup.adopt(new FileLock(this.#lockPath(name)), (lock) => lock.close()).share();
+    } catch {
+      // An account in a read-only directory stays usable. If the lock cannot be used, `lockForChange` fails too.
+      return cleanup.move();
+    }
+    if (isShared) return cleanup.move();
+    throw new CliError(`another command is changing or removing the account "${name}"`, {
+      advice: "wait for that command to finish, then retry",
+    });
+  }
+
+  /**
+   * Keeps other commands from using an account until the result is disposed of.
+   *
+   * @throws CliError if the account has no key file or is in use, or its directory is read-only.
+   */
+  lockForChange(name: string): Disposable {
+    this.requireKeyFile(name);
+    const path = this.#lockPath(name);
+    using cleanup = new DisposableStack();
+    cleanup.defer(() => {
+      this.#changing = undefined;
+      // Windows cannot delete an open file, so this runs after the lock is closed.
+      if (!this.#files().has(name)) rmSync(path, { force: true });
+    });
+    let isTaken: boolean;
+    try {
+      isTaken = cleanup.adopt(new FileLock(path), (lock) => lock.close()).take();
+    } catch (cause) {
+      throw new CliError(`cannot lock ${path}`, {
+        cause,
+        advice: "check that you can write to the directory; nothing was changed",
+      });
+    }
+    if (!isTaken) {
+      throw new CliError(`the account "${name}" is in use by another command`, {
+        advice: "wait for that command to finish, or stop it; nothing was changed",
+      });
+    }
+    this.#changing = name;
+    return cleanup.move();
+  }
+
+  #lockPath(name: string): string {
+    return join(this.#directory, `${name}.lock`);
   }
 
   /** Checks a name for a new account. @throws CliError if the name is invalid or in use. */
@@ -280,10 +401,7 @@ export class AccountStore {
     const conflict = [...ORIGIN_ACCOUNTS, ...this.names()].find(
       (other) => other.toLowerCase() === name.toLowerCase(),
     );
-    if (conflict === undefined) return;
-    throw new CliError(`the account "${conflict}" already exists`, {
-      advice: "choose another name; nothing was changed",
-    });
+    if (conflict !== undefined) throw createNameInUseError(conflict);
   }
 
   /** Returns the store that records an account's subaddresses. */
@@ -294,10 +412,18 @@ export class AccountStore {
   /** Returns the key file paths, keyed and sorted by account name. */
   #files(): ReadonlyMap<string, string> {
     if (!existsSync(this.#directory)) return new Map();
+    // If `encrypt` was killed between its two steps, the unencrypted file sorts last and stays in effect.
     const files = readdirSync(this.#directory)
       .filter((file) => KEY_FILE.test(file))
+      .sort()
       .map((file) => [file.replace(KEY_FILE, ""), join(this.#directory, file)] as const)
       .filter(([name]) => NAME.test(name) && !ORIGIN_ACCOUNTS.has(name));
-    return new Map(files.sort(([a], [b]) => (a < b ? -1 : 1)));
+    return new Map(files.sort(([a], [b]) => Number(a > b) - Number(a < b)));
   }
+}
+
+function createNameInUseError(name: string): CliError {
+  return new CliError(`the account "${name}" already exists`, {
+    advice: "choose another name; nothing was changed",
+  });
 }

@@ -95,110 +95,116 @@ export async function withWallet<T>(
   };
   const describe = (payment: Payment) => describeOpenPayment(payment, options.account, options);
   accounts.requireOnNetwork(options.account);
+  using _lock = accounts.lockForUse(options.account);
   const account = await accounts.open(options.account);
-  return interruptible(sending?.interruptAdvice ?? "run the command again to continue", async (signal) => {
-    await using cleanup = new AsyncDisposableStack();
-    const { access, keys, downloadsBlocks, fallback, storeDirectory } = await openAccess({
-      scope,
-      account,
-      options,
-      canSubmit,
-      isApproved: (tx) => {
-        if (!isApproved(tx)) return false;
-        hasSubmitted = true;
-        return true;
-      },
-      cleanup,
-      signal,
-    });
-    const signer = cleanup.use(await deviceSignerOf(account, terminal, options));
-    const store = storeIn(storeDirectory, canSubmit);
-    cleanup.defer(() => store.close());
-    // If the scan results cannot be saved, print a warning instead of failing, so that a completed payment is not
-    // reported as an error. This is safe because payments are stored before they are sent.
-    const close = (wallet: OpenWallet) =>
-      wallet.close().catch((error: unknown) => {
-        terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
+  return await interruptible(
+    sending?.interruptAdvice ?? "run the command again to continue",
+    async (signal) => {
+      await using cleanup = new AsyncDisposableStack();
+      const { access, keys, downloadsBlocks, fallback, storeDirectory } = await openAccess({
+        scope,
+        account,
+        options,
+        canSubmit,
+        isApproved: (tx) => {
+          if (!isApproved(tx)) return false;
+          hasSubmitted = true;
+          return true;
+        },
+        cleanup,
+        signal,
       });
-    const explainStop = async (wallet: OpenWallet, error: unknown) => {
-      if (key === undefined || !signal.aborted || error !== signal.reason) return error;
-      const advice = hasSubmitted
-        ? `the recipient was not paid, but merges or earlier payments may have been submitted, and each costs a fee; to continue, repeat the command with ${idempotencyKeyFlag(key)}`
-        : "this command sent nothing";
-      return (await readStoredOutcome(wallet, key)) === "unpaid"
-        ? new CliError("stopped", { advice, exitCode: INTERRUPTED })
-        : error;
-    };
-    const { since } = options;
-    const open = async (network: LedgerAccess | FogAccess) => {
-      const usesFogView = "openAccount" in network && (keys?.account ?? account.key) instanceof AccountKey;
-      if (usesFogView && since !== undefined)
-        terminal.err.write("note: --since has no effect, because the account syncs through Fog\n");
-      const plan =
-        usesFogView || since === undefined ? undefined : await resolveScan({ network, since, signal });
-      if (plan !== undefined) accounts.lowerScanStart(account.name, plan.firstBlock);
-      // The start is always explicit. Otherwise, the wallet would keep a later start that another command has stored.
-      const firstBlock = plan?.firstBlock ?? accounts.findScanStart(account.name);
-      const subaddresses = accounts.subaddressesOf(account.name).indices();
-      const wallet = await openWallet({
-        account: account.key,
-        network,
-        store,
-        subaddresses,
-        gapLimit: GAP_LIMIT,
-        ...(signer && { signer }),
-        ...keys,
-        firstBlock,
-      });
-      try {
-        const start = findFirstBlock(wallet) ?? 0n;
-        if ((downloadsBlocks || plan !== undefined) && wallet.blockCount === start) {
-          const scan =
-            plan?.firstBlock === start ? plan : await resolveScan({ network, since: start, signal });
-          if (start < scan.blockCount) terminal.err.write(`note: the scan ${describeScan(scan)}\n`);
+      const signer = cleanup.use(await deviceSignerOf(account, terminal, options));
+      const store = storeIn(storeDirectory, canSubmit);
+      cleanup.defer(() => store.close());
+      // If the scan results cannot be saved, print a warning instead of failing, so that a completed payment is not
+      // reported as an error. This is safe because payments are stored before they are sent.
+      const close = (wallet: OpenWallet) =>
+        wallet.close().catch((error: unknown) => {
+          terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
+        });
+      const explainStop = async (wallet: OpenWallet, error: unknown) => {
+        if (key === undefined || !signal.aborted || error !== signal.reason) return error;
+        const advice = hasSubmitted
+          ? `the recipient was not paid, but merges or earlier payments may have been submitted, and each costs a fee; to continue, repeat the command with ${idempotencyKeyFlag(key)}`
+          : "this command sent nothing";
+        return (await readStoredOutcome(wallet, key)) === "unpaid"
+          ? new CliError("stopped", { advice, exitCode: INTERRUPTED })
+          : error;
+      };
+      const { since } = options;
+      const open = async (network: LedgerAccess | FogAccess) => {
+        const usesFogView = "openAccount" in network && (keys?.account ?? account.key) instanceof AccountKey;
+        if (usesFogView && since !== undefined)
+          terminal.err.write("note: --since has no effect, because the account syncs through Fog\n");
+        const plan =
+          usesFogView || since === undefined ? undefined : await resolveScan({ network, since, signal });
+        if (plan !== undefined) accounts.lowerScanStart(account.name, plan.firstBlock);
+        // The start is always explicit. Otherwise, the wallet would keep a later start that another command has stored.
+        const firstBlock = plan?.firstBlock ?? accounts.findScanStart(account.name);
+        const subaddresses = accounts.subaddressesOf(account.name).indices();
+        const wallet = await openWallet({
+          account: account.key,
+          network,
+          store,
+          subaddresses,
+          gapLimit: GAP_LIMIT,
+          ...(signer && { signer }),
+          ...keys,
+          firstBlock,
+        });
+        try {
+          const start = findFirstBlock(wallet) ?? 0n;
+          if ((downloadsBlocks || plan !== undefined) && wallet.blockCount === start) {
+            const scan =
+              plan?.firstBlock === start ? plan : await resolveScan({ network, since: start, signal });
+            if (start < scan.blockCount) terminal.err.write(`note: the scan ${describeScan(scan)}\n`);
+          }
+          await sync(wallet, terminal, signal);
+          const count = options.searchSubaddresses;
+          if (count !== undefined)
+            await searchSubaddresses(scope, wallet, { name: account.name, count: BigInt(count), signal });
+          reportSkippedBlocks(wallet, terminal);
+          if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
+        } catch (error) {
+          const failure = await explainStop(wallet, error);
+          await close(wallet);
+          throw failure;
         }
-        await sync(wallet, terminal, signal);
-        const count = options.searchSubaddresses;
-        if (count !== undefined)
-          await searchSubaddresses(scope, wallet, { name: account.name, count: BigInt(count), signal });
-        reportSkippedBlocks(wallet, terminal);
-        if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
+        return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve, describe };
+      };
+      const session = await open(access).catch((error: unknown) => {
+        if (error instanceof SdkError && isReverted(error)) {
+          throw new CliError(error.message, {
+            advice: `delete ${storeDirectory}, and run the command again`,
+          });
+        }
+        if (fallback === undefined || !isNotRunning(error)) throw error;
+        terminal.err.write("Fog is not running: scanning the whole ledger instead\n");
+        return open(fallback);
+      });
+      const { wallet } = session;
+      for (const payment of wallet.openPayments) {
+        const isOwn = payment.id === key || (payment.cancels ?? payment.id) === sending?.cancels;
+        if (!isOwn) terminal.err.write(`note: ${describe(payment)}\n`);
+      }
+      if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
+      try {
+        return await use(session);
       } catch (error) {
-        const failure = await explainStop(wallet, error);
-        await close(wallet);
-        throw failure;
+        if (key === undefined) throw error;
+        const stored = await readStoredOutcome(wallet, key);
+        const outcome = findReportedOutcome(error, key) ?? stored;
+        if (options.json) printJson(terminal, { idempotencyKey: key, outcome });
+        throw stored === "unknown"
+          ? warnOfEarlierPayment(error, options.account, key, options)
+          : await explainStop(wallet, error);
+      } finally {
+        // The command itself can track a subaddress, so this comes last.
+        if (options.searchSubaddresses === undefined) reportUnknownSubaddresses(wallet, options, terminal);
       }
-      return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve, describe };
-    };
-    const session = await open(access).catch((error: unknown) => {
-      if (error instanceof SdkError && isReverted(error)) {
-        throw new CliError(error.message, { advice: `delete ${storeDirectory}, and run the command again` });
-      }
-      if (fallback === undefined || !isNotRunning(error)) throw error;
-      terminal.err.write("Fog is not running: scanning the whole ledger instead\n");
-      return open(fallback);
-    });
-    const { wallet } = session;
-    for (const payment of wallet.openPayments) {
-      const isOwn = payment.id === key || (payment.cancels ?? payment.id) === sending?.cancels;
-      if (!isOwn) terminal.err.write(`note: ${describe(payment)}\n`);
-    }
-    if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
-    try {
-      return await use(session);
-    } catch (error) {
-      if (key === undefined) throw error;
-      const stored = await readStoredOutcome(wallet, key);
-      const outcome = findReportedOutcome(error, key) ?? stored;
-      if (options.json) printJson(terminal, { idempotencyKey: key, outcome });
-      throw stored === "unknown"
-        ? warnOfEarlierPayment(error, options.account, key, options)
-        : await explainStop(wallet, error);
-    } finally {
-      // The command itself can track a subaddress, so this comes last.
-      if (options.searchSubaddresses === undefined) reportUnknownSubaddresses(wallet, options, terminal);
-    }
-  });
+    },
+  );
 }
 
 /**

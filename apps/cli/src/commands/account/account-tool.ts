@@ -63,7 +63,7 @@ export class AccountTool {
     const keyFile = this.#withFog({ kind: "mnemonic", mnemonic, accountIndex: 0 }, options);
     const firstBlock = keyFile.fog === undefined ? await this.#planScan("new") : undefined;
     const account = await this.#scope.accounts.add(name, keyFile, firstBlock);
-    this.#print(`Created the account "${name}". Its recovery phrase is shown only once:`);
+    this.#print(`Created the account "${name}". Its recovery phrase is:`);
     this.#print();
     this.#print(`  ${mnemonic}`);
     this.#print();

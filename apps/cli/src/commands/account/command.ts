@@ -1,15 +1,17 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
-import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { addFogOptions, addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import {
   type AccountOptions,
   addAccountOptions,
   addWalletOptions,
+  ledgerDbOption,
   sinceOption,
   type WalletOptions,
 } from "../../options/wallet-options.ts";
 import type { ImportOptions, NewOptions, SubaddressOptions } from "./account-tool.ts";
+import type { ChangePassphraseOptions, RemoveOptions, ShowPhraseOptions } from "./manage-account.ts";
 
 const NO_FOG = "use an address without the network's Fog service, and find payments by scanning blocks";
 
@@ -17,10 +19,13 @@ const NO_FOG = "use an address without the network's Fog service, and find payme
 export function addAccountCommands(program: Command, context: CommandContext): void {
   const load = async (options: AccountOptions) =>
     (await import("./account-tool.ts")).AccountTool.open(context, options);
-  const account = program.command("account").description("create, import and inspect accounts");
+  const manage = () => import("./manage-account.ts");
+  const scopeFor = async (options: AccountOptions) =>
+    (await import("../../wallet/wallet-scope.ts")).resolveScope(context, options);
+  const account = program.command("account").description("create, import, inspect and remove accounts");
 
   addAccountOptions(account.command("new <name>"))
-    .description("create an account with a new recovery phrase, which is shown only once")
+    .description("create an account with a new recovery phrase")
     .option("--no-fog", NO_FOG)
     .addHelpText(
       "after",
@@ -114,6 +119,37 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     )
     .action(async (name: string, subaddress: string | undefined, options: AccountOptions) =>
       (await load(options)).makeSubaddress(name, subaddress, options),
+    );
+
+  addAccountOptions(account.command("show-phrase <name>"))
+    .description("show an account's recovery phrase, after its passphrase and a confirmation")
+    .option("--reveal", "print the recovery phrase without a confirmation, even to a file or a pipe")
+    .addHelpText("after", examples("mobilecoin account show-phrase alice"))
+    .action(async (name: string, options: ShowPhraseOptions) =>
+      (await manage()).showPhrase(await scopeFor(options), name, options),
+    );
+
+  addAccountOptions(account.command("change-passphrase <name>"))
+    .alias("change-password")
+    .description("change the password that encrypts an account's key file, or set one if it has none")
+    .option(
+      "--new-passphrase-file <file>",
+      "read the new passphrase from this file (default: $MC_CHANGED_PASSWORD, or prompt)",
+    )
+    .addHelpText("after", examples("mobilecoin account change-passphrase alice"))
+    .action(async (name: string, options: ChangePassphraseOptions) =>
+      (await manage()).changePassphrase(await scopeFor(options), name, options),
+    );
+
+  addFogOptions(addAccountOptions(account.command("remove <name>")))
+    .description("delete an account's keys from this computer, after checking for funds and pending payments")
+    .addOption(ledgerDbOption())
+    .option("-y, --yes", "remove the account without a confirmation, unless there is a warning")
+    .option("--force", "remove the account without a confirmation, even if there is a warning")
+    .option("--offline", "skip the check for funds and pending payments, which counts as a warning")
+    .addHelpText("after", examples("mobilecoin account remove alice --network testnet"))
+    .action(async (name: string, options: RemoveOptions) =>
+      (await manage()).removeAccount(await scopeFor(options), name, options),
     );
 }
 
