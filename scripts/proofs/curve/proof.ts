@@ -22,6 +22,8 @@ import { bytes, type Limb, range, type Shape } from "./shapes.ts";
 import type { Coordinates } from "./specification.ts";
 
 const MEMORY_BYTES = 2 ** 21;
+/** The longest proof has about a million steps. Each symbolic step takes memory, so an endless loop must end early. */
+const MAX_STEPS = 3_000_000;
 /** The undefined bytes between allocations, which catch an access that runs over. */
 const GAP = 64;
 
@@ -60,6 +62,7 @@ export class Proof {
       globals,
     );
     this.machine.coverage = kernel.coverage;
+    this.machine.remainingSteps = MAX_STEPS;
     this.machine.onAccess = (address, length, isWrite) => this.#checkAccess(address, length, isWrite);
   }
 

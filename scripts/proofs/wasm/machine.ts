@@ -13,9 +13,6 @@ import { asWord, type Byte, type Domain, type Use, type Value, Vector, type Word
 /** Replaces the calls of a function, and returns its results. */
 export type Replacement<Unknown> = (args: readonly Value<Unknown>[]) => readonly Value<Unknown>[];
 
-/** Stops a faulty kernel that would otherwise loop forever. */
-const MAX_STEPS = 50_000_000;
-
 export class Machine<Unknown> implements Context<Unknown> {
   readonly module: WasmModule;
   readonly domain: Domain<Unknown>;
@@ -30,7 +27,8 @@ export class Machine<Unknown> implements Context<Unknown> {
   coverage: Uint8Array | undefined;
   /** Reports each access that the module makes. */
   onAccess: (address: number, length: number, isWrite: boolean) => void = () => {};
-  #steps = 0;
+  /** The number of instructions after which a faulty kernel counts as looping forever. */
+  remainingSteps = 50_000_000;
 
   constructor(
     module: WasmModule,
@@ -87,7 +85,7 @@ export class Machine<Unknown> implements Context<Unknown> {
       while (frame.next < code.length) {
         const instruction = code[frame.next]!;
         if (this.coverage !== undefined) this.coverage[instruction.position] = 1;
-        if (++this.#steps > MAX_STEPS) reject("too many steps");
+        if (--this.remainingSteps < 0) reject("too many steps");
         handlers[frame.next++]!(this, frame, instruction);
         if (stopsAtLoops && code[frame.next]?.name === "loop") return false;
       }
