@@ -69,13 +69,14 @@ export function* upgrade(site: Installation): Checks {
   yield [
     "helm upgrade keeps its workloads, volumes and storage class, and moves its pods to a pool",
     async () => {
-      const fog = { ingest: { clusters: [await pinCluster(site), { name: "fog-ingest-b" }] } };
+      const old = await pinCluster(site);
+      const fog = { ingest: { clusters: [old, { name: "fog-ingest-b" }] } };
       await rejects(
         site.helm("upgrade", { fog, podSecurityContext: { runAsUser: 2000 } }),
         /belong to user 10001/,
       );
       await site.preserving(DURABLE, async () => {
-        await site.helm("upgrade --reuse-values", { fog });
+        await site.helm("upgrade --reuse-values", { fog: { ingest: { clusters: [old] } } });
         await site.rollBack(1);
         await site.preserving(INGEST_PODS, () => site.helm("upgrade", { ...POOL, fog }));
         await site.waitForPods();
