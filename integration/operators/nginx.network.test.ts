@@ -189,6 +189,20 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
     },
   );
 
+  test.each(["fog_view.FogViewAPI", "fog_ledger.FogKeyImageAPI"])(
+    "routes %s if an iOS app's URL has a trailing slash",
+    async (service) => {
+      const { address } = await startNginx();
+      const data = Buffer.from(new AttestedClient({ responderId, verify }).authRequest()).toString("base64");
+      const response = await fetch(`https://${address}///gw/${service}/Auth`, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        body: JSON.stringify({ data }),
+      });
+      expect(response.status).toBe(200);
+    },
+  );
+
   test("spreads gRPC and HTTP sessions over the replicas, and moves them when one stops", async () => {
     const uri = await startNginx();
     const wallets = [

@@ -230,7 +230,7 @@ async function introduce(
     ["node", "clients", "peers", "admin"],
     ...nodes.map((node) => [
       node.name,
-      `insecure-mc://${clientResponderId(node)}/`,
+      `insecure-mc://${clientResponderId(node)}`,
       `insecure-mcp://${peerResponderId(node)}/`,
       `insecure-mca://localhost:${node.adminPort}/`,
     ]),
@@ -246,6 +246,10 @@ async function introduce(
     printLine(
       terminal,
       `Fog URL for the Android and iOS SDKs: insecure-fog://${new URL(services.fogCombined).host}`,
+    );
+    printLine(
+      terminal,
+      "  Use their gRPC transport, because HTTP needs TLS on Android and ignores the port on iOS.",
     );
     printLine(
       terminal,

@@ -31,10 +31,13 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
     .description("print the description file that wallets need to connect to a new network")
     .requiredOption("--name <name>", "display name of the network")
     .requiredOption("--chain-id <id>", "chain id that the network's servers use")
-    .requiredOption("--node <uri...>", "consensus nodes, such as mc://node1.example/")
+    .requiredOption("--node <uri...>", "consensus nodes, such as mc://node1.example")
     .option("--fog-view <uri...>", "Fog view servers, where Fog accounts find their outputs", [])
     .option("--fog-ledger <uri...>", "Fog ledger servers, where Fog accounts check for spent outputs", [])
-    .option("--fog-report <uri>", "report server for new addresses, such as fog://fog.example")
+    .option(
+      "--fog-report <uri>",
+      "report server for new addresses, such as fog://fog.example; iOS senders need port 443",
+    )
     .option("--fog-authority <file>", "root certificate of the report server, in PEM")
     .addOption(
       new Option("--token <id:symbol:decimals...>", "tokens with their display symbol and decimal places")
@@ -49,7 +52,7 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
     .addHelpText(
       "after",
       examples(
-        "mobilecoin network describe --name Example --chain-id example --node mc://node1.example/ --trusted-identities trusted.json > wallets.json",
+        "mobilecoin network describe --name Example --chain-id example --node mc://node1.example --trusted-identities trusted.json > wallets.json",
       ),
     )
     .action(async (options: DescribeOptions) =>

@@ -48,7 +48,7 @@ const post = (path: string, headers: Record<string, string>, body: string | Uint
 const hexOf = async (response: Response) => bytesToHex(new Uint8Array(await response.arrayBuffer()));
 
 // The expected results are from 07 section 2.12.
-describe.each(["", "/gw"])("a call at %s/…", (prefix) => {
+describe.each(["", "/gw", "///gw"])("a call at %s/…", (prefix) => {
   test("gets a JSON response that includes default values", async () => {
     const response = await post(prefix + REPORTS, JSON_TYPE, "{}");
     expect([response.status, response.headers.get("content-type")]).toEqual([200, "application/json"]);
@@ -130,7 +130,12 @@ test("maps gRPC statuses to HTTP statuses", async () => {
 
 test("rejects requests that are not unary calls", async () => {
   const notFound = { code: 5, message: "Not Found", details: [] };
-  for (const path of ["/grpc.health.v1.Health/Watch", "/grpc.health.v1.Health/None", "/gw/none"]) {
+  for (const path of [
+    "/grpc.health.v1.Health/Watch",
+    "/grpc.health.v1.Health/None",
+    "/gw/none",
+    `/a/gw${REPORTS}`,
+  ]) {
     const response = await post(path, JSON_TYPE, "{}");
     expect([response.status, await response.json()]).toEqual([404, notFound]);
   }
@@ -155,9 +160,9 @@ test("allows listed origins to call with a sticky session cookie", async () => {
   expect(other.headers.get("access-control-allow-origin")).toBeNull();
 });
 
-test("also works over HTTP/2", async () => {
+test.each(["/gw", "///gw"])("serves %s/… over HTTP/2", async (prefix) => {
   const session = connect(`http://127.0.0.1:${server.port}`);
-  const stream = session.request({ ":method": "POST", ":path": `/gw${REPORTS}`, ...PROTOBUF });
+  const stream = session.request({ ":method": "POST", ":path": prefix + REPORTS, ...PROTOBUF });
   stream.end();
   const [headers] = await once(stream, "response");
   expect(headers[":status"]).toBe(200);

@@ -57,9 +57,12 @@ const statusCodec: Codec<{ readonly code: number; readonly message: string }> = 
 
 const METADATA_PREFIX = /^grpc-metadata-/i;
 
-/** Returns a method path without the `/gw` prefix that the public ingress uses. */
+/**
+ * Returns a method path without the `/gw` prefix that the public ingress uses. The iOS SDK sends `///gw` if the
+ * service's URL has a trailing slash.
+ */
 export function withoutGatewayPrefix(path: string): string {
-  return path.startsWith("/gw/") ? path.slice(3) : path;
+  return path.replace(/^\/+gw\//, "/");
 }
 
 /**
