@@ -1,9 +1,15 @@
 import { type BlockProvider, mobilecoindBlocks, openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
-import type { MetricsRegistry } from "@mobilecoin-ts/service";
+import { LedgerError } from "@mobilecoin-ts/ledger";
+import { LedgerSyncError } from "@mobilecoin-ts/ledger-sync";
+import { sleep } from "@mobilecoin-ts/runtime";
+import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
 import { uriOf } from "../options/service-options.ts";
+
+const OPEN_RETRY_MS = 1_000;
+const RETRIES_PER_WARNING = 30;
 
 /** The options that select the ledger source for Fog servers (06 section 2.10). */
 export interface BlockSourceOptions {
@@ -37,13 +43,30 @@ export function addBlockSourceOptions(command: Command): Command {
 }
 
 /**
- * Opens the block source that the options select.
+ * Opens the block source that the options select. Waits for a ledger or watcher database that does not exist yet,
+ * because `ledger-sync` and the watcher may start after this server.
  *
- * @param metrics The registry that receives the ledger metrics.
- * @throws CliError unless exactly one source is specified; LedgerError or LedgerSyncError if a directory contains no
- * database
+ * @throws CliError unless exactly one source is specified; LedgerError or LedgerSyncError if a database exists but
+ * cannot be opened; the reason of `stop`
  */
-export function openBlockSource(options: BlockSourceOptions, metrics: MetricsRegistry): BlockProvider {
+export async function openBlockSource(
+  options: BlockSourceOptions,
+  { metrics, logger, stop }: { metrics: MetricsRegistry; logger: Logger; stop: AbortSignal },
+): Promise<BlockProvider> {
+  for (let retries = 0; ; retries++) {
+    try {
+      return openExistingSource(options, metrics);
+    } catch (error) {
+      if (!(error instanceof LedgerError || error instanceof LedgerSyncError)) throw error;
+      if (error.code !== "NotFound") throw error;
+      if (retries % RETRIES_PER_WARNING === 0)
+        logger.warn({ reason: error.message }, "waiting for the ledger or watcher database to be created");
+    }
+    await sleep(OPEN_RETRY_MS, stop);
+  }
+}
+
+function openExistingSource(options: BlockSourceOptions, metrics: MetricsRegistry): BlockProvider {
   const { ledgerDb: ledgerFolder, watcherDb: watcherFolder, mobilecoindUri } = options;
   if (mobilecoindUri !== undefined && ledgerFolder === undefined && watcherFolder === undefined) {
     return mobilecoindBlocks(mobilecoindUri);

@@ -192,7 +192,7 @@ async function run(options: IngestServerOptions, print: (line: string) => void):
           clientListen: clientListenUri,
           peerListen: peerListenUri,
           peers,
-          blocks: keep(openBlockSource(options, metrics)),
+          blocks: keep(await openBlockSource(options, { metrics, logger, stop })),
           database,
           enclave,
           enclaveWorkers: options.enclaveWorkers,

@@ -53,10 +53,10 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
         program: "ledger_router",
         options,
         terminal,
-        start: (server, { keep, metrics }) =>
+        start: async (server, parts) =>
           startLedgerRouter({
             ...server,
-            provider: keep(openBlockSource(options, metrics)),
+            provider: parts.keep(await openBlockSource(options, parts)),
             shardUris: options.shardUris,
             queryTries: options.queryRetries,
             ...routerCredentials(options),

@@ -36,11 +36,11 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
         program: "ledger_router",
         options,
         terminal,
-        start: (server, { keep, metrics }) =>
+        start: async (server, parts) =>
           startFogLedger({
             ...server,
             ...storeSettings(options),
-            provider: keep(openBlockSource(options, metrics)),
+            provider: parts.keep(await openBlockSource(options, parts)),
           }),
       }),
     );

@@ -38,11 +38,11 @@ export function addKeyImageStoreCommand(program: Command, { terminal }: CommandC
         program: "key_image_store",
         options,
         terminal,
-        start: (server, { keep, metrics }) =>
+        start: async (server, parts) =>
           startKeyImageStore({
             ...server,
             ...storeSettings(options),
-            provider: keep(openBlockSource(options, metrics)),
+            provider: parts.keep(await openBlockSource(options, parts)),
             blocks: options.shardingStrategy,
           }),
       }),
