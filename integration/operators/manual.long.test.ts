@@ -1,15 +1,18 @@
-import { chmodSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bytesToHex, decodeEd25519PublicDer, decodePem } from "@mobilecoin-ts/crypto";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { writeOldLedger } from "../../packages/node/ledger-store/src/testing/old-ledger.ts";
+import { serveArchive } from "../../packages/node/ledger-sync/src/testing/archive-server.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import {
   installCommand,
   listFirstHour,
+  type Step,
   stepsOf,
   Terminal,
   UPGRADE_PAGES,
@@ -18,10 +21,12 @@ import {
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
 
+const REMOTE_INGEST_PAGE = "tasks/remote-ingest.md";
+
 /** The pages to run, starting with the first hour. Each continues from the state that the previous one leaves. */
 const pages: ReadonlySet<string> = new Set([
   ...listFirstHour(manual),
-  ...globSync("tasks*/*.md", { cwd: manual, exclude: UPGRADE_PAGES }).sort(),
+  ...globSync("tasks*/*.md", { cwd: manual, exclude: [...UPGRADE_PAGES, REMOTE_INGEST_PAGE] }).sort(),
   "deployment-fog.md",
 ]);
 const isAboutNodes = (page: string): boolean => page.startsWith("tasks-network/");
@@ -32,20 +37,20 @@ async function query(statement: string): Promise<void> {
   await client.query(statement).finally(() => client.end());
 }
 
-describe("the operator manual's first hour and tasks", () => {
+/** Gives the enclosing suite a new directory, a new database and a terminal that uses both. */
+function useOperatorMachine(name: string) {
   const directory = mkdtempSync(join(tmpdir(), "new-network-"));
-  const at = (name: string) => join(directory, name);
-  const read = (name: string) => readFileSync(at(name), "utf8");
-  const database = `operators_${process.pid}`;
+  const database = `${name}_${process.pid}`;
+  const databaseUrl = databases && Object.assign(new URL(databases), { pathname: database }).href;
   let terminal: Terminal;
 
   beforeAll(async () => {
-    const env: NodeJS.ProcessEnv = { ...process.env, PATH: installCommand(directory) };
-    if (databases !== undefined) {
-      await query(`CREATE DATABASE ${database}`);
-      env.DATABASE_URL = Object.assign(new URL(databases), { pathname: database }).href;
-    }
-    terminal = new Terminal(directory, env);
+    if (databases !== undefined) await query(`CREATE DATABASE ${database}`);
+    terminal = new Terminal(directory, {
+      ...process.env,
+      PATH: installCommand(directory),
+      DATABASE_URL: databaseUrl,
+    });
   });
   afterAll(async () => {
     terminal.close();
@@ -53,11 +58,21 @@ describe("the operator manual's first hour and tasks", () => {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  async function carryOut(page: string): Promise<void> {
-    const steps = stepsOf(join(manual, page));
-    expect(steps.length).toBeGreaterThan(0);
-    for (const step of steps) await terminal.run(step);
-  }
+  return {
+    databaseUrl,
+    at: (file: string) => join(directory, file),
+    run: (commands: string) => terminal.run({ isServer: false, commands }),
+    async carryOut(page: string): Promise<void> {
+      const steps = stepsOf(join(manual, page));
+      expect(steps.length).toBeGreaterThan(0);
+      for (const step of steps) await terminal.run(step);
+    },
+  };
+}
+
+describe("the operator manual's first hour and tasks", () => {
+  const { at, carryOut } = useOperatorMachine("operators");
+  const read = (name: string) => readFileSync(at(name), "utf8");
 
   test.each([...pages].filter(isAboutNodes))("%s", carryOut);
 
@@ -209,4 +224,64 @@ describe("the operator manual's first hour and tasks", () => {
 
   // These run after the doctor tests because they advance the nodes' ledgers.
   test.skipIf(databases === undefined).each([...pages].filter((page) => !isAboutNodes(page)))("%s", carryOut);
+});
+
+// This suite shares the file because the first hour uses fixed ports.
+describe.skipIf(databases === undefined)("an ingest server on another machine", () => {
+  const first = useOperatorMachine("remote_ingest");
+
+  test.each(listFirstHour(manual))("%s", first.carryOut);
+
+  test(REMOTE_INGEST_PAGE, async () => {
+    await using resources = new AsyncDisposableStack();
+    const directory = mkdtempSync(join(tmpdir(), "remote-ingest-"));
+    resources.defer(() => rmSync(directory, { recursive: true, force: true }));
+    cpSync(first.at("attestation"), join(directory, "attestation"), { recursive: true });
+    const terminal = new Terminal(directory, { ...process.env, PATH: installCommand(directory) });
+    resources.defer(() => terminal.close());
+
+    const serve = async (node: string) => resources.use(await serveArchive(first.at(`${node}/archive`))).url;
+    const [peerPort, clientPort, watcherPort] = await freePorts(3);
+    const addresses = Object.entries({
+      "mc://node1.example": "insecure-mc://localhost:4711",
+      "mc://node2.example": "insecure-mc://localhost:4712",
+      "mc://node3.example": "insecure-mc://localhost:4713",
+      "https://archive1.example/": await serve("node1"),
+      "https://archive2.example/": await serve("node2"),
+      "fog://fog.example": "insecure-fog://localhost:4622",
+      "postgres://fog:PASSWORD@db.internal/recovery": `${first.databaseUrl}`,
+      "ingest1.internal:8090": "localhost:4631",
+      "ingest1.internal:3226": "localhost:4641",
+      "ingest2.internal:8090": `localhost:${peerPort}`,
+      "ingest2.internal:3226": `localhost:${clientPort}`,
+      "10.0.0.32:8090": `127.0.0.1:${peerPort}`,
+      "10.0.0.32:3226": `127.0.0.1:${clientPort}`,
+      "127.0.0.1:3227": `127.0.0.1:${watcherPort}`,
+    });
+    const run = (commands: string) => {
+      const local = addresses.reduce((text, [from, to]) => text.replaceAll(from, to), commands);
+      expect(local).not.toMatch(/\.example|\.internal|10\.0\.0\./);
+      return terminal.run({ isServer: false, commands: local });
+    };
+    const start = (commands: string) => run(`( ${commands} ) >> servers.log 2>&1 &`);
+    const readLog = () => readFileSync(join(directory, "servers.log"), "utf8");
+
+    const steps = stepsOf(join(manual, REMOTE_INGEST_PAGE));
+    const isIngest = ({ commands }: Step) => commands.includes("mobilecoin fog-ingest-server");
+    for (const step of steps.filter(({ isServer }, i) => !isServer && i < steps.findIndex(isIngest)))
+      await run(step.commands);
+    // The page says that the order does not matter, so ingest starts before its ledger and its watcher.
+    for (const step of steps.filter(isIngest)) await start(step.commands);
+    await expect.poll(readLog).toMatch(/waiting for|error:/);
+    expect(readLog()).toContain("waiting for the ledger or watcher database");
+    for (const step of steps.filter((step) => step.isServer && !isIngest(step))) await start(step.commands);
+    await expect.poll(readLog).toContain("Fog ingest server");
+    for (const step of steps.slice(steps.findIndex(isIngest) + 1)) await run(step.commands);
+
+    await first.run("kill %?4631");
+    await run(`mobilecoin fog-ingest-client --uri $NEW set-peers insecure-igp://ingest2.internal:8090/
+      mobilecoin fog-ingest-client --uri $NEW activate`);
+    await first.run(`pay $(sed 's/.*"main_address":"\\([^"]*\\).*/\\1/' phone.json) | grep transaction_log
+      until ask 4671 get_account_status '{"account_id":"'$PHONE'"}' | grep '"unspent":"2000000000000"'; do sleep 0.5; done`);
+  });
 });
