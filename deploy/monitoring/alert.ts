@@ -15,6 +15,8 @@ interface Alert {
   readonly todo: string;
   /** Sample series that trigger the alert within half an hour, in promtool's notation with one value per minute. */
   readonly example: Readonly<Record<string, string>>;
+  /** PromQL label matchers, each of which must select an alert that `example` triggers. */
+  readonly exampleLabels?: readonly string[];
   /** Sample series that must not trigger the alert. */
   readonly counterexample?: Readonly<Record<string, string>>;
 }

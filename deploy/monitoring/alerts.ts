@@ -44,25 +44,30 @@ export function alertTests(rulesFile: string): object {
   return {
     rule_files: [rulesFile],
     evaluation_interval: "1m",
-    tests: ALERTS.flatMap(({ alerts }) => alerts).flatMap(({ name, example, counterexample }) => [
-      buildTest(name, example, true),
-      ...(counterexample === undefined ? [] : [buildTest(name, counterexample, false)]),
-    ]),
+    tests: ALERTS.flatMap(({ alerts }) => alerts).flatMap(
+      ({ name, example, exampleLabels, counterexample }) => [
+        buildTest(name, example, true, exampleLabels),
+        ...(counterexample === undefined ? [] : [buildTest(name, counterexample, false)]),
+      ],
+    ),
   };
 }
 
-function buildTest(name: string, samples: Readonly<Record<string, string>>, fires: boolean): object {
+function buildTest(
+  name: string,
+  samples: Readonly<Record<string, string>>,
+  fires: boolean,
+  labels: readonly string[] = [""],
+): object {
   return {
     name: fires ? name : `${name} does not fire`,
     interval: "1m",
     input_series: Object.entries(samples).map(([series, values]) => ({ series, values })),
-    promql_expr_test: [
-      {
-        expr: `count(max_over_time(ALERTS{alertname="${name}",alertstate="firing"}[40m])) > bool 0`,
-        eval_time: "40m",
-        exp_samples: fires ? [{ labels: "{}", value: 1 }] : [],
-      },
-    ],
+    promql_expr_test: labels.map((matchers) => ({
+      expr: `count(max_over_time(ALERTS{alertname="${name}",alertstate="firing",${matchers}}[40m])) > bool 0`,
+      eval_time: "40m",
+      exp_samples: fires ? [{ labels: "{}", value: 1 }] : [],
+    })),
   };
 }
 
@@ -94,6 +99,7 @@ export function alertsPage(): string {
 /** Returns the summary with its Prometheus template expressions replaced by readable placeholders. */
 function withPlaceholders(summary: string): string {
   return summary
+    .replace(/\{\{ (?:if [^}]*|end) \}\}/g, "")
     .replace(/\{\{ \$labels\.remote_responder_id \}\}/g, "ARCHIVE")
     .replace(/\{\{ \$labels\.job \}\} /g, "")
     .replace(/\{\{ \$labels\.instance \}\}/g, "SERVER")

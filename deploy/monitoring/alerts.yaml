@@ -208,12 +208,12 @@ groups:
           summary: "{{ $labels.instance }} reports that a database failover could make phones count a payment twice"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabasereplicationisunsafe"
       - alert: RecoveryDatabaseStandbyIsBehind
-        expr: fog_recovery_db_replication_wait_seconds >= 10
+        expr: fog_recovery_db_slot_wait_seconds >= 10 or ignoring (slot) fog_recovery_db_replication_wait_seconds >= 10
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} reports that a database standby is behind, so users see no new payments"
+          summary: "{{ $labels.instance }} reports that a database standby{{ if $labels.slot }} on replication slot {{ $labels.slot }}{{ end }} is behind, so users see no new payments"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabasestandbyisbehind"
       - alert: RecoveryDatabaseLostBlocks
         expr: increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0

@@ -119,13 +119,22 @@ export const fogAlerts: AlertGroup = {
     },
     {
       name: "RecoveryDatabaseStandbyIsBehind",
-      when: "fog_recovery_db_replication_wait_seconds >= 10",
+      when: "fog_recovery_db_slot_wait_seconds >= 10 or ignoring (slot) fog_recovery_db_replication_wait_seconds >= 10",
       lasting: "1m",
       severity: "critical",
       summary:
-        "{{ $labels.instance }} reports that a database standby is behind, so users see no new payments",
-      todo: "Run `mobilecoin doctor` with the server's `DATABASE_URL` to identify the standby. Start it, or [remove it](postgresql.md#if-a-standby-is-down). Do not restart view or report servers until then.",
-      example: { 'fog_recovery_db_replication_wait_seconds{instance="a"}': "60+60x30" },
+        "{{ $labels.instance }} reports that a database standby{{ if $labels.slot }} on replication slot {{ $labels.slot }}{{ end }} is behind, so users see no new payments",
+      todo: "Start the standby, or [remove it](postgresql.md#if-a-standby-is-down). Do not restart view or report servers until then. If the alert names no slot, run `mobilecoin doctor` with the server's `DATABASE_URL` to identify the standby. With Patroni or CloudNativePG, [change their default settings](postgresql.md#patroni), which keep a dead member's slot.",
+      example: {
+        'fog_recovery_db_replication_wait_seconds{instance="a"}': "60+60x30",
+        'fog_recovery_db_slot_wait_seconds{instance="a",slot="db_3"}': "60+60x30",
+        'fog_recovery_db_replication_wait_seconds{instance="b"}': "60+60x30",
+      },
+      exampleLabels: ['instance="a",slot="db_3"', 'instance="b",slot=""'],
+      counterexample: {
+        'fog_recovery_db_replication_wait_seconds{instance="a"}': "2x30",
+        'fog_recovery_db_slot_wait_seconds{instance="a",slot="db_3"}': "2x30",
+      },
     },
     {
       name: "RecoveryDatabaseLostBlocks",

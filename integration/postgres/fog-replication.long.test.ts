@@ -143,7 +143,7 @@ describe.skipIf(!hasPostgres())("a replicated recovery database", () => {
 
   test("withholds a commit whose synchronous wait was canceled, until one listed standby has it", async () => {
     await using resources = new AsyncDisposableStack();
-    const { postgres, writer, reader, run, untilStalled } = await startDatabase(
+    const { postgres, writer, reader, run, doctor, untilStalled } = await startDatabase(
       resources,
       "two-standbys.conf",
     );
@@ -156,6 +156,7 @@ describe.skipIf(!hasPostgres())("a replicated recovery database", () => {
     expect(await reader.ingressKeyRecords()).toHaveLength(1);
     const reading = reader.durable(new AbortController().signal).ingressKeyRecords();
     expect(await Promise.race([reading, untilStalled().then(() => "withheld")])).toBe("withheld");
+    expect(await doctor()).toMatch(/^problem: .* synchronous standbys .* replication slot "db3"/m);
     postgres.startReplica({ slot: "db2" });
     expect(await reading).toHaveLength(1);
   });

@@ -1,6 +1,11 @@
 import { systemClock } from "@mobilecoin-ts/runtime";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
-import { findAwaitedStandbys, findReplicationRisks, type Replication } from "./replication.ts";
+import {
+  findAwaitedStandbys,
+  findLaggingSlots,
+  findReplicationRisks,
+  type Replication,
+} from "./replication.ts";
 
 const WARN_AFTER_MS = 10_000;
 
@@ -12,6 +17,8 @@ export class ReplicationMonitor {
   /** The observed WAL positions that the standbys have yet to reach, oldest first. */
   #pending: { readonly position: bigint; readonly since: number }[] = [];
   #waitMs = 0;
+  /** The slots that lack the oldest pending position. */
+  #laggingSlots: readonly string[] = [];
 
   constructor(logger: Logger, metrics: MetricsRegistry | undefined) {
     this.#logger = logger;
@@ -24,6 +31,15 @@ export class ReplicationMonitor {
       name: "fog_recovery_db_replication_wait_seconds",
       help: "How long a write to the recovery database has been waiting to reach the standbys",
       collect: (gauge) => gauge.set(Math.floor(this.#waitMs / 1000)),
+    });
+    metrics?.gauge({
+      name: "fog_recovery_db_slot_wait_seconds",
+      help: "How long a write to the recovery database has been waiting, for each replication slot that lacks it",
+      labels: ["slot"],
+      collect: (gauge) => {
+        gauge.reset();
+        for (const slot of this.#laggingSlots) gauge.set({ slot }, Math.floor(this.#waitMs / 1000));
+      },
     });
   }
 
@@ -44,7 +60,9 @@ export class ReplicationMonitor {
     );
     this.#pending.splice(0, oldest < 0 ? this.#pending.length : oldest);
     const hasWarned = this.#waitMs >= WARN_AFTER_MS;
-    this.#waitMs = now - (this.#pending[0]?.since ?? now);
+    const [awaited] = this.#pending;
+    this.#waitMs = now - (awaited?.since ?? now);
+    this.#laggingSlots = awaited === undefined ? [] : findLaggingSlots(replication, awaited.position);
     if (!hasWarned && this.#waitMs >= WARN_AFTER_MS) {
       const waitsFor = findAwaitedStandbys(replication, position);
       this.#logger.warn({ waitsFor }, "new records and reports are withheld until a standby has them");

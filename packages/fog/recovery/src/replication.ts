@@ -99,6 +99,15 @@ function describeStandby({ name, slot }: Standby): string {
   return slot === undefined ? `standby "${name}"` : `the standby on replication slot "${slot}"`;
 }
 
+function isBehind(standby: Standby, position: bigint): boolean {
+  return (standby.position ?? position) < position;
+}
+
+/** Returns the names of the replication slots whose standbys have not flushed the WAL up to `position`. */
+export function findLaggingSlots({ standbys }: Replication, position: bigint): string[] {
+  return standbys.filter((standby) => isBehind(standby, position)).flatMap(({ slot }) => slot ?? []);
+}
+
 /**
  * Describes the standbys that must still flush the WAL up to `position`, or returns undefined if there are none. A
  * standby whose position is unknown is not awaited, and `findReplicationRisks` reports it.
@@ -106,11 +115,16 @@ function describeStandby({ name, slot }: Standby): string {
 export function findAwaitedStandbys(replication: Replication, position: bigint): string | undefined {
   const { quorum } = replication;
   const candidates = findCandidates(replication);
-  const behind = candidates.filter((standby) => (standby.position ?? position) < position);
+  const behind = candidates.filter((standby) => isBehind(standby, position));
   if (quorum === undefined)
     return behind.length === 0 ? undefined : behind.map(describeStandby).join(" and ");
   const missing = quorum.size - (candidates.length - behind.length);
-  return missing > 0 ? `${missing} of the synchronous standbys (${quorum.names.join(", ")})` : undefined;
+  if (missing <= 0) return undefined;
+  // A disconnected standby has no name, so only its slot identifies it.
+  const slots = findLaggingSlots(replication, position).map(
+    (slot) => `, and replication slot "${slot}" is behind`,
+  );
+  return `${missing} of the synchronous standbys (${quorum.names.join(", ")})${slots.join("")}`;
 }
 
 /** A reason why Fog may serve data that a failover then loses. */

@@ -199,10 +199,13 @@ function checkFog(check: ServerCheck, metrics: Metrics): void {
   }
   const waitSeconds = metrics.value("fog_recovery_db_replication_wait_seconds") ?? 0;
   if (waitSeconds >= 10) {
+    const slots = metrics
+      .by("fog_recovery_db_slot_wait_seconds", "slot")
+      .map(([slot]) => `, and replication slot "${slot}" is behind`);
     findings.problem(
       about,
-      `new records and reports have been waiting for a database standby for ${waitSeconds} s`,
-      "identify the standby with mobilecoin doctor $DATABASE_URL",
+      `new records and reports have been waiting for a database standby for ${waitSeconds} s${slots.join("")}`,
+      "start the standby, or remove it as described under Replication in docs/operators/postgresql.md",
     );
   }
   const dropped = metrics.value("fog_recovery_db_connections_lost") ?? 0;

@@ -242,6 +242,10 @@ test.each<[string[], RegExp]>([
   [["fog_recovery_db_reachable 0"], /^problem: the server cannot reach the recovery database$/],
   [["fog_recovery_db_replication_unsafe 1"], /^warning: .* replication is unsafe/],
   [["fog_recovery_db_replication_wait_seconds 30"], /^problem: .* standby for 30 s/],
+  [
+    ["fog_recovery_db_replication_wait_seconds 30", 'fog_recovery_db_slot_wait_seconds{slot="db_3"} 30'],
+    /^problem: .* standby for 30 s, and replication slot "db_3" is behind/,
+  ],
   [["fog_recovery_db_connections_lost 2"], /^warning: 2 connections to the recovery database/],
   [['fog_ingest{op="blocks_lost_count"} 3'], /^warning: the recovery database lost 3 blocks/],
   [['fog_view_gauge{op="loading_has_stopped"} 1'], /^problem: the store has stopped loading/],

@@ -1,0 +1,6 @@
+# Patroni's dynamic settings for a Fog recovery database with two members. See docs/operators/postgresql.md.
+# Patroni does not promote a standby that has left the cluster until it has caught up.
+synchronous_mode: true
+synchronous_mode_strict: false
+# Drops a dead member's slot as soon as the member expires. This is safe only together with synchronous_mode.
+member_slots_ttl: 0
