@@ -20,7 +20,7 @@ import {
   startNetwork,
 } from "../testkit/package/installed-package.ts";
 import { followQuickStart } from "../testkit/package/quick-start.ts";
-import { payOnRuntime, RUNTIMES } from "../testkit/package/runtimes.ts";
+import { checkProxyOnRuntime, payOnRuntime, RUNTIMES } from "../testkit/package/runtimes.ts";
 
 const USAGE = `usage: npm run -s simulate -- install [--only FORM]
 
@@ -101,6 +101,10 @@ if (values.only === undefined || values.only === "runtimes") {
           expectPaid(output);
           process.stdout.write(`${runtime} ${version} paid ${output}`);
         });
+      if (runtime !== "workerd")
+        await check(`proxies on ${runtime}`, () =>
+          checkProxyOnRuntime(runtime, directory, new URL(network.url).origin),
+        );
     }
     await check("version error on Node.js 20", async () => {
       const output = await payOver(network, { folder: directory, node: await installNode("20.19") }).catch(

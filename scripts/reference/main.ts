@@ -54,7 +54,11 @@ const SDK_ENTRIES = [
     path: "wallet/sdk/src/worker/index.ts",
     intro: "A browser wallet that runs in a worker",
   },
-  { name: "sdk-proxy", path: "wallet/sdk/src/files/proxy.ts", intro: "SOCKS5 and HTTP proxies on Node.js" },
+  {
+    name: "sdk-proxy",
+    path: "wallet/sdk/src/files/proxy.ts",
+    intro: "SOCKS5 and HTTP proxies on Node.js, Bun and Deno",
+  },
   {
     name: "sdk-react-native",
     path: "wallet/sdk/src/react-native/index.ts",

@@ -1,8 +1,11 @@
 /** Runs a payment with the installed package on Bun, Deno and workerd, the runtime of Cloudflare Workers. */
+
+import { equal } from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
+import { startTestProxy } from "@mobilecoin-ts/service/testing";
 import { build } from "esbuild";
 import { startShell } from "../cli/mobilecoin.ts";
 
@@ -11,6 +14,8 @@ const run = promisify(execFile);
 /** The name of each runtime's npm package and command. */
 export const RUNTIMES = ["bun", "deno", "workerd"] as const;
 export type Runtime = (typeof RUNTIMES)[number];
+
+const RUN_FLAGS = { bun: ["--no-install"], deno: ["--cached-only", "--allow-net=127.0.0.1,localhost"] };
 
 /** The earliest date with which workerd allows the SDK to compile its WebAssembly at startup. */
 const COMPATIBILITY_DATE = "2025-06-01";
@@ -62,13 +67,47 @@ export async function payOnRuntime(
     return { version, output: await requestFromWorkerd(options) };
   }
   writeFileSync(join(directory, "main.mjs"), program(`console.log(${payment});`));
-  const flags = runtime === "bun" ? ["--no-install"] : ["--cached-only", "--allow-net=127.0.0.1,localhost"];
-  return { version, output: (await run(runtime, ["run", ...flags, "main.mjs"], options)).stdout };
+  return {
+    version,
+    output: (await run(runtime, ["run", ...RUN_FLAGS[runtime], "main.mjs"], options)).stdout,
+  };
 }
 
-/** Installs a command from npm. Returns an environment that has it on `PATH`, with telemetry and update checks turned off. */
-export async function installTool(name: string, directory: string): Promise<NodeJS.ProcessEnv> {
-  const env = {
+/**
+ * Checks on Bun or Deno, which `payOnRuntime` has installed, that `useProxy` throws, and that a connection with the `proxy`
+ * option reaches the devnet over HTTP and gRPC by a name that only the proxy can resolve.
+ */
+export async function checkProxyOnRuntime(
+  runtime: "bun" | "deno",
+  directory: string,
+  origin: string,
+): Promise<void> {
+  const options = { cwd: directory, env: toolEnvironment(join(directory, runtime)) };
+  writeFileSync(
+    join(directory, "proxy.mjs"),
+    `import { throws } from "node:assert";
+    import { connectNetwork, localNetwork } from "mobilecoin-ts/sdk";
+    import { createProxy, useProxy } from "mobilecoin-ts/sdk/proxy";
+    import { grpcTransport } from "mobilecoin-ts/service/client";
+    const [origin, url] = process.argv.slice(2);
+    throws(() => useProxy(url), /createProxy/);
+    const network = await localNetwork({ url: origin });
+    const consensus = [network.consensus[0].replace("localhost", "node.test")];
+    for (const transport of [undefined, grpcTransport]) {
+      await connectNetwork({ ...network, consensus }, { proxy: createProxy(url), transport }).lastBlockInfo();
+    }
+    process.exit(0);`,
+  );
+  const flags = runtime === "bun" ? RUN_FLAGS.bun : [...RUN_FLAGS.deno, "--allow-env"];
+  for (const scheme of ["socks5", "http"] as const) {
+    using proxy = await startTestProxy(scheme);
+    await run(runtime, ["run", ...flags, "proxy.mjs", origin, proxy.url], options);
+    equal(proxy.targets.length, 2);
+  }
+}
+
+function toolEnvironment(directory: string): NodeJS.ProcessEnv {
+  return {
     ...process.env,
     PATH: `${join(directory, "node_modules/.bin")}${delimiter}${process.env.PATH}`,
     DO_NOT_TRACK: "1",
@@ -78,6 +117,11 @@ export async function installTool(name: string, directory: string): Promise<Node
     DENO_NO_UPDATE_CHECK: "1",
     DENO_DIR: join(directory, "cache"),
   };
+}
+
+/** Installs a command from npm. Returns an environment that has it on `PATH`, with telemetry and update checks turned off. */
+export async function installTool(name: string, directory: string): Promise<NodeJS.ProcessEnv> {
+  const env = toolEnvironment(directory);
   mkdirSync(directory, { recursive: true });
   writeFileSync(
     join(directory, "package.json"),

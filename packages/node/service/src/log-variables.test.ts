@@ -6,12 +6,14 @@ import { logOutput } from "./log-variables.ts";
 
 const logger = new URL("./logger.ts", import.meta.url).href;
 
-/** Returns the output of a process that logs with these environment variables. */
-function logWith(variables: NodeJS.ProcessEnv) {
+/** Returns the output of a process that logs with these environment variables, and runs code before and after it logs. */
+function logWith(variables: NodeJS.ProcessEnv, before = "", after = "") {
   const script = `
     const { createLogger } = await import(${JSON.stringify(logger)});
+    ${before}
     createLogger({ name: "mc_x" }).child({ module: "y" }).warn({ block: 5 }, "hello ".repeat(20_000).trimEnd());
-    await new Promise((resolve) => setTimeout(resolve, 50));`;
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    ${after}`;
   const { stdout, stderr } = spawnSync(process.execPath, ["--input-type=module", "--eval", script], {
     encoding: "utf8",
     env: variables,
@@ -50,3 +52,20 @@ test("uses the reference's fields for JSON logs, including those sent over UDP",
 test.each([{ MC_LOG_EXTRA_CONTEXT: "site" }, { MC_LOG_UDP_JSON: "collector" }])("rejects %j", (variables) => {
   expect(() => logOutput("x", variables).open()).toThrow(expect.objectContaining({ code: "LogFilter" }));
 });
+
+test.each(["before", "after"])(
+  "a proxy that is set %s the logger requires a loopback collector",
+  async (order) => {
+    await using collector = createSocket("udp4").bind(0, "127.0.0.1");
+    await once(collector, "listening");
+    const module = JSON.stringify(new URL("./proxy/index.ts", import.meta.url).href);
+    const code = `(await import(${module})).useProxy("socks5://127.0.0.1:1");`;
+    const logTo = (host: string) =>
+      logWith(
+        { MC_LOG_UDP_JSON: `${host}:${collector.address().port}` },
+        ...(order === "before" ? [code] : ["", code]),
+      ).stderr;
+    expect(logTo("localhost")).toContain("(MC_LOG_UDP_JSON) would bypass the proxy");
+    expect(logTo("127.0.0.1")).not.toContain("Error");
+  },
+);

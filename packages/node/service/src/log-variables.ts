@@ -1,6 +1,7 @@
 import { createSocket } from "node:dgram";
 import { hostname } from "node:os";
 import { type DestinationStream, type LoggerOptions, pino } from "pino";
+import { registerDirectHost } from "./client/active-proxy.ts";
 import { ServiceError } from "./error.ts";
 
 /** The maximum length of a message logged over UDP. Longer messages may not fit in a packet. */
@@ -98,6 +99,7 @@ function packetStream(address: string): DestinationStream {
       `invalid MC_LOG_UDP_JSON ${JSON.stringify(address)}; expected host:port`,
     );
   }
+  registerDirectHost("MC_LOG_UDP_JSON", host);
   const socket = createSocket(host.includes(":") ? "udp6" : "udp4");
   socket.on("error", () => {});
   socket.unref();

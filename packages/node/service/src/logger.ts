@@ -98,7 +98,7 @@ const controls = new WeakMap<Logger, LogControl>();
  * module: "ledger" })` as `<name>.ledger`. If a logged `err` was caused by a full disk or the open-file limit, a
  * separate entry states that.
  *
- * @throws ServiceError `LogFilter`
+ * @throws ServiceError `LogFilter`; `Proxy` if `MC_LOG_UDP_JSON` would bypass the proxy
  */
 export function createLogger(options: LoggerOptions): Logger {
   const { name, level = "info", destination } = options;

@@ -1,5 +1,6 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import type { Amount } from "@mobilecoin-ts/sdk";
 import { formatAmount, LOCAL_NETWORK, parseAmount, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 
@@ -62,7 +63,7 @@ async function post(
   body: string,
   signal: AbortSignal,
 ): Promise<{ status: number; reason: string } | undefined> {
-  const response = await fetch(url, { method: "POST", body, signal });
+  const response = await defaultFetch(url, { method: "POST", body, signal });
   const { ok, status } = response;
   // A response that is not JSON is reported below.
   const reply: unknown = await response.json().catch(() => undefined);

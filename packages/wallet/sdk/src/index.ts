@@ -1,4 +1,5 @@
 export type { Clock } from "@mobilecoin-ts/runtime";
+export type { ConnectionProxy } from "@mobilecoin-ts/runtime/internal";
 export type { Amount } from "@mobilecoin-ts/transaction";
 export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "./amounts.ts";
 export type { AmountInput, FeeLimit } from "./compat/amount-types.ts";
@@ -25,6 +26,7 @@ export {
   type HttpTransportOptions,
   httpTransport,
 } from "./network/connect/http-transport.ts";
+export type { TransportFactory } from "./network/connect/network-services.ts";
 export type { ServiceName } from "./network/connect/service-error.ts";
 export type { ServiceTransport } from "./network/connect/service-transport.ts";
 export {

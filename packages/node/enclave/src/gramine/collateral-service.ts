@@ -1,4 +1,6 @@
 import { request } from "node:https";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { EnclaveError } from "../error.ts";
 
 const API = "/sgx/certification/v4";
@@ -49,13 +51,13 @@ interface Reply {
 export class CollateralService {
   readonly #base: string;
   readonly #ca: string | undefined;
-  readonly #fetch: typeof fetch;
+  readonly #fetch: typeof defaultFetch;
 
-  constructor({ url, ca, fetch: ask = fetch }: CollateralServiceOptions) {
+  constructor({ url, ca, fetch: ask }: CollateralServiceOptions) {
     const base = url.replace(/\/+$/, "");
     this.#base = ENDS_WITH_API.test(base) ? base : `${base}${API}`;
     this.#ca = ca;
-    this.#fetch = ask;
+    this.#fetch = ask ?? defaultFetch;
   }
 
   /**
@@ -87,7 +89,7 @@ export class CollateralService {
 /** Sends a GET request with `node:https`, because `fetch` does not accept custom certificate authorities. */
 function getWithCa(ca: string, url: string, signal: AbortSignal): Promise<Reply> {
   return new Promise((resolve, reject) => {
-    request(url, { ca, signal }, (message) => {
+    request(url, { ca, signal, agent: getActiveProxy()?.agent }, (message) => {
       const get = (name: string): string | null => message.headers[name.toLowerCase()]?.toString() ?? null;
       resolve({ status: message.statusCode ?? 0, headers: { get }, body: message });
     })

@@ -13,7 +13,9 @@ interface StoreRequest {
 }
 
 /** Returns an S3 client request handler that uses the caller's `fetch`. */
-export function fetchHandler(fetchUrl: typeof fetch): Record<string, unknown> {
+export function fetchHandler(
+  fetchUrl: (url: string, init: RequestInit) => Promise<Response>,
+): Record<string, unknown> {
   return {
     handle: async (request: StoreRequest, options: { readonly abortSignal?: AbortSignal } = {}) => {
       const { method, headers, body, protocol, hostname, port, path, query = {} } = request;

@@ -1,5 +1,6 @@
 import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
 import { decodePath } from "@mobilecoin-ts/ledger";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { fetchHandler } from "./fetch-handler.ts";
 
@@ -57,6 +58,7 @@ export async function s3Client(
   { credentials, fetch }: S3StoreOptions,
 ): Promise<S3Client> {
   const { S3Client } = await import("@aws-sdk/client-s3");
+  const isDirect = getActiveProxy() === undefined;
   const config: S3ClientConfig = {
     region: region ?? (await ambientRegion()),
     forcePathStyle: true,
@@ -66,23 +68,32 @@ export async function s3Client(
         ? { socketTimeout: IDLE_TIMEOUT_MS, connectionTimeout: CONNECT_TIMEOUT_MS }
         : fetchHandler(fetch),
     ...(credentials === undefined ? {} : { credentials }),
-    ...(getActiveProxy() !== undefined && {
-      requestHandler: fetchHandler(fetch ?? globalThis.fetch),
+    ...(!isDirect && {
+      requestHandler: fetchHandler(fetch ?? defaultFetch),
       // The credential chain and the `auto` mode contact metadata and token services over connections of their own.
       credentials: credentials ?? readEnvironmentCredentials,
       defaultsMode: "standard",
     }),
   };
-  if (endpoint === undefined) return new S3Client(config);
+  const client = new S3Client({ ...config, ...(endpoint !== undefined && thirdPartyConfig(endpoint)) });
+  if (isDirect) {
+    client.middlewareStack.add((next) => (command) => {
+      if (getActiveProxy() === undefined) return next(command);
+      throw new Error("the S3 client would bypass the proxy; call useProxy before you open the archive");
+    });
+  }
+  return client;
+}
+
+function thirdPartyConfig(endpoint: string): S3ClientConfig {
   // Third-party stores do not support all of Amazon's checksums and reject unknown ones.
   const { AWS_REQUEST_CHECKSUM_CALCULATION: asked, AWS_RESPONSE_CHECKSUM_VALIDATION: responded } =
     process.env;
-  return new S3Client({
-    ...config,
+  return {
     endpoint,
     ...(asked ? {} : { requestChecksumCalculation: "WHEN_REQUIRED" }),
     ...(responded ? {} : { responseChecksumValidation: "WHEN_REQUIRED" }),
-  });
+  };
 }
 
 async function readEnvironmentCredentials(): Promise<S3Credentials> {

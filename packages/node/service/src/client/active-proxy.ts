@@ -1,6 +1,7 @@
 import type { Agent } from "node:http";
 import { isIPv4, type Socket } from "node:net";
 import type { ConnectionOptions } from "node:tls";
+import { type ConnectionProxy, getDefaultProxy, setDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { ServiceError } from "../error.ts";
 
 export interface TunnelTarget {
@@ -11,23 +12,40 @@ export interface TunnelTarget {
   readonly signal?: AbortSignal;
 }
 
-/** The proxy that `useProxy` has installed. This module holds it, so that other processes do not load proxy libraries. */
-export interface ActiveProxy {
+/** A proxy for transports that need sockets. This module has only its type, so that other processes do not load proxy libraries. */
+export interface ActiveProxy extends ConnectionProxy {
   /** Opens a connection through the proxy, which resolves the host name. */
   openTunnel(target: TunnelTarget): Promise<Socket>;
   /** An agent for `node:http` and `node:https` that opens a tunnel for each request. */
   readonly agent: Agent;
+  isolate(): ActiveProxy;
 }
 
-let active: ActiveProxy | undefined;
+/** The descriptions of the connections to other machines that cannot use a proxy and are never closed. */
+const permanentBypasses = new Set<string>();
 
-/** Returns the proxy that every outgoing connection must use, or undefined if connections are direct. */
+/** Returns the proxy that `useProxy` has set, or undefined if connections are direct by default. */
 export function getActiveProxy(): ActiveProxy | undefined {
-  return active;
+  const proxy = getDefaultProxy();
+  return proxy === undefined ? undefined : requireTunnels(proxy);
 }
 
+/** Sets or removes the default proxy. @throws ServiceError `Proxy` if a permanent connection would bypass it. */
 export function setActiveProxy(proxy: ActiveProxy | undefined): void {
-  active = proxy;
+  const [bypass] = permanentBypasses;
+  if (proxy !== undefined && bypass !== undefined) throw bypassError(bypass);
+  setDefaultProxy(proxy);
+}
+
+/** Returns the proxy unchanged. @throws ServiceError `Proxy` if it cannot open sockets. */
+export function requireTunnels(proxy: ConnectionProxy): ActiveProxy {
+  if (canOpenTunnels(proxy)) return proxy;
+  throw new ServiceError("Proxy", "invalid `proxy` option: expected the result of createProxy(url)");
+}
+
+function canOpenTunnels(proxy: ConnectionProxy): proxy is ActiveProxy {
+  // The `in` operator would throw an error that repeats a URL, including its login.
+  return typeof proxy === "object" && "openTunnel" in proxy;
 }
 
 /**
@@ -37,10 +55,31 @@ export function setActiveProxy(proxy: ActiveProxy | undefined): void {
  * @throws ServiceError `Proxy` unless the host is a loopback address or the path of a Unix socket.
  */
 export function requireNoProxyBypass(host: string): void {
-  if (active === undefined || host.startsWith("/") || host === "::1") return;
-  if (isIPv4(host) && host.startsWith("127.")) return;
-  throw new ServiceError(
+  if (getDefaultProxy() === undefined || host.startsWith("/") || isLoopback(host)) return;
+  throw bypassError(`a connection to ${host}`);
+}
+
+/**
+ * Registers a destination that is contacted directly for the rest of the process's life. Unless it is a loopback address,
+ * a proxy can no longer be set.
+ *
+ * @param setting The name of the setting that specifies the host.
+ * @throws ServiceError `Proxy` if a proxy is already set and the host is not a loopback address.
+ */
+export function registerDirectHost(setting: string, host: string): void {
+  if (isLoopback(host)) return;
+  const bypass = `the connection to ${host} (${setting})`;
+  if (getDefaultProxy() !== undefined) throw bypassError(bypass);
+  permanentBypasses.add(bypass);
+}
+
+function isLoopback(host: string): boolean {
+  return host === "::1" || (isIPv4(host) && host.startsWith("127."));
+}
+
+function bypassError(connection: string): ServiceError {
+  return new ServiceError(
     "Proxy",
-    `a connection to ${host} would bypass the proxy; use a loopback address such as 127.0.0.1`,
+    `${connection} would bypass the proxy; use a loopback address such as 127.0.0.1`,
   );
 }

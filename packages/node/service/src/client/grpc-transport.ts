@@ -3,8 +3,10 @@ import type { Duplex } from "node:stream";
 import { Code, ConnectError, type Interceptor, type Transport } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
 import { growingPause, sleep } from "@mobilecoin-ts/runtime";
+import { type ConnectionProxy, getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/wire";
-import { getActiveProxy } from "./active-proxy.ts";
+import { ServiceError } from "../error.ts";
+import { requireTunnels } from "./active-proxy.ts";
 import type { ClientCredentials } from "./credentials.ts";
 import { CLIENT_WINDOW, KeepAliveSessionManager } from "./keep-alive-session-manager.ts";
 import { MessageStream, type MessageStreamOptions } from "./message-stream.ts";
@@ -43,6 +45,8 @@ export interface GrpcTransportOptions {
   readonly reconnectDelay?: { readonly firstMs: number; readonly mostMs: number };
   readonly connectTimeoutMs?: number;
   readonly interceptors?: readonly Interceptor[];
+  /** The proxy to connect through. Defaults to the one that `useProxy` has set, with a separate SOCKS login. */
+  readonly proxy?: ConnectionProxy | undefined;
   /** Opens a custom stream to use instead of a socket to the URI's address. */
   readonly connect?: () => Duplex;
   /** Returns the current time in milliseconds. Defaults to `performance.now`. */
@@ -51,6 +55,8 @@ export interface GrpcTransportOptions {
 
 export interface GrpcTransport extends Transport, Disposable {
   readonly cookies: CookieJar;
+  /** The proxy that the transport connects through, if any. */
+  readonly proxy?: ConnectionProxy | undefined;
   /**
    * Returns a stream to the handler registered under this path in the server's `messageStreams`. The stream ends when
    * the connection closes.
@@ -68,23 +74,29 @@ const MAX_RESPONSE_BYTES = 2 ** 31 - 1;
  * Creates a gRPC transport to a service. It uses one HTTP/2 connection, which is opened by the first call, kept alive,
  * and reopened if lost.
  *
- * @throws ServiceError `CaBundle`
+ * @throws ServiceError `CaBundle`, `Proxy`
  */
 export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {}): GrpcTransport {
   const keepAlive = options.keepAlive ?? { intervalMs: 10_000, timeoutMs: 20_000 };
   const cookies = options.cookies ?? new CookieJar();
   const credentials = options.credentials ?? uriCredentials(uri);
   const baseUrl = `${uri.useTls ? "https" : "http"}://${uri.address}`;
-  const proxy = getActiveProxy();
+  if (options.proxy !== undefined && options.connect !== undefined)
+    throw new ServiceError(
+      "Proxy",
+      "a custom stream would bypass the proxy; pass either `connect` or `proxy`",
+    );
+  const opensSockets = options.connect === undefined;
+  const proxy = opensSockets ? (options.proxy ?? getDefaultProxy()?.isolate()) : undefined;
   const settings = sessionOptions(uri, options.caBundle);
   const sessions =
-    proxy !== undefined && options.connect === undefined
-      ? new ProxiedSessionManager(proxy, uri, keepAlive, settings)
+    proxy !== undefined
+      ? new ProxiedSessionManager(requireTunnels(proxy), uri, keepAlive, settings)
       : new KeepAliveSessionManager(baseUrl, keepAlive, {
           ...settings,
           ...(options.connect === undefined ? {} : { createConnection: options.connect }),
         });
-  const connection = new Connection(sessions, String(uri), options);
+  const connection = new Connection(sessions, String(uri), opensSockets && proxy === undefined, options);
   const readMaxBytes = options.maxResponseBytes ?? MAX_RESPONSE_BYTES;
   const metadata = new CallMetadata(cookies, credentials, options.chainId);
   const unaryCalls = new UnaryCalls({
@@ -132,6 +144,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
         streamOptions,
       ),
     cookies,
+    proxy,
     clearCookies: () => cookies.clear(),
     close: () => connection.close(),
     [Symbol.dispose]: () => connection.close(),
@@ -142,6 +155,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
 class Connection {
   readonly #sessions: KeepAliveSessionManager;
   readonly #name: string;
+  readonly #isDirect: boolean;
   readonly #delay: { readonly firstMs: number; readonly mostMs: number };
   readonly #connectTimeoutMs: number;
   readonly #now: () => number;
@@ -149,9 +163,15 @@ class Connection {
   #retryAt = 0;
   #attempt: Promise<void> | undefined;
 
-  constructor(sessions: KeepAliveSessionManager, name: string, options: GrpcTransportOptions) {
+  constructor(
+    sessions: KeepAliveSessionManager,
+    name: string,
+    isDirect: boolean,
+    options: GrpcTransportOptions,
+  ) {
     this.#sessions = sessions;
     this.#name = name;
+    this.#isDirect = isDirect;
     this.#delay = options.reconnectDelay ?? { firstMs: 1_000, mostMs: 2_000 };
     this.#connectTimeoutMs = options.connectTimeoutMs ?? 20_000;
     this.#now = options.now ?? (() => performance.now());
@@ -160,7 +180,11 @@ class Connection {
   /** Whether a call can be made without connecting first. */
   get isOpen(): boolean {
     const state = this.#sessions.state();
-    return !this.#sessions.ended && (state === "open" || state === "idle");
+    return !this.#sessions.ended && !this.#bypassesProxy && (state === "open" || state === "idle");
+  }
+
+  get #bypassesProxy(): boolean {
+    return this.#isDirect && getDefaultProxy() !== undefined;
   }
 
   /** Returns a call's error, converted to UNAVAILABLE if the connection was lost during the call. */
@@ -177,6 +201,12 @@ class Connection {
     // would go unhandled.
     if (signal.aborted) throw ConnectError.from(signal.reason, Code.Canceled);
     this.#throwIfClosed();
+    if (this.#bypassesProxy) {
+      throw new ConnectError(
+        `the connection to ${this.#name} would bypass the proxy; call useProxy before you create the connection`,
+        Code.FailedPrecondition,
+      );
+    }
     const state = this.#sessions.state();
     if (state === "open" || state === "idle" || state === "verifying") return;
     if (this.#attempt === undefined && this.#now() < this.#retryAt) throw this.#failure();

@@ -31,7 +31,7 @@ export class PostgresServer {
   /** Parses a URL or a keyword/value string, without connecting. @throws PostgresError `InvalidUrl`; ServiceError `Proxy` */
   constructor(url: string, options: PostgresServerOptions = {}) {
     this.#settings = settingsOf(url, options.env ?? process.env);
-    for (const { name, address } of this.#settings.hosts) requireNoProxyBypass(address ?? name);
+    this.#requireNoProxyBypass();
     this.#options = options;
     this.description = describe(this.#settings, this.#settings.hosts);
   }
@@ -39,9 +39,11 @@ export class PostgresServer {
   /**
    * Opens a session on the first suitable host.
    *
-   * @throws PostgresError `CannotConnect`; `Rejected`, in which case the remaining hosts are not tried, as in libpq
+   * @throws PostgresError `CannotConnect`; `Rejected`, in which case the remaining hosts are not tried, as in libpq.
+   * ServiceError `Proxy`
    */
   async connect(signal?: AbortSignal): Promise<PostgresSession> {
+    this.#requireNoProxyBypass();
     const { sessionKind, hosts } = this.#settings;
     const kinds: SessionKind[] = sessionKind === "prefer-standby" ? ["standby", "any"] : [sessionKind];
     const failures = new Set<string>();
@@ -67,6 +69,10 @@ export class PostgresServer {
       }
     }
     throw failure("CannotConnect");
+  }
+
+  #requireNoProxyBypass(): void {
+    for (const { name, address } of this.#settings.hosts) requireNoProxyBypass(address ?? name);
   }
 
   #withTimeout<T>(signal: AbortSignal | undefined, step: (limited: AbortSignal) => Promise<T>): Promise<T> {

@@ -4,13 +4,15 @@ import { connect as connectTls } from "node:tls";
 import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { basicAuthorization } from "@mobilecoin-ts/wire";
 import { SocksClient } from "socks";
-import { Client } from "undici";
+import { Client } from "undici/index.js";
 import type { TunnelTarget } from "../client/active-proxy.ts";
 import { ServiceError } from "../error.ts";
 
 const TIMEOUT_MS = 30_000;
+/** The SOCKS library's error message, which has no code. */
+const SOCKS_LOGIN_REJECTED = "Socks5 Authentication failed";
 
-interface ProxyAddress {
+export interface ProxyAddress {
   readonly isSocks: boolean;
   readonly host: string;
   readonly port: number;
@@ -45,9 +47,25 @@ export function parseProxyUrl(text: string): ProxyAddress {
 /**
  * Opens a connection through a proxy, which resolves the host name.
  *
+ * @param isolationKey The SOCKS login to offer if the proxy's URL has none. Tor separates circuits by login.
  * @throws Error with the code `ECONNREFUSED`. In that case, the destination has received no request.
  */
 export async function openTunnel(
+  proxy: ProxyAddress,
+  isolationKey: string,
+  target: TunnelTarget,
+): Promise<Socket> {
+  if (!proxy.isSocks || proxy.username + proxy.password !== "") return connectThrough(proxy, target);
+  try {
+    return await connectThrough({ ...proxy, username: isolationKey, password: isolationKey }, target);
+  } catch (error) {
+    // Tor accepts every login. A proxy that checks logins may still accept clients without one.
+    if (!reasonOf(error).endsWith(SOCKS_LOGIN_REJECTED)) throw error;
+    return connectThrough(proxy, target);
+  }
+}
+
+async function connectThrough(
   proxy: ProxyAddress,
   { host: hostname, port, tls, signal }: TunnelTarget,
 ): Promise<Socket> {

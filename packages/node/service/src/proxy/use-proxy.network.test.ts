@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer as createHttpServer } from "node:http";
 import { createSecureServer, createServer, type ServerHttp2Session } from "node:http2";
 import { get } from "node:https";
 import { createServer as createTcpServer, type Server } from "node:net";
@@ -8,9 +9,11 @@ import { join } from "node:path";
 import { inspect } from "node:util";
 import { createClient } from "@connectrpc/connect";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { Agent, getGlobalDispatcher, setGlobalDispatcher } from "undici";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { type GrpcTransportOptions, grpcTransport } from "../client/grpc-transport.ts";
 import { PostgresServer } from "../postgres/server.ts";
 import { selfSigned } from "../testing/self-signed.ts";
@@ -125,4 +128,46 @@ test("a database behind a proxy must be on this machine", async () => {
   using _ = useProxy(proxy.url);
   expect(() => new PostgresServer("postgres://ann@db.test/wallet")).toThrow("would bypass the proxy");
   expect(new PostgresServer("postgres://ann@127.0.0.1/wallet").description).toContain("127.0.0.1");
+});
+
+test("requests use the proxy after other code replaces the global dispatcher or fetch", async () => {
+  const port = await listen(createHttpServer((request, response) => response.end(request.method)));
+  const url = `http://node.test:${port}/`;
+  const builtIn = fetch;
+  {
+    using proxy = await startTestProxy("socks5");
+    using _ = useProxy(proxy.url);
+    setGlobalDispatcher(new Agent());
+    expect(await (await fetch(url)).text()).toBe("GET");
+    expect(await (await fetch(url, new Request(url, { method: "PUT" }))).text()).toBe("PUT");
+    vi.stubGlobal("fetch", builtIn);
+    expect(await (await defaultFetch(url).finally(vi.unstubAllGlobals)).text()).toBe("GET");
+  }
+  expect(fetch).toBe(builtIn);
+});
+
+test.each(["Bun/1.5.0", "Deno/2.9.6"])("useProxy throws on %s, and changes nothing", (userAgent) => {
+  const dispatcher = getGlobalDispatcher();
+  vi.stubGlobal("navigator", { userAgent });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(() => useProxy("socks5://127.0.0.1:1")).toThrow("pass createProxy(url)");
+  expect(getGlobalDispatcher()).toBe(dispatcher);
+});
+
+test("a proxy that rejects the random login is used without one", async () => {
+  const port = await listen(createServer(handler));
+  using proxy = await startTestProxy("socks5", "optional");
+  using _ = useProxy(proxy.url);
+  expect(await createPing(`insecure-mc://node.test:${port}/`)()).toEqual(DATA);
+  expect(proxy.logins).toHaveLength(1);
+});
+
+test("gRPC and PostgreSQL clients that were created before the proxy do not bypass it", async () => {
+  const ping = createPing(`insecure-mc://127.0.0.1:${await listen(createServer(handler))}/`);
+  const database = new PostgresServer(`postgres://ann@localhost:${await listen(createTcpServer())}/wallet`);
+  await ping();
+  using proxy = await startTestProxy("socks5");
+  using _ = useProxy(proxy.url);
+  await expect(ping()).rejects.toThrow("would bypass the proxy");
+  await expect(database.connect()).rejects.toThrow("would bypass the proxy");
 });

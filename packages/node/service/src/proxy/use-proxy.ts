@@ -1,61 +1,71 @@
 import http from "node:http";
 import https from "node:https";
-import type { Socket } from "node:net";
-import { Agent, type AgentConnectOpts } from "agent-base";
-import { type buildConnector, Agent as FetchAgent, getGlobalDispatcher, setGlobalDispatcher } from "undici";
-import { getActiveProxy, setActiveProxy } from "../client/active-proxy.ts";
+import { getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
+import { type Dispatcher, getGlobalDispatcher, setGlobalDispatcher } from "undici/index.js";
+import { setActiveProxy } from "../client/active-proxy.ts";
 import { ServiceError } from "../error.ts";
-import { openTunnel, parseProxyUrl } from "./tunnel.ts";
+import { parseProxyUrl } from "./tunnel.ts";
+import { TunnelProxy } from "./tunnel-proxy.ts";
 
 /**
- * Routes this thread's new connections through a proxy: gRPC, the global `fetch`, and the default agents of `node:http`
- * and `node:https`. The proxy resolves all host names. If it fails, requests fail, and nothing connects directly. Call
- * this function before you open a wallet. Disposing the result restores direct connections.
+ * Sets the proxy for this thread on Node.js. It applies to every connection without a `proxy` option, to the global
+ * `fetch`, and to the default agents of `node:http` and `node:https`. The proxy behaves as described for `createProxy`.
+ * Call this function before you open a wallet. After you dispose of the result, new connections are direct.
  *
  * @param url `socks5://host:port` or `http://host:port`, optionally with `user:password@` before the host.
- * @throws ServiceError `Proxy` if the URL is invalid or a proxy is already set.
+ * @throws ServiceError `Proxy` if the URL is invalid, a proxy is already set, a logger sends UDP packets to another
+ * machine, or the runtime is not Node.js. On Bun and Deno, use `createProxy`.
  */
 export function useProxy(url: string): Disposable {
-  const proxy = parseProxyUrl(url);
-  if (getActiveProxy() !== undefined)
+  const proxy = new TunnelProxy(parseProxyUrl(url));
+  const runtime = globalThis.navigator?.userAgent ?? "Node.js";
+  if (!runtime.startsWith("Node.js")) {
+    throw new ServiceError(
+      "Proxy",
+      `useProxy requires Node.js, because the built-in fetch of ${runtime} would bypass the proxy; pass createProxy(url) as each connection's \`proxy\` option instead`,
+    );
+  }
+  if (getDefaultProxy() !== undefined)
     throw new ServiceError("Proxy", "a proxy is already set; dispose of it first");
 
-  // For a request with `agent: false`, Node.js calls the default agent's constructor without arguments.
-  class TunnelAgent extends Agent {
-    async connect(_request: http.ClientRequest, options: AgentConnectOpts): Promise<Socket> {
-      const { host = "localhost", port } = options;
-      return (
-        await openTunnel(proxy, { host, port, tls: options.secureEndpoint ? options : undefined })
-      ).resume();
-    }
-  }
-
-  const connectForFetch = ({ protocol, hostname, port }: buildConnector.Options) => {
-    const tls = protocol === "https:" ? { ALPNProtocols: ["http/1.1"] } : undefined;
-    return openTunnel(proxy, { host: hostname, port: Number(port || (tls ? 443 : 80)), tls });
+  const previous = {
+    fetch,
+    dispatcher: getGlobalDispatcher(),
+    http: http.globalAgent,
+    https: https.globalAgent,
   };
-  const dispatcher = new FetchAgent({
-    connect: (options, done) =>
-      void connectForFetch(options).then(
-        (socket) => done(null, socket),
-        (error) => done(error, null),
-      ),
-  });
-
-  const previous = { dispatcher: getGlobalDispatcher(), http: http.globalAgent, https: https.globalAgent };
-  const agent = new TunnelAgent();
-  setActiveProxy({ agent, openTunnel: (target) => openTunnel(proxy, target) });
-  setGlobalDispatcher(dispatcher);
-  http.globalAgent = agent;
-  https.globalAgent = agent;
+  setActiveProxy(proxy);
+  const isActive = () => getDefaultProxy() === proxy;
+  // The global dispatcher covers `WebSocket` and earlier references to `fetch`. Other code may replace it, so the global
+  // `fetch` also specifies the dispatcher in each request.
+  const proxiedFetch: typeof fetch = async (input, init) =>
+    isActive()
+      ? previous.fetch(...withDispatcher(proxy.dispatcher, input, init))
+      : previous.fetch(input, init);
+  setGlobalDispatcher(proxy.dispatcher);
+  globalThis.fetch = proxiedFetch;
+  http.globalAgent = proxy.agent;
+  https.globalAgent = proxy.agent;
   return {
     [Symbol.dispose]() {
-      if (getActiveProxy()?.agent !== agent) return;
+      if (!isActive()) return;
       setActiveProxy(undefined);
       setGlobalDispatcher(previous.dispatcher);
+      if (globalThis.fetch === proxiedFetch) globalThis.fetch = previous.fetch;
       http.globalAgent = previous.http;
       https.globalAgent = previous.https;
-      void dispatcher.destroy();
+      void proxy.dispatcher.destroy();
     },
   };
+}
+
+/** Returns the arguments for `fetch` with a dispatcher added, unless the caller has specified one. */
+function withDispatcher(
+  dispatcher: Dispatcher,
+  input: RequestInfo | URL,
+  init: (RequestInit & { readonly dispatcher?: unknown }) | undefined,
+): [RequestInfo | URL, RequestInit & { readonly dispatcher: unknown }] {
+  // A `Request` can serve as the options, but spreading it would copy none of its fields.
+  if (init instanceof Request) return [new Request(input, init), { dispatcher }];
+  return [input, { ...init, dispatcher: init?.dispatcher ?? dispatcher }];
 }

@@ -1,26 +1,35 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 
-/** A loopback proxy that requires credentials. It resolves every name under `.test` to 127.0.0.1, and rejects other hosts. */
+/** A loopback proxy. It resolves every name under `.test` to 127.0.0.1, and rejects other hosts. */
 interface TestProxy extends Disposable {
-  /** The proxy's URL, including its credentials. */
+  /** The proxy's URL, including any required credentials. */
   readonly url: string;
   readonly port: number;
   /** The `host:port` of every tunnel that an authenticated client requested. */
   readonly targets: readonly string[];
+  /** Every SOCKS login that a client sent, as `user:password`. */
+  readonly logins: readonly string[];
 }
 
 const CREDENTIALS = "ann:hunter2@/";
 
-export async function startTestProxy(scheme: "socks5" | "http"): Promise<TestProxy> {
+/** A SOCKS proxy requires `CREDENTIALS`, accepts them optionally, or accepts any login, as Tor does. */
+type LoginPolicy = "required" | "optional" | "any";
+
+export async function startTestProxy(
+  scheme: "socks5" | "http",
+  policy: LoginPolicy = "required",
+): Promise<TestProxy> {
   const targets: string[] = [];
+  const logins: string[] = [];
   const sockets = new Set<Socket>();
   const track = (socket: Socket) => {
     sockets.add(socket);
     return socket.on("error", () => socket.destroy());
   };
   const serve = async (client: Socket) => {
-    const target = await (scheme === "http" ? readConnect(client) : readSocks(client));
+    const target = await (scheme === "http" ? readConnect(client) : readSocks(client, policy, logins));
     if (target === undefined) return;
     targets.push(target);
     const [, port] = /\.test:(\d+)$/.exec(target) ?? [];
@@ -42,10 +51,12 @@ export async function startTestProxy(scheme: "socks5" | "http"): Promise<TestPro
   await once(server.listen(0, "127.0.0.1"), "listening");
   const address = server.address();
   const port = typeof address === "object" && address !== null ? address.port : 0;
+  const login = policy === "required" ? `${CREDENTIALS.split(":").map(encodeURIComponent).join(":")}@` : "";
   return {
-    url: `${scheme}://${CREDENTIALS.split(":").map(encodeURIComponent).join(":")}@127.0.0.1:${port}`,
+    url: `${scheme}://${login}127.0.0.1:${port}`,
     port,
     targets,
+    logins,
     [Symbol.dispose]() {
       server.close();
       for (const socket of sockets) socket.destroy();
@@ -65,14 +76,17 @@ async function readConnect(client: Socket): Promise<string | undefined> {
 }
 
 /** Performs the handshakes of RFC 1928 and RFC 1929, up to the final reply. */
-async function readSocks(client: Socket): Promise<string | undefined> {
-  await read(client);
-  client.write(Buffer.of(5, 2));
-  const login = await read(client);
-  const userEnd = 2 + login.readUInt8(1);
-  if (`${login.subarray(2, userEnd)}:${login.subarray(userEnd + 1)}` !== CREDENTIALS)
-    return void client.end(Buffer.of(1, 1));
-  client.write(Buffer.of(1, 0));
+async function readSocks(client: Socket, policy: LoginPolicy, logins: string[]): Promise<string | undefined> {
+  const usesLogin = (await read(client)).subarray(2).includes(2) || policy === "required";
+  client.write(Buffer.of(5, usesLogin ? 2 : 0));
+  if (usesLogin) {
+    const message = await read(client);
+    const userEnd = 2 + message.readUInt8(1);
+    const login = `${message.subarray(2, userEnd)}:${message.subarray(userEnd + 1)}`;
+    logins.push(login);
+    if (policy !== "any" && login !== CREDENTIALS) return void client.end(Buffer.of(1, 1));
+    client.write(Buffer.of(1, 0));
+  }
   const request = await read(client);
   const host = request[3] === 3 ? request.subarray(5, -2) : request.subarray(4, -2).join(".");
   return `${host}:${request.readUInt16BE(request.length - 2)}`;

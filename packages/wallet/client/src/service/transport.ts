@@ -1,4 +1,5 @@
 import { fibonacciDelays, retry, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import type { Methods, Routes } from "./api-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { isMessage, parseObject, readError } from "./responses.ts";
@@ -101,7 +102,7 @@ export class Transport {
     { signal, isRepeatable = true }: CallOptions,
     read: (response: Response) => Promise<T>,
   ): Promise<T> {
-    const { timeoutMs = 60_000, maxRetries = 3, fetch = globalThis.fetch } = this.#options;
+    const { timeoutMs = 60_000, maxRetries = 3, fetch = defaultFetch } = this.#options;
     const [url, init] = this.#encode(route, params);
     let hasLostRequest = false;
     const attempt = async () => {

@@ -60,7 +60,7 @@ export function connectLedger(
   { scanThreads, quorumBlockCount, ...options }: ConnectLedgerOptions = {},
 ): LedgerConnection {
   const settings: ConnectOptions = {
-    fallbackTransport: (uri) => grpcTransport(uri, { maxResponseBytes: MAX_RESPONSE_BYTES }),
+    fallbackTransport: (uri, given) => grpcTransport(uri, { ...given, maxResponseBytes: MAX_RESPONSE_BYTES }),
     compareNodes: true,
     ...options,
   };

@@ -1,1 +1,1 @@
-export { useProxy } from "@mobilecoin-ts/service/proxy";
+export { createProxy, useProxy } from "@mobilecoin-ts/service/proxy";

@@ -1,4 +1,5 @@
 import { reasonOf, streamChunks, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
 import { LOCAL_NETWORK } from "./local-network-url.ts";
 import type { Network } from "./network.ts";
@@ -64,7 +65,7 @@ interface Reply extends Pick<Response, "url" | "ok" | "status"> {
 async function get(url: string, signal: AbortSignal | undefined): Promise<Reply> {
   try {
     return await withTimeLimit(systemClock, TIMEOUT_MS, signal, "the request timed out", async (limited) => {
-      const response = await fetch(url, { signal: limited });
+      const response = await defaultFetch(url, { signal: limited });
       const { ok, status } = response;
       const text = await readText(response);
       return { url, finalUrl: response.url || url, ok, status, text, isJson: ok && /^\s*\{/.test(text) };

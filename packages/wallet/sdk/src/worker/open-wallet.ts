@@ -1,4 +1,5 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
 import { Link } from "./link.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
@@ -24,6 +25,16 @@ export async function openWallet({
   worker: providedWorker,
   ...options
 }: PageWalletOptions): Promise<PageWallet> {
+  // A dedicated worker inherits neither kind of proxy. The application sets up the proxy in a worker that it provides.
+  if (
+    "proxy" in (options.connect ?? {}) ||
+    (providedWorker === undefined && getDefaultProxy() !== undefined)
+  ) {
+    throw new SdkError(
+      "WorkerUnavailable",
+      "the wallet's worker would bypass the proxy; use openWallet from the SDK's main entry point, or set up the proxy in your own worker",
+    );
+  }
   const own = providedWorker === undefined ? await startOwn() : undefined;
   const { port1, port2 } = new MessageChannel();
   const link = new Link(port1);

@@ -23,7 +23,7 @@ export interface PageWalletOptions
   /** The name of the IndexedDB database that stores the wallet. By default, the state is lost when the page closes. */
   readonly store?: string;
   /** The connection options. Callbacks run in the page. */
-  readonly connect?: Omit<ConnectOptions, "transport">;
+  readonly connect?: Omit<ConnectOptions, "transport" | "proxy">;
   /**
    * A worker that has called `serveWallets`. It keeps running after the wallet is closed. By default, the wallet starts
    * a dedicated worker, which requires `worker-src blob:` in the page's Content Security Policy.

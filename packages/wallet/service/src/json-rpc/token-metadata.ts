@@ -1,4 +1,5 @@
 import { decodeEd25519PublicDer, ed25519VerifyStrict } from "@mobilecoin-ts/crypto";
+import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { base64 } from "@scure/base";
 import { RpcError } from "./error.ts";
 
@@ -25,7 +26,7 @@ const TIMEOUT_MS = 10_000;
 
 /** Fetches the document and verifies its signature. Nothing is cached. @throws RpcError `Unavailable` */
 export async function readTokenMetadata(options: TokenMetadataOptions = {}): Promise<TokenMetadata> {
-  const { url = PUBLISHED_AT, fetch = globalThis.fetch } = options;
+  const { url = PUBLISHED_AT, fetch = defaultFetch } = options;
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   const read = async (part: string): Promise<Uint8Array> => {
     try {

@@ -57,7 +57,7 @@ export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions,
  * Returns a wallet connection to a network. Nothing is sent until the first call.
  *
  * @throws WireError if a URI is not valid for its service. AttestationError `InvalidTrust` if the network description
- * lists a service without a trusted enclave.
+ * lists a service without a trusted enclave. TypeError if `proxy` is invalid, or if `transport` does not use it.
  * @example
  * ```ts
  * import { connectNetwork, testnet } from "mobilecoin-ts/sdk";

@@ -1,3 +1,4 @@
+import { type ConnectionProxy, getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { CookieJar } from "@mobilecoin-ts/wire";
 
 /**
@@ -5,15 +6,21 @@ import { CookieJar } from "@mobilecoin-ts/wire";
  * manage these cookies and hide them from scripts. In Node.js and React Native, this class manages the cookies.
  */
 export class HttpRequests {
-  readonly #fetch: typeof fetch;
+  readonly #fetch: ConnectionProxy["fetch"];
   readonly #cookies = new CookieJar();
   readonly #isRelayed: boolean;
   /** The browser's credentials mode for this server, once it is known. */
   #mode: RequestCredentials | undefined;
 
-  constructor(request?: typeof fetch) {
-    // In browsers and workerd, `fetch` throws if it is called as a method of another object.
-    this.#fetch = (...call) => (request ?? fetch)(...call);
+  constructor(request?: typeof fetch, proxy?: ConnectionProxy) {
+    let current = proxy;
+    this.#fetch = (...call) => {
+      // In browsers and workerd, `fetch` throws if it is called as a method of another object.
+      if (request !== undefined) return request(...call);
+      // A session adopts a default proxy that is set later, and never returns to direct requests.
+      current ??= getDefaultProxy()?.isolate();
+      return current === undefined ? fetch(...call) : current.fetch(...call);
+    };
     // A WebView's `fetch` relays requests to the app, so the browser's cookie rules do not apply.
     this.#isRelayed = "isRelayed" in (request ?? globalThis.fetch ?? {});
   }

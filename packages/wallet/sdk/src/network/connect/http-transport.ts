@@ -2,6 +2,7 @@ import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError, createContextValues, type Transport } from "@connectrpc/connect";
 import { runUnaryCall } from "@connectrpc/connect/protocol";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import type { ConnectionProxy } from "@mobilecoin-ts/runtime/internal";
 import { basicAuthorization, relayPath, type ServiceUri } from "@mobilecoin-ts/wire";
 import { neverConnected } from "../call-failure.ts";
 import { Closing } from "./closing.ts";
@@ -25,6 +26,8 @@ export function mayNeedGrpc(error: unknown): boolean {
 export interface HttpTransportOptions {
   /** The function that sends requests. Defaults to the global `fetch`. */
   readonly fetch?: typeof fetch;
+  /** The proxy to send requests through. Defaults to the one that `useProxy` has set, with a separate SOCKS login. */
+  readonly proxy?: ConnectionProxy | undefined;
   /** The URL of a gateway that relays the calls, ending in a slash. By default, calls go directly to the service. */
   readonly gatewayUrl?: string | undefined;
   /** The maximum size of a response in bytes. Defaults to 32 MiB. */
@@ -34,6 +37,8 @@ export interface HttpTransportOptions {
 }
 
 export interface HttpTransport extends Transport, Disposable {
+  /** The value of the `proxy` option. */
+  readonly proxy?: ConnectionProxy | undefined;
   /**
    * Clears the session's cookies, except those that a browser manages. Call this when an attested session is dropped.
    */
@@ -46,6 +51,8 @@ export interface HttpTransport extends Transport, Disposable {
  * Returns a transport that makes unary calls over plain HTTP, as the mobile SDKs do (see docs/protocol, chapter 07,
  * section 2.12). The public networks provide gateways for this protocol, and this project's servers support it
  * natively. The transport works on any platform that has `fetch`.
+ *
+ * @throws TypeError if both `fetch` and `proxy` are set.
  */
 export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {}): HttpTransport {
   const {
@@ -54,7 +61,9 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     timeoutMs: defaultTimeoutMs = TIMEOUT_MS,
   } = options;
   const baseUrl = `${uri.useTls ? "https" : "http"}://${uri.address}/gw`;
-  const requests = new HttpRequests(options.fetch);
+  if (options.fetch !== undefined && options.proxy !== undefined)
+    throw new TypeError("a custom `fetch` would bypass the proxy; pass either `fetch` or `proxy`");
+  const requests = new HttpRequests(options.fetch, options.proxy);
   const closing = new Closing(
     () => new ConnectError(`the connection to ${uri} was closed`, Code.Unavailable),
   );
@@ -130,6 +139,7 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
         Code.Unimplemented,
       );
     },
+    proxy: options.proxy,
     clearCookies: () => requests.clearCookies(),
     close: () => closing.close(),
     [Symbol.dispose]: () => closing.close(),

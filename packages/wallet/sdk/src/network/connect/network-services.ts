@@ -9,6 +9,7 @@ import {
 import { FogError } from "@mobilecoin-ts/fog";
 import { type FogEndpoint, ReportSource } from "@mobilecoin-ts/fog/client";
 import { systemClock } from "@mobilecoin-ts/runtime";
+import { type ConnectionProxy, getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import type { Network, NetworkEnclave } from "../network.ts";
 import { Closing } from "./closing.ts";
@@ -21,7 +22,18 @@ import { closedError, type ServiceName } from "./service-error.ts";
 import { type ServiceTransport, watchedTransport } from "./service-transport.ts";
 import { switchingTransport } from "./switching-transport.ts";
 
+/** Creates the transport for one session with a server. */
+export type TransportFactory = (
+  uri: ServiceUri,
+  options?: { readonly proxy?: ConnectionProxy | undefined },
+) => ServiceTransport;
+
 export interface ServicesOptions {
+  /**
+   * The proxy for all of the connection's requests, from `createProxy`. Defaults to the one that `useProxy` has set. Unless
+   * the proxy's URL has a login, the connection gets its own SOCKS login.
+   */
+  readonly proxy?: ConnectionProxy;
   /**
    * Returns the credentials for a service. It is called before the first request, and again if the service rejects
    * them. Defaults to the credentials in each server's URI.
@@ -29,15 +41,16 @@ export interface ServicesOptions {
   readonly credentials?: (service: ServiceName) => Credentials | Promise<Credentials>;
   /**
    * Creates the transport for each session with a server. Defaults to `httpTransport`. A disposable transport is
-   * disposed of when the connection closes. Node.js applications can use `grpcTransport` from the service package.
+   * disposed of when the connection closes. Node.js applications can use `grpcTransport` from the service package. Pass
+   * the second argument on to `grpcTransport` or `httpTransport`, so that they use the connection's proxy.
    */
-  readonly transport?: (uri: ServiceUri) => ServiceTransport;
+  readonly transport?: TransportFactory;
   /**
    * Creates the transport for a server that speaks only gRPC, such as a reference node without a gateway. In Node.js,
    * pass `grpcTransport` from the service package, which is the default for `connectLedger`. This option has no effect
    * if `transport` is set or the network has a gateway.
    */
-  readonly fallbackTransport?: (uri: ServiceUri) => ServiceTransport;
+  readonly fallbackTransport?: TransportFactory;
   /** Called when a server is marked unhealthy, and when it recovers. */
   readonly onEndpoint?: (event: { readonly uri: string; readonly healthy: boolean }) => void;
   /** Called after each attestation check, with the enclave's verified identity or the reason why it was rejected. */
@@ -55,6 +68,7 @@ export class NetworkServices {
   readonly closing: Closing;
   readonly #network: Network;
   readonly #options: ServicesOptions;
+  readonly #proxy: ConnectionProxy | undefined;
   readonly #root: AttestationRoot;
   readonly #transports = new Set<ServiceTransport>();
 
@@ -63,6 +77,9 @@ export class NetworkServices {
     this.closing = new Closing(() => closedError(network.name));
     this.#network = network;
     this.#options = options;
+    if (options.proxy !== undefined && typeof options.proxy?.isolate !== "function")
+      throw new TypeError("invalid `proxy` option: expected the result of createProxy(url)");
+    this.#proxy = (options.proxy ?? getDefaultProxy())?.isolate();
     this.#root =
       developmentRoot === undefined ? INTEL_SGX_ROOT : { der: developmentRoot, kind: "development" };
   }
@@ -155,15 +172,28 @@ export class NetworkServices {
   }
 
   #transportTo(uri: ServiceUri): ServiceTransport {
-    const transport = this.#options.transport?.(uri) ?? this.#defaultTransport(uri);
+    const { transport: create } = this.#options;
+    const transport = create === undefined ? this.#defaultTransport(uri) : this.#customTransport(create, uri);
     this.#transports.add(transport);
     return transport;
   }
 
   #defaultTransport(uri: ServiceUri): ServiceTransport {
     const { fallbackTransport } = this.#options;
-    const http = httpTransport(uri, { gatewayUrl: this.#network.gateway?.url });
-    return fallbackTransport === undefined ? http : switchingTransport(http, () => fallbackTransport(uri));
+    const http = httpTransport(uri, { gatewayUrl: this.#network.gateway?.url, proxy: this.#proxy });
+    return fallbackTransport === undefined
+      ? http
+      : switchingTransport(http, () => this.#customTransport(fallbackTransport, uri));
+  }
+
+  /** Calls the application's factory. Throws TypeError if the result ignores the `proxy` option. */
+  #customTransport(create: TransportFactory, uri: ServiceUri): ServiceTransport {
+    const transport = create(uri, { proxy: this.#proxy });
+    if (this.#options.proxy === undefined || transport.proxy !== undefined) return transport;
+    transport[Symbol.dispose]?.();
+    throw new TypeError(
+      `the custom transport to ${uri} would bypass the proxy; pass the factory's second argument on to grpcTransport or httpTransport`,
+    );
   }
 
   #end(transport: ServiceTransport): void {

@@ -1,6 +1,7 @@
 import { Code, ConnectError, type Transport } from "@connectrpc/connect";
 import { isSessionLost } from "@mobilecoin-ts/connection";
 import type { Clock } from "@mobilecoin-ts/runtime";
+import type { ConnectionProxy } from "@mobilecoin-ts/runtime/internal";
 import { FogKeyImageAPI, FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { CredentialCache } from "./credentials.ts";
@@ -15,8 +16,12 @@ const FOG_ENCLAVE_SERVICES: ReadonlySet<string> = new Set(
   [FogViewAPI, FogKeyImageAPI, FogMerkleProofAPI].map(({ typeName }) => typeName),
 );
 
-/** A transport to a server, with optional methods to dispose of it and to clear its cookies. */
-export type ServiceTransport = Transport & Partial<Disposable> & { readonly clearCookies?: () => void };
+/**
+ * A transport to a server, with optional methods to dispose of it and to clear its cookies. If it connects
+ * through a proxy, `proxy` is that proxy.
+ */
+export type ServiceTransport = Transport &
+  Partial<Disposable> & { readonly clearCookies?: () => void; readonly proxy?: ConnectionProxy | undefined };
 
 export interface WatchOptions {
   readonly clock: Clock;

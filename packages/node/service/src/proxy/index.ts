@@ -1,0 +1,2 @@
+export { createProxy } from "./tunnel-proxy.ts";
+export { useProxy } from "./use-proxy.ts";
