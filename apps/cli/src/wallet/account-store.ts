@@ -317,7 +317,7 @@ export class AccountStore {
       throw new CliError(`cannot save the account to ${path}`, {
         cause,
         advice:
-          "check that you can write to the directory, and keep the old passphrase until this command succeeds",
+          "check that you can write to the directory, and keep both passphrases until this command succeeds",
       });
     }
   }

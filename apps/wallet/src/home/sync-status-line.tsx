@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { AccountView } from "../session/index.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
 import { BalanceNote } from "./balance-note.tsx";
+import { ClockNotice } from "./clock-notice.tsx";
 import { messages } from "./messages.ts";
 import { ScanProgress } from "./scan-progress.tsx";
 import "./sync-status-line.css";
@@ -29,8 +30,8 @@ export function SyncStatusLine({ view, onRefresh }: SyncStatusLineProps) {
   if (blockIndex === undefined) return null;
   return (
     <div>
-      {syncStatus.state === "offline" && (
-        <Warning text={isClockSuspect(syncStatus) ? messages.wrongClock : messages.offline}>
+      {syncStatus.state === "offline" && !isClockSuspect(syncStatus) && (
+        <Warning text={messages.offline}>
           <Button kind="quiet" onClick={onRefresh}>
             {messages.tryAgain}
           </Button>
@@ -41,6 +42,7 @@ export function SyncStatusLine({ view, onRefresh }: SyncStatusLineProps) {
         <p>{messages.asOfBlock(number(blockIndex))}</p>
         {syncStatus.state === "lagging" && <p>{messages.delayedExplanation(number(syncStatus.behind))}</p>}
       </BalanceNote>
+      {isClockSuspect(syncStatus) && <ClockNotice onRetry={onRefresh} />}
       {(syncStatus.state === "reading" || syncStatus.state === "stopped") && (
         <ScanProgress syncStatus={syncStatus} />
       )}

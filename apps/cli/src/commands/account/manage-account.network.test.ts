@@ -109,7 +109,7 @@ test("warns about a pending payment", async () => {
   const { defaultSubaddress } = AccountKey.fromMnemonic(PHRASE, 2);
   ledger.fund(defaultSubaddress, new Array(12).fill(10n ** 12n));
   await withWallet(await resolveScope(createContext(), {}), { account: "ann" }, ({ wallet }) =>
-    wallet.prepare({ to: defaultSubaddress, amount: 1n, idempotencyKey: "a" }),
+    wallet.prepare({ to: defaultSubaddress, amount: 1n }, { idempotencyKey: "a" }),
   );
   await expect(run("remove", "ann", "--yes")).rejects.toThrow("because of the warnings");
   expect(output.err).toContain("pending payments (1)");

@@ -86,9 +86,16 @@ export function writeFileAtomicallySync(
     } finally {
       rmSync(temporary, { force: true });
     }
-    syncDirectorySync(dirname(path));
-    return true;
+    break;
   }
+  try {
+    syncDirectorySync(dirname(path));
+  } catch (error) {
+    // The new file would block the retry.
+    if (options.exclusive) rmSync(path, { force: true });
+    throw error;
+  }
+  return true;
 }
 
 /** Gives a temporary file its final name. Returns false if another writer has created the file, or may be about to. */

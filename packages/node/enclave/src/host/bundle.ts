@@ -1,7 +1,8 @@
-import { createHash, randomUUID } from "node:crypto";
-import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { version } from "esbuild";
 import { compileProgram } from "./compile-program.ts";
 import { ensurePrivateDirectory } from "./private-directory.ts";
@@ -53,9 +54,9 @@ export async function bundleEnclave(entry: string, options: BundleOptions = {}):
   const { code, sources } = await compileProgram(main);
   const bundle = hashOf(code);
   const file = fileOf(directory, bundle);
-  writeAtomically(file, code);
+  writeFileAtomicallySync(file, code, { secret: true });
   const inputs = Object.fromEntries(inputFiles(sources).map((path) => [path, hashOfFile(path)]));
-  writeAtomically(record, new TextEncoder().encode(JSON.stringify({ key: recordKey(), bundle, inputs })));
+  writeFileAtomicallySync(record, JSON.stringify({ key: recordKey(), bundle, inputs }), { secret: true });
   return { file, sha256: bytesOf(bundle) };
 }
 
@@ -111,11 +112,4 @@ function inputFiles(sources: readonly string[]): string[] {
     RESOLUTION_FILES.map((name) => join(directory, name)),
   );
   return [...sources, ...resolution];
-}
-
-/** Writes a file atomically. */
-function writeAtomically(file: string, bytes: Uint8Array): void {
-  const next = `${file}.${randomUUID()}`;
-  writeFileSync(next, bytes, { mode: 0o600 });
-  renameSync(next, file);
 }
