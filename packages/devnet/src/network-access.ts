@@ -1,8 +1,9 @@
 import { join } from "node:path";
 import type { Interceptor } from "@connectrpc/connect";
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { type AttestationRoot, evidenceVerifier } from "@mobilecoin-ts/attestation";
+import type { AttestationRoot } from "@mobilecoin-ts/attestation";
 import { DEVELOPMENT_CERTIFICATE_FILE, readAttestationRoot } from "@mobilecoin-ts/attestation/files";
+import { localEvidenceVerifier } from "@mobilecoin-ts/attestation/internal";
 import { ReportSource } from "@mobilecoin-ts/fog/client";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { sleep } from "@mobilecoin-ts/runtime";
@@ -79,10 +80,9 @@ export class NetworkAccess extends StoreAccess implements AsyncDisposable {
   ): Promise<NetworkAccess> {
     const { dataDir } = plan;
     const root = await readAttestationRoot(join(authorityFolder(dataDir), DEVELOPMENT_CERTIFICATE_FILE));
-    const verify = evidenceVerifier({
+    const verify = localEvidenceVerifier({
       identities: [readTrustedEnclave(dataDir)],
       root,
-      time: () => new Date(),
       chainId: DEVNET_CHAIN_ID,
     });
     const nodes = plan.nodes.map((node): Node => {

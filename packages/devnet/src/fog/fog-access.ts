@@ -1,6 +1,7 @@
 import { join } from "node:path";
-import { type AttestationRoot, evidenceVerifier, type TrustedIdentity } from "@mobilecoin-ts/attestation";
+import type { AttestationRoot, TrustedIdentity } from "@mobilecoin-ts/attestation";
 import { DEVELOPMENT_CERTIFICATE_FILE, readAttestationRoot } from "@mobilecoin-ts/attestation/files";
+import { localEvidenceVerifier } from "@mobilecoin-ts/attestation/internal";
 import type { FogError } from "@mobilecoin-ts/fog";
 import { connectFog, type FogServices } from "@mobilecoin-ts/fog/client";
 import type { FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
@@ -50,10 +51,9 @@ export function openFog(uris: FogUris, trust: FogTrust, chainId: string): FogCon
   const endpointOf = (service: "view" | "ledger") => ({
     transport: grpcTransport(uris[service], chainId === "" ? {} : { chainId }),
     responderId: uris[service].responderId,
-    verify: evidenceVerifier({
+    verify: localEvidenceVerifier({
       identities: trust[service],
       root: trust.root,
-      time: () => new Date(),
       chainId,
     }),
   });

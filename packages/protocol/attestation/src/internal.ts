@@ -1,2 +1,2 @@
 export { requireChainDates } from "./verify/chain.ts";
-export { diagnoseRejection, findClockError } from "./verify/clock.ts";
+export { diagnoseRejection, findClockError, localEvidenceVerifier } from "./verify/clock.ts";

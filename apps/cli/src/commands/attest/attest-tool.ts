@@ -5,7 +5,6 @@ import {
   type VerifiedEvidence,
 } from "@mobilecoin-ts/attestation";
 import { readAttestationEvidence } from "@mobilecoin-ts/attestation/files";
-import { findClockError } from "@mobilecoin-ts/attestation/internal";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { CliError } from "../../core/cli-error.ts";
 import { readIdentities, readRoot } from "../../files/trust-files.ts";
@@ -59,8 +58,7 @@ async function verifySource(source: string, options: VerifyOptions): Promise<Ver
   } catch (cause) {
     if (cause instanceof CliError) throw cause;
     throw new CliError(`could not verify ${source} as a trusted enclave`, {
-      // With --at, the time does not come from this device's clock.
-      cause: options.at === undefined ? cause : (findClockError(cause)?.cause ?? cause),
+      cause,
       advice:
         "see the cause above, and check the trusted measurement, advisories, root and verification time",
     });

@@ -3,13 +3,13 @@ import {
   type AttestationRoot,
   completeDcapEvidence,
   type EvidenceVerifier,
-  evidenceVerifier,
   INTEL_SGX_ROOT,
   ownIdentity,
   parseIasReportBody,
   parseQuote,
   pckChainOf,
 } from "@mobilecoin-ts/attestation";
+import { localEvidenceVerifier } from "@mobilecoin-ts/attestation/internal";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { ReportResolverOptions } from "@mobilecoin-ts/fog";
 import type { NetworkEnclave } from "@mobilecoin-ts/sdk";
@@ -39,10 +39,7 @@ export function trustFor(
 export function verifierFor(settings: CheckSettings, enclave: NetworkEnclave): EvidenceVerifier {
   const { chainId = "" } = settings;
   return (evidence, staticKey) =>
-    evidenceVerifier({ ...trustFor(settings, enclave, evidence), chainId, time: () => new Date() })(
-      evidence,
-      staticKey,
-    );
+    localEvidenceVerifier({ ...trustFor(settings, enclave, evidence), chainId })(evidence, staticKey);
 }
 
 function rootOf(der: Uint8Array | undefined): AttestationRoot {

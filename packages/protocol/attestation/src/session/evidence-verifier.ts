@@ -1,7 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { AttestationError } from "../error.ts";
 import type { AttestationEvidence } from "../evidence.ts";
-import { diagnoseRejection } from "../verify/clock.ts";
 import { type DcapVerificationOptions, verifyDcapEvidence } from "../verify/dcap.ts";
 import { verifyIasReport } from "../verify/ias.ts";
 import type { AttestationRoot } from "../verify/roots.ts";
@@ -52,8 +51,6 @@ export function requireRootForChain(root: AttestationRoot, chainId: string): voi
  * (otherwise it throws `BadRemoteIdentity`), chains to the root and matches one of the identities (05 sections 2.7,
  * 2.11 and 2.12). This function throws `InvalidTrust` immediately if there are no identities or the root is not allowed
  * for the chain.
- *
- * If the evidence would pass at another time, the verifier still throws, and sets `data.clock` to `behind` or `ahead`.
  */
 export function evidenceVerifier(options: EvidenceVerifierOptions): EvidenceVerifier {
   const { identities, root, time, iasRootDer, chainId, ...policy } = options;
@@ -68,14 +65,12 @@ export function evidenceVerifier(options: EvidenceVerifierOptions): EvidenceVeri
     const now = time();
     if (evidence.case === "dcapEvidence") {
       requireKey(evidence.value.reportData?.key, staticKey);
-      if (now === undefined) return verifyDcapEvidence(evidence.value, { identities, root, ...policy });
-      const verifyAt = (at: Date) =>
-        verifyDcapEvidence(evidence.value, { identities, root, ...policy, time: at });
-      try {
-        return verifyAt(now);
-      } catch (error) {
-        throw diagnoseRejection(error, now, verifyAt);
-      }
+      return verifyDcapEvidence(evidence.value, {
+        identities,
+        root,
+        ...policy,
+        ...(now === undefined ? {} : { time: now }),
+      });
     }
     if (root.kind === "development" && iasRootDer === undefined) {
       throw new AttestationError(

@@ -1,7 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { verificationError } from "../error.ts";
 import type { Certificate, SignedObject } from "./certificate.ts";
-import { dateError } from "./clock.ts";
 import type { RevocationList } from "./crl.ts";
 import { verifySignature } from "./signatures.ts";
 
@@ -81,8 +80,7 @@ export function verifyChain({ step, chain, anchor, crls, strict }: ChainOptions)
 export function requireChainDates(step: string, certificates: readonly Certificate[], time: Date): void {
   for (const { subjectText, notBefore, notAfter } of certificates) {
     if (time < notBefore) {
-      throw dateError(
-        notBefore.getTime(),
+      throw verificationError(
         "CertificateNotYetValid",
         step,
         `certificate "${subjectText}" valid from ${notBefore.toISOString()}`,
@@ -90,8 +88,7 @@ export function requireChainDates(step: string, certificates: readonly Certifica
       );
     }
     if (time > notAfter) {
-      throw dateError(
-        notAfter.getTime(),
+      throw verificationError(
         "CertificateExpired",
         step,
         `certificate "${subjectText}" valid until ${notAfter.toISOString()}`,
@@ -108,8 +105,7 @@ export function requireChainDates(step: string, certificates: readonly Certifica
 export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Date, grace: number): void {
   for (const { thisUpdate, nextUpdate } of crls) {
     if (time < thisUpdate) {
-      throw dateError(
-        thisUpdate.getTime(),
+      throw verificationError(
         "CrlNotYetValid",
         step,
         `a revocation list issued at ${thisUpdate.toISOString()}`,
@@ -117,8 +113,7 @@ export function requireCrlDates(step: string, { crls }: VerifiedChain, time: Dat
       );
     }
     if (nextUpdate !== undefined && time.getTime() >= nextUpdate.getTime() + grace) {
-      throw dateError(
-        nextUpdate.getTime() + grace - 1,
+      throw verificationError(
         "CrlExpired",
         step,
         `a revocation list that expired at ${nextUpdate.toISOString()}`,

@@ -1,23 +1,35 @@
 /**
  * Explains rejections that a wrong local clock can cause. The dates in evidence only choose which error is reported:
- * evidence that fails at the local time is always rejected.
+ * evidence that fails at the local time is always rejected. Enclaves have no clock, so this module stays out of their
+ * bundles, and a change to it does not change their measurements.
  */
-import { AttestationError, verificationError } from "../error.ts";
+import { AttestationError } from "../error.ts";
+import {
+  type EvidenceVerifier,
+  type EvidenceVerifierOptions,
+  evidenceVerifier,
+} from "../session/evidence-verifier.ts";
 
 /** The maximum number of nested causes to search. It also ends the search if the causes form a cycle. */
 const MAX_DEPTH = 8;
 
-/**
- * Creates a `verificationError` for a certificate or document that is not valid at the verification time.
- *
- * @param nearestValidTime The closest time at which it is valid, in milliseconds since the Unix epoch.
- */
-export function dateError(
-  nearestValidTime: number,
-  ...details: Parameters<typeof verificationError>
-): AttestationError {
-  const { code, message, data } = verificationError(...details);
-  return new AttestationError(code, message, { data: { ...data, nearestValidTime } });
+/** The date at the end of a date error's `found` text. */
+const LIMIT = /(\d{4}-\d\d-\d\dT[\d:.]+Z)\)?$/;
+
+/** Returns an `evidenceVerifier` that uses the local clock, and passes its errors through `diagnoseRejection`. */
+export function localEvidenceVerifier(options: Omit<EvidenceVerifierOptions, "time">): EvidenceVerifier {
+  const createVerifier = (time: Date) => evidenceVerifier({ ...options, time: () => time });
+  // Reject invalid options immediately.
+  createVerifier(new Date(0));
+  return (...evidence) => {
+    const now = new Date();
+    const verifyAt = (time: Date) => createVerifier(time)(...evidence);
+    try {
+      return verifyAt(now);
+    } catch (error) {
+      throw diagnoseRejection(error, now, verifyAt);
+    }
+  };
 }
 
 /**
@@ -43,7 +55,7 @@ export function diagnoseRejection(
       const next = findDateError(error)?.nearestValidTime;
       if (next === undefined) return error;
       // The validity periods do not overlap, so no clock setting would help.
-      if (!((next - candidate) * direction > 0)) return rejection;
+      if ((next - candidate) * direction <= 0) return rejection;
       candidate = next;
     }
   }
@@ -51,17 +63,23 @@ export function diagnoseRejection(
 
 /** Returns the error from `diagnoseRejection` that names the clock, if it is this error or one of its causes. */
 export function findClockError(error: unknown): AttestationError | undefined {
-  return findCause(error, "clock");
+  return findCause(error, ({ data }) => "clock" in data);
 }
 
+/** Returns the date error behind a rejection, and the closest time that the rejected item allows, in milliseconds. */
 function findDateError(rejection: unknown) {
-  const error = findCause(rejection, "nearestValidTime");
-  return error && { error, nearestValidTime: Number(error.data.nearestValidTime) };
+  const error = findCause(rejection, ({ code }) => /(?:NotYetValid|Expired)$/.test(code));
+  const limit = Date.parse(LIMIT.exec(String(error?.data.found))?.[1] ?? "");
+  if (error === undefined || Number.isNaN(limit)) return undefined;
+  return { error, nearestValidTime: error.code.endsWith("Expired") ? limit - 1 : limit };
 }
 
-function findCause(error: unknown, field: string): AttestationError | undefined {
+function findCause(
+  error: unknown,
+  isWanted: (error: AttestationError) => boolean,
+): AttestationError | undefined {
   for (let cause = error, depth = 0; cause instanceof Error && depth < MAX_DEPTH; depth++) {
-    if (cause instanceof AttestationError && field in cause.data) return cause;
+    if (cause instanceof AttestationError && isWanted(cause)) return cause;
     cause = cause.cause;
   }
   return undefined;
@@ -77,7 +95,7 @@ function createClockError(cause: AttestationError, time: Date, validAt: Date): A
       `${validAt.toISOString()}; check the date, time and time zone (if they are correct, ${alternative})`,
     {
       cause,
-      data: { ...cause.data, nearestValidTime: validAt.getTime(), clock: isBehind ? "behind" : "ahead" },
+      data: { ...cause.data, clock: isBehind ? "behind" : "ahead" },
     },
   );
 }

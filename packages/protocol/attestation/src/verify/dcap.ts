@@ -7,7 +7,6 @@ import { completeDcapEvidence } from "../session/evidence-payload.ts";
 import { anchorOf } from "./anchor.ts";
 import { type Certificate, parseCertificate } from "./certificate.ts";
 import { requireChainDates, requireCrlDates, type VerifiedChain, verifyChain } from "./chain.ts";
-import { dateError } from "./clock.ts";
 import { parseRevocationList, type RevocationList } from "./crl.ts";
 import { type PlatformTcb, pckChainOf, platformTcbOf, SGX_EXTENSION } from "./pck-certificates.ts";
 import { parseQeIdentity, type QeIdentity, requireQeReport } from "./qe-identity.ts";
@@ -230,16 +229,14 @@ function requireTcbInfo(
   const from = parseStatementTime(info.issueDate, step);
   const until = parseStatementTime(info.nextUpdate, step);
   if (time < from)
-    throw dateError(
-      from.getTime(),
+    throw verificationError(
       "TcbInfoNotYetValid",
       step,
       `an issue date in the future (${info.issueDate})`,
       "a current document",
     );
   if (time >= until)
-    throw dateError(
-      until.getTime() - 1,
+    throw verificationError(
       "TcbInfoExpired",
       step,
       `a document that expired at ${info.nextUpdate}`,
@@ -269,8 +266,7 @@ function requireQeIdentity(
   if (time === undefined) return;
   const { issueDate: from, nextUpdate: until } = identity;
   if (time < from) {
-    throw dateError(
-      from.getTime(),
+    throw verificationError(
       "QeIdentityNotYetValid",
       step,
       `an issue date in the future (${from.toISOString()})`,
@@ -278,8 +274,7 @@ function requireQeIdentity(
     );
   }
   if (time >= until) {
-    throw dateError(
-      until.getTime() - 1,
+    throw verificationError(
       "QeIdentityExpired",
       step,
       `a document that expired at ${until.toISOString()}`,

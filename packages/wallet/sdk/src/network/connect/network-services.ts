@@ -2,10 +2,10 @@ import {
   AttestationError,
   type AttestationRoot,
   type EvidenceVerifier,
-  evidenceVerifier,
   INTEL_SGX_ROOT,
   type VerifiedEvidence,
 } from "@mobilecoin-ts/attestation";
+import { localEvidenceVerifier } from "@mobilecoin-ts/attestation/internal";
 import { FogError } from "@mobilecoin-ts/fog";
 import { type FogEndpoint, ReportSource } from "@mobilecoin-ts/fog/client";
 import { systemClock } from "@mobilecoin-ts/runtime";
@@ -96,11 +96,11 @@ export class NetworkServices {
     const uris = this.#network[name].map((uri) => new ServiceUri(KINDS[name], uri));
     const { credentials: ask, onEndpoint } = this.#options;
     const credentials = ask === undefined ? undefined : new CredentialCache(() => ask(name));
-    const trusted = { identities: trust[name], root: this.#root, time: () => new Date(), chainId };
+    const trusted = { identities: trust[name], root: this.#root, chainId };
     const endpoints = uris.map((uri) => {
       const server = { service: name, uri: String(uri) };
       const health = new ServerHealth(systemClock, (healthy) => onEndpoint?.({ uri: server.uri, healthy }));
-      const verify = this.#reportingVerifier(name, server.uri, evidenceVerifier(trusted));
+      const verify = this.#reportingVerifier(name, server.uri, localEvidenceVerifier(trusted));
       const client = connect(() => ({
         transport: watchedTransport(this.#transportTo(uri), { clock: systemClock, health, credentials }),
         responderId: uri.responderId,
