@@ -1,5 +1,5 @@
 import { concat } from "@mobilecoin-ts/crypto";
-import { txCodec } from "@mobilecoin-ts/transaction";
+import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
@@ -46,7 +46,7 @@ describe("a received transaction", () => {
     "is relayed so that the reference can decode it, with the deepest groups in the fields %j",
     (path) => {
       const deepest = withGroups(100 - path.length, path);
-      const list = message<{ readonly txs: readonly unknown[] }>("TxList", { txs: f.repeated(1, txCodec) });
+      const list = message<{ readonly txs: readonly Tx[] }>("TxList", { txs: f.repeated(1, txCodec) });
       const relay = (encoding: Uint8Array | undefined) =>
         list.decode(txListCodec.encode([encoding ?? deepest]));
       expect(() => relay(deepest)).toThrow();
