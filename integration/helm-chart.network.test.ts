@@ -123,6 +123,17 @@ test("pod settings apply to every pod, and a section's settings extend them", ()
   });
 });
 
+test("Fog's host routes the path that iOS requests if its URL has a trailing slash", () => {
+  const route = {
+    path: "///gw/report.ReportAPI",
+    pathType: "ImplementationSpecific",
+    backend: { service: { name: "fog-report", port: { name: "client" } } },
+  };
+  expect(render({}).specs.get("Ingress/fog")).toMatchObject({
+    rules: [{ http: { paths: expect.arrayContaining([route]) } }],
+  });
+});
+
 test("a node's sealed key can be moved while the node cannot start", () => {
   const { containers } = render({}).pod("StatefulSet/node1");
   expect(containers.find(({ name }) => name === "ledger-distribution")?.volumeMounts).toContainEqual(

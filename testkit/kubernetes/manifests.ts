@@ -32,7 +32,7 @@ const ingressRule = z.strictObject({
     paths: z.array(
       z.strictObject({
         path: z.string(),
-        pathType: z.literal("Prefix"),
+        pathType: z.enum(["Prefix", "ImplementationSpecific"]),
         backend: z.strictObject({ service: named.extend({ port: named }) }),
       }),
     ),

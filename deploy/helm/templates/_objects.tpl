@@ -119,7 +119,9 @@ spec:
       http:
         paths:
           {{- range $path, $service := .routes }}
-          - { path: {{ $path }}, pathType: Prefix, backend: { service: { name: {{ quote $service }}, port: { name: {{ $.port }} } } } }
+          {{- /* Kubernetes rejects a Prefix path that contains two slashes in a row. */}}
+          {{- $type := ternary "ImplementationSpecific" "Prefix" (contains "//" $path) }}
+          - { path: {{ $path }}, pathType: {{ $type }}, backend: { service: { name: {{ quote $service }}, port: { name: {{ $.port }} } } } }
           {{- end }}
 {{- end }}
 

@@ -2306,6 +2306,62 @@ spec:
     - host: fog.example.com
       http:
         paths:
+          - path: ///gw/fog_ledger.FogBlockAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/fog_ledger.FogKeyImageAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/fog_ledger.FogMerkleProofAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/fog_ledger.FogUntrustedTxOutApi
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/fog_ledger.LedgerAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/fog_view.FogViewAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: ///gw/fog_view.FogViewRouterAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: ///gw/report.ReportAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-report
+                port:
+                  name: client
           - path: /fog_ledger.FogBlockAPI
             pathType: Prefix
             backend:

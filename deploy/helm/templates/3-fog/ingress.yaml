@@ -1,7 +1,7 @@
-{{- /* The Android and iOS SDKs send view and ledger calls to one URL, over gRPC or over HTTP under /gw. */ -}}
+{{- /* The Android and iOS SDKs send view and ledger calls to one URL, over gRPC or over HTTP under /gw. iOS sends ///gw if its URL ends with a slash. */ -}}
 {{- if .Values.fog.enabled }}
 {{- $routes := dict }}
-{{- range $prefix := list "" "/gw" }}
+{{- range $prefix := list "" "/gw" "///gw" }}
   {{- $_ := set $routes (print $prefix "/report.ReportAPI") "fog-report" }}
   {{- range list "FogViewAPI" "FogViewRouterAPI" }}
     {{- $_ := set $routes (print $prefix "/fog_view." .) "fog-view" }}
