@@ -86,6 +86,17 @@ export function* upgrade(site: Installation): Checks {
     },
   ];
   yield [
+    "StatefulSets that are recreated for a resize keep their storage class",
+    async () => {
+      await site.kubectl("delete statefulsets --all --cascade=orphan");
+      await site.helm("upgrade");
+      equal(
+        await site.get("statefulset/node1", ".spec.volumeClaimTemplates[0].spec.storageClassName"),
+        findOldClass(site),
+      );
+    },
+  ];
+  yield [
     "a storage class can be corrected while no claim is bound",
     async () => {
       const values = { storageClass: "gp3" };
@@ -164,12 +175,14 @@ async function applyOldRelease(site: Installation): Promise<void> {
 
 function* upgradeAndUninstall(site: Installation): Checks {
   const next = { name: "fog-ingest-b" };
-  const upgradeTo = (clusters: readonly object[]) =>
+  const upgradeTo = async (clusters: readonly object[]) =>
     site.helm("upgrade", {
       image: NEXT_IMAGE,
       fog: { ingest: { clusters }, overseer: { cluster: next.name }, view: { partitions: 2 } },
       walletService: { clients: [{ namespace: "shop", podLabels: { app: "checkout" } }], metrics: true },
       gateway: { host: "pay.example.org" },
+      storageClass: (await listClasses(site))[0],
+      serviceAccountName: "chain",
       // This is the installed size in another unit.
       consensus: { disk: "524288Mi" },
     });
@@ -200,6 +213,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
     "helm upgrade changes the image and a host, and adds an ingest cluster next to the old one",
     async () => {
       const old = await pinCluster(site);
+      await site.kubectl("create serviceaccount chain");
       await site.preserving(DURABLE, () => upgradeTo([old, next]));
       await site.waitForPods();
       for (const object of [
@@ -219,6 +233,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
     () =>
       site.preserving(`${INGEST_KINDS} fog-ingest ${next.name}`, async () => {
         await site.rollBack(1);
+        equal(await site.get("statefulset/node1", ".spec.template.spec.serviceAccountName"), "default");
         await upgradeTo([next]);
       }),
   ];

@@ -101,6 +101,7 @@ export const podTemplate = z.strictObject({
     }),
     restartPolicy: z.literal("OnFailure").optional(),
     terminationGracePeriodSeconds: notApplied,
+    serviceAccountName: notApplied,
     affinity: notApplied,
     topologySpreadConstraints: notApplied,
     nodeSelector: notApplied,

@@ -38,7 +38,7 @@ spec:
       kind: PersistentVolumeClaim
       metadata: { name: {{ $name }} }
       spec:
-        {{- with include "mobilecoin.storageClass" $.root }}
+        {{- with include "mobilecoin.storageClass" $ }}
         storageClassName: {{ quote . }}
         {{- end }}
         accessModes: [ReadWriteOnce]

@@ -27,11 +27,13 @@ spec:
   affinity: {{- mergeOverwrite $settings.affinity (dict "podAntiAffinity" (dict $required $apart)) | toYaml | nindent 4 }}
   topologySpreadConstraints:
     - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {{ toJson $peers }} }
-  {{- range $key, $value := pick $settings "nodeSelector" "tolerations" "serviceAccountName" }}
+  {{- range $key, $value := pick $settings "nodeSelector" "tolerations" }}
   {{- if $value }}
   {{- dict $key $value | toYaml | nindent 2 }}
   {{- end }}
   {{- end }}
+  {{- /* If this were omitted, Kubernetes would keep the previous account. */}}
+  serviceAccountName: {{ $settings.serviceAccountName | default "default" | quote }}
   {{- with $values.imagePullSecrets }}
   imagePullSecrets:
     {{- range . }}

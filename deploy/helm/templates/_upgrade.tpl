@@ -4,17 +4,22 @@ must be rejected while the chart is rendered. `helm template` has no cluster to 
 */}}
 
 {{/*
-Returns the storage class, or nothing for the cluster's default. Takes the root context. Without a value, an installation keeps
-the class of its StatefulSets, or that of the claim that an uninstalled release has left.
+Returns the storage class of a StatefulSet, or nothing for the cluster's default. Takes a pod description. An installed
+StatefulSet keeps its class. Without a value, a new one gets the class of the installation's other claims.
 */}}
 {{- define "mobilecoin.storageClass" -}}
-{{- $installed := lookup "v1" "PersistentVolumeClaim" .Release.Namespace "backups" -}}
-{{- range lookup "apps/v1" "StatefulSet" .Release.Namespace "" | dig "items" list -}}
-  {{- if eq .metadata.name (dig "selector" "matchLabels" "instance" "" .spec) -}}
-    {{- range .spec.volumeClaimTemplates }}{{ $installed = . }}{{ end -}}
+{{- $namespace := .root.Release.Namespace -}}
+{{- with lookup "apps/v1" "StatefulSet" $namespace .name -}}
+  {{- (first .spec.volumeClaimTemplates).spec.storageClassName | default "" -}}
+{{- else -}}
+  {{- $class := "" -}}
+  {{- range lookup "v1" "PersistentVolumeClaim" $namespace "" | dig "items" list -}}
+    {{- if or (dig "labels" "instance" "" .metadata) (eq .metadata.name "backups") -}}
+      {{- $class = .spec.storageClassName | default $class -}}
+    {{- end -}}
   {{- end -}}
+  {{- .root.Values.storageClass | default $class -}}
 {{- end -}}
-{{ .Values.storageClass | default (dig "spec" "storageClassName" "" $installed) }}
 {{- end }}
 
 {{/* Fails if a StatefulSet's volume claims or their owner would change. Takes a pod description with `disks`. */}}
@@ -33,7 +38,9 @@ the class of its StatefulSets, or that of the claim that an uninstalled release 
 
 {{/* Fails if an installed claim or claim template differs from the values. Takes `root`, `owner`, `claim` and `size`. */}}
 {{- define "mobilecoin.requireSameClaim" -}}
-{{- $oldClass := .claim.spec.storageClassName | default "" }}
+{{- /* If a template has no class, its claims have the one that was the cluster's default. */}}
+{{- $first := lookup "v1" "PersistentVolumeClaim" .root.Release.Namespace (printf "%s-%s-0" .claim.metadata.name .owner) }}
+{{- $oldClass := .claim.spec.storageClassName | default (dig "spec" "storageClassName" "" $first) }}
 {{- $class := .root.Values.storageClass | default $oldClass }}
 {{- $oldSize := .claim.spec.resources.requests.storage }}
 {{- if ne $class $oldClass }}

@@ -160,6 +160,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -486,6 +487,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -812,6 +814,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -216,6 +216,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-overseer
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -324,6 +325,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-report
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -479,6 +481,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -677,6 +680,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -882,6 +886,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1112,6 +1117,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1465,6 +1471,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1801,6 +1808,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -2141,6 +2149,7 @@ spec:
           key: dcap
           operator: Equal
           value: "true"
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -93,6 +93,7 @@ spec:
           labelSelector:
             matchLabels:
               app: gateway
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -227,6 +228,7 @@ spec:
           labelSelector:
             matchLabels:
               app: explorer
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -485,6 +487,7 @@ spec:
           labelSelector:
             matchLabels:
               app: wallet-service
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -87,6 +87,7 @@ spec:
           labelSelector:
             matchLabels:
               app: object-store
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -186,6 +187,7 @@ spec:
           labelSelector:
             matchLabels:
               app: recovery-database
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -278,6 +280,7 @@ spec:
               labelSelector:
                 matchLabels:
                   app: recovery-database-backup
+          serviceAccountName: default
           terminationGracePeriodSeconds: 60
           automountServiceAccountToken: false
           enableServiceLinks: false

@@ -152,6 +152,7 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -458,6 +459,7 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -764,6 +766,7 @@ spec:
           labelSelector:
             matchLabels:
               app: consensus-node
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -27,6 +27,7 @@ spec:
           labelSelector:
             matchLabels:
               app: recovery-database-migrations
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false

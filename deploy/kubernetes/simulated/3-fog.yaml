@@ -216,6 +216,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-overseer
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -324,6 +325,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-report
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -471,6 +473,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-view
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -650,6 +653,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-view-store
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -836,6 +840,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-view-store
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1047,6 +1052,7 @@ spec:
             matchLabels:
               app: fog-ingest
               instance: fog-ingest
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1380,6 +1386,7 @@ spec:
           labelSelector:
             matchLabels:
               app: fog-ledger
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -1696,6 +1703,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -2016,6 +2024,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+      serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
       enableServiceLinks: false

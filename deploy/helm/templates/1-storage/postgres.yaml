@@ -34,7 +34,7 @@ kind: PersistentVolumeClaim
 {{ include "mobilecoin.metadata" (dict "root" $ "name" "backups") }}
   annotations: { helm.sh/resource-policy: keep }
 spec:
-  {{- with include "mobilecoin.storageClass" $ }}
+  {{- with include "mobilecoin.storageClass" $pod }}
   storageClassName: {{ quote . }}
   {{- end }}
   accessModes: [ReadWriteOnce]
