@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, realpathSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import {
   type AccountKey,
@@ -309,6 +309,11 @@ export class AccountStore {
   encrypt(name: string, keyFile: KeyFile, passphrase: string): void {
     const current = this.requireKeyFile(name);
     const isEncrypted = current.toLowerCase().endsWith(ENCRYPTED_SUFFIX);
+    if (!isEncrypted && lstatSync(current).isSymbolicLink()) {
+      throw new CliError(`cannot encrypt ${current}, because the file that it links to would stay readable`, {
+        advice: "replace the link with the file itself; nothing was changed",
+      });
+    }
     const path = isEncrypted ? realpathSync(current) : join(this.#directory, name + ENCRYPTED_SUFFIX);
     try {
       writeFileAtomicallySync(path, encryptKeyFile(keyFile, passphrase), { secret: true });

@@ -122,7 +122,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     );
 
   addAccountOptions(account.command("show-phrase <name>"))
-    .description("show an account's recovery phrase, after its passphrase and a confirmation")
+    .description("show an account's recovery phrase, after a confirmation")
     .option("--reveal", "print the recovery phrase without a confirmation, even to a file or a pipe")
     .addHelpText("after", examples("mobilecoin account show-phrase alice"))
     .action(async (name: string, options: ShowPhraseOptions) =>

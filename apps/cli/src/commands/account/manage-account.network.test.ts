@@ -1,12 +1,21 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { AccountKey, formatKeyFile } from "@mobilecoin-ts/account";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { CommandContext } from "../../core/command-context.ts";
 import { runWords } from "../../program.ts";
+import { AccountStore } from "../../wallet/account-store.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
 
@@ -103,6 +112,37 @@ test("--yes does not remove an account with funds, without a phrase, or with a d
   await expect(run("remove", "empty", "--yes")).rejects.toThrow("because of the warnings");
   for (const name of ["old", "ann", "empty"]) await run("remove", name, "--force");
   expect(listFiles()).toEqual([]);
+});
+
+test("--yes does not remove an account that was not scanned completely", async () => {
+  ledger.fund(AccountKey.fromMnemonic(PHRASE, 2).defaultSubaddress, [10n ** 12n]);
+  await importAccount("late", PHRASE);
+  const state = await ledger.networkState();
+  vi.spyOn(AccountStore.prototype, "findScanStart").mockReturnValue(state.blockCount);
+  onTestFinished(() => void vi.restoreAllMocks());
+  await expect(run("remove", "ann", "--yes")).rejects.toThrow("because of the warnings");
+  expect(output.err).toContain("were not scanned");
+  vi.restoreAllMocks();
+  vi.spyOn(ledger, "networkState").mockResolvedValue({ ...state, blockCount: state.blockCount + 1n });
+  await expect(run("remove", "late", "--yes")).rejects.toThrow("because of the warnings");
+  expect(output.err).toContain("newer funds");
+});
+
+test("an account whose passphrase is forgotten can be removed only by force", async () => {
+  usePassphrases("", "first");
+  await run("change-passphrase", "ann");
+  usePassphrases("wrong");
+  await expect(run("remove", "ann", "--force")).rejects.toThrow("wrong passphrase");
+  await run("remove", "ann", "--force", "--offline");
+  expect(listFiles()).toEqual([]);
+});
+
+test("a linked key file is not encrypted, because its target would stay readable", async () => {
+  const path = join(dataDir, "accounts/ann.json");
+  renameSync(path, join(dataDir, "target"));
+  symlinkSync(join(dataDir, "target"), path);
+  usePassphrases("", "first");
+  await expect(run("change-passphrase", "ann")).rejects.toThrow("would stay readable");
 });
 
 test("warns about a pending payment", async () => {

@@ -6,8 +6,9 @@ import type { WalletOptions } from "../../options/wallet-options.ts";
 import { ask, confirm, isInteractive } from "../../terminal/confirm.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { readNewAccountPassphrase } from "../../wallet/account-passphrase.ts";
+import { findFirstBlock } from "../../wallet/coverage.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
-import { withWallet } from "../../wallet/wallet-session.ts";
+import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
 import { textOf, totals, unspent } from "./subaddress-rows.ts";
 
 export interface ShowPhraseOptions extends WalletOptions {
@@ -121,7 +122,8 @@ async function findRisks(scope: WalletScope, name: string, options: RemoveOption
   } catch (error) {
     return [`${reasonOf(error)}; the file may still contain keys to funds`];
   }
-  const keyFile = await accounts.openKeyFile(name);
+  // This lets a user who has forgotten the passphrase import the recovery phrase under the same name.
+  const keyFile = options.force && options.offline ? undefined : await accounts.openKeyFile(name);
   const risks = await describeFunds(scope, name, options);
   if (keyFile !== undefined && keyFile.kind !== "mnemonic")
     risks.push(
@@ -135,7 +137,9 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
   const unchecked = "the account may have funds or pending payments, which were not checked";
   if (options.offline) return [unchecked];
   try {
-    return await withWallet(scope, { ...options, account: name }, async ({ wallet }) => {
+    return await withWallet(scope, { ...options, account: name }, async ({ wallet, access, signal }) => {
+      const { blockCount } = await access.networkState({ signal });
+      if (wallet.blockCount < blockCount) await syncWallet(wallet, { signal });
       const { snapshot, openPayments } = wallet;
       const risks: string[] = [];
       const [funds, unverified] = [unspent(snapshot), totals(snapshot.unverified)];
@@ -143,6 +147,16 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
       if (unverified.size > 0) risks.push(`the account received ${textOf(unverified)} that may be unspent`);
       if (snapshot.untrackedSubaddresses.length > 0)
         risks.push("the account may have funds at subaddresses that it does not track");
+      const firstBlock = findFirstBlock(wallet);
+      if (firstBlock !== undefined)
+        risks.push(
+          `the blocks before ${firstBlock} were not scanned; to check them, use "mobilecoin account balance ${name} --since all"`,
+        );
+      if (wallet.blockCount < blockCount)
+        risks.push(
+          `only ${wallet.blockCount} of the network's ${blockCount} blocks were scanned, so the account may have newer funds`,
+        );
+      if (snapshot.coverage.hasMissingRecords) risks.push("Fog is missing a payment to the account");
       if (openPayments.length > 0)
         risks.push(
           `the account has pending payments (${openPayments.length}), which you can no longer finish or cancel without it`,
