@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { connect, isIP, isIPv6, type Socket } from "node:net";
-import { connect as connectTls } from "node:tls";
+import { connect as connectTls, TLSSocket } from "node:tls";
 import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { basicAuthorization } from "@mobilecoin-ts/wire";
 import { SocksClient } from "socks";
@@ -85,9 +85,10 @@ async function connectThrough(
     return socket;
   } catch (error) {
     socket.destroy();
-    // The original error is not attached, because the SOCKS library's errors contain the credentials.
     const message = `cannot reach ${formatAuthority(host, port)} through the proxy at ${formatAuthority(proxy.host, proxy.port)}: ${reasonOf(error)}`;
-    throw Object.assign(new Error(message), { code: "ECONNREFUSED" });
+    // Only a TLS error is attached, because the SOCKS library's errors contain the credentials.
+    const options = socket instanceof TLSSocket ? { cause: error } : {};
+    throw Object.assign(new Error(message, options), { code: "ECONNREFUSED" });
   }
 }
 

@@ -83,7 +83,10 @@ describe.each(["socks5", "http"] as const)("a %s proxy", (scheme) => {
     );
     expect(response.resume().statusCode).toBe(404);
     await expect(fetch(`https://node.test:${port}/`)).rejects.toMatchObject({
-      cause: { message: expect.stringContaining("self-signed") },
+      cause: {
+        message: expect.stringContaining("self-signed"),
+        cause: { code: "DEPTH_ZERO_SELF_SIGNED_CERT" },
+      },
     });
   });
 

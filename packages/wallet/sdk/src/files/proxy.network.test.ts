@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type ConnectOptions, connectNetwork } from "../network/connect/connect-network.ts";
 import { httpTransport } from "../network/connect/http-transport.ts";
 import { mainnet } from "../network/mainnet.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
 import { openWallet as openInWorker } from "../worker/open-wallet.ts";
 import { createProxy, useProxy } from "./proxy.ts";
 
@@ -56,6 +57,20 @@ test("a connection adopts a later default proxy, and keeps it", async () => {
   expect(proxy.targets).toHaveLength(2);
 });
 
+test("a custom fetch uses the default proxy's dispatcher instead of the global one", async () => {
+  const network = await startNetwork();
+  const builtIn = fetch;
+  using tor = await startTestProxy("socks5", "any");
+  using _ = useProxy(tor.url);
+  for (let i = 0; i < 2; i++) {
+    await using connection = connectNetwork(network, {
+      transport: (uri) => httpTransport(uri, { fetch: builtIn }),
+    });
+    await connection.lastBlockInfo();
+  }
+  expect(new Set(tor.logins).size).toBe(2);
+});
+
 test("options that would bypass the connection's proxy are rejected", async () => {
   const network = await startNetwork();
   const url = "socks5://ann:hunter2@127.0.0.1:1";
@@ -66,6 +81,10 @@ test("options that would bypass the connection's proxy are rejected", async () =
   expect(() => connect({ transport: (uri, given) => httpTransport(uri, { ...given, fetch }) })).toThrow(
     "would bypass the proxy",
   );
+  await using existing = connectNetwork(network);
+  await expect(
+    openWallet({ network: existing, account: generateMnemonic(), connect: { proxy: createProxy(url) } }),
+  ).rejects.toThrow("would bypass the proxy");
   // @ts-expect-error JavaScript callers can pass a URL.
   expect(() => connect({ proxy: url })).toThrow(/^invalid `proxy` option(?!.*hunter)/);
 });

@@ -131,6 +131,10 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     throw new RangeError(`expected history to be "full" or "paged", got "${history}"`);
   }
   const isData = "consensus" in network;
+  if (!isData && options.connect?.proxy !== undefined)
+    throw new TypeError(
+      "the existing connection would bypass the proxy; pass `proxy` when you create the connection",
+    );
   const description = network instanceof NetworkConnection ? network.network : isData ? network : undefined;
   const account = await accountKeysOf(options.account, description?.fog);
   const damaged = new Set<string>();

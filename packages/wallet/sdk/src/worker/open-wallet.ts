@@ -25,9 +25,10 @@ export async function openWallet({
   worker: providedWorker,
   ...options
 }: PageWalletOptions): Promise<PageWallet> {
+  const { connect = {} } = options;
   // A dedicated worker inherits neither kind of proxy. The application sets up the proxy in a worker that it provides.
   if (
-    "proxy" in (options.connect ?? {}) ||
+    ("proxy" in connect && connect.proxy !== undefined) ||
     (providedWorker === undefined && getDefaultProxy() !== undefined)
   ) {
     throw new SdkError(

@@ -14,12 +14,15 @@ export class HttpRequests {
 
   constructor(request?: typeof fetch, proxy?: ConnectionProxy) {
     let current = proxy;
-    this.#fetch = (...call) => {
-      // In browsers and workerd, `fetch` throws if it is called as a method of another object.
-      if (request !== undefined) return request(...call);
+    this.#fetch = (url, init) => {
       // A session adopts a default proxy that is set later, and never returns to direct requests.
       current ??= getDefaultProxy()?.isolate();
-      return current === undefined ? fetch(...call) : current.fetch(...call);
+      // In browsers and workerd, `fetch` throws if it is called as a method of another object.
+      if (current === undefined) return (request ?? fetch)(url, init);
+      if (request === undefined) return current.fetch(url, init);
+      // A custom function would otherwise use undici's global dispatcher, which other code can replace.
+      const proxied = "dispatcher" in current ? { ...init, dispatcher: current.dispatcher } : init;
+      return request(url, proxied);
     };
     // A WebView's `fetch` relays requests to the app, so the browser's cookie rules do not apply.
     this.#isRelayed = "isRelayed" in (request ?? globalThis.fetch ?? {});
