@@ -57,6 +57,6 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
     await using server = await serveTls(directory.path);
     await expect
       .poll(() => doctor(`${server.uri}?ca-bundle=${server.ca}`, "--timeout", "60"))
-      .toMatch(/^problem: .* the certificate of CN=localhost expired on .*\n.*\n1 problems/);
+      .toMatch(/^problem: .* the certificate of CN=localhost expired on .*\n.*\n1 problem found/);
   });
 });

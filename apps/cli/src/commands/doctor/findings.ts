@@ -76,8 +76,9 @@ export class Findings {
       printLine(terminal, `  ${advice}`);
     }
     const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
-    const result = this.isHealthy ? "No problem found" : `${count("problem")} problems found`;
-    const warnings = count("warning") === 0 ? "" : `, ${count("warning")} warnings`;
+    const describe = (kind: Finding["kind"]) => `${count(kind)} ${kind}${count(kind) === 1 ? "" : "s"}`;
+    const result = this.isHealthy ? "No problem found" : `${describe("problem")} found`;
+    const warnings = count("warning") === 0 ? "" : `, ${describe("warning")}`;
     printLine(terminal, `${result}${warnings}. Checked: ${this.#checked.join("; ")}.`);
     for (const item of this.skipped) printLine(terminal, `Not checked: ${item}.`);
   }
