@@ -7,6 +7,7 @@ import { ask, confirm, isInteractive } from "../../terminal/confirm.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { readNewAccountPassphrase } from "../../wallet/account-passphrase.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
+import { formatWalletFlags } from "../../wallet/suggested-flags.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
 import { textOf, totals, unspent } from "./subaddress-rows.ts";
@@ -150,7 +151,7 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
       const firstBlock = findFirstBlock(wallet);
       if (firstBlock !== undefined)
         risks.push(
-          `the blocks before ${firstBlock} were not scanned; to check them, use "mobilecoin account balance ${name} --since all"`,
+          `the blocks before ${firstBlock} were not scanned; to check them, use "mobilecoin account balance ${name} --since all${formatWalletFlags(options)}"`,
         );
       if (wallet.blockCount < blockCount)
         risks.push(

@@ -89,6 +89,7 @@ export class CatchingUp {
   /** Leaves consensus until the next block, which the node has externalized but cannot form, has been fetched. */
   requireNextBlock(): void {
     this.#requiredCount = this.#options.store.blockCount() + 1n;
+    this.#options.metrics.count("catchup_initiated");
     this.#state = afterSyncAttempt(0, false, this.#options.clock.now());
   }
 
