@@ -230,7 +230,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A re-imported account resumes from the state that was stored before it was removed.
   mutation(
     "reimport-misses-deposits",
-    "wrongFeed",
+    "unavailable",
     [
       "engine/opened-engine.ts",
       "options.nextSubaddressIndex, !isNew)",

@@ -80,7 +80,7 @@ export class Schedule {
   }
 
   async run(): Promise<void> {
-    const { network } = this.#world;
+    const { network, records } = this.#world;
     const overspenders = await this.#open();
     const [traded, closed] = [new AbortController(), new AbortController()];
     const random = this.#world.newRandom();
@@ -94,6 +94,10 @@ export class Schedule {
     const day = async () => {
       const drills = new Drills(this.#world, this.#teller, this.operator);
       await drills.cancelWithinLimit();
+      // Check this before the first crash, because rebuilding the tables would find these deposits too.
+      await this.#world.until("the deposits that the first import skipped", async () =>
+        records.deposits.values().find(({ party, subaddress }) => party === COLD && subaddress === 0),
+      );
       network.isFaulty = true;
       await this.#trade(overspenders);
       network.isFaulty = false;
