@@ -96,7 +96,7 @@ export class Schedule {
       await drills.cancelWithinLimit();
       // Check this before the first crash, because rebuilding the tables would find these deposits too.
       await this.#world.until("the deposits that the first import skipped", async () =>
-        records.deposits.values().find(({ party, subaddress }) => party === COLD && subaddress === 0),
+        [...records.deposits.values()].find(({ party, subaddress }) => party === COLD && subaddress === 0),
       );
       network.isFaulty = true;
       await this.#trade(overspenders);
