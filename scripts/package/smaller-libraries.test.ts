@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { x25519 } from "@noble/curves/ed25519.js";
+import { p256 } from "@noble/curves/nist.js";
 import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { expect, test } from "vitest";
 import { bundleScript } from "./browser.ts";
@@ -26,4 +27,13 @@ test("a bundle derives the same X25519 public keys without Edwards arithmetic", 
     expect(exported.portableX25519.publicKey(key)).toEqual(x25519.getPublicKey(key));
   }
   expect(script.includes("isTorsionFree")).toBe(false);
+});
+
+test("a bundle verifies ECDSA signatures, but cannot create them", async () => {
+  const { exported } = await loadBundled("node_modules/@noble/curves/nist.js");
+  const [key, message] = [new Uint8Array(32).fill(7), Uint8Array.of(1)];
+  const verify = (signed: Uint8Array) =>
+    exported.p256.verify(p256.sign(message, key), signed, p256.getPublicKey(key));
+  expect([verify(message), verify(Uint8Array.of(2))]).toEqual([true, false]);
+  expect(exported.p256.sign).toBeUndefined();
 });

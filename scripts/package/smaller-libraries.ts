@@ -4,6 +4,7 @@ import { Visitor } from "rolldown/utils";
 
 const WORDLIST = /[/\\]@scure[/\\]bip39[/\\]wordlists[/\\]english\.js$/;
 const CURVE_25519 = /[/\\]@noble[/\\]curves[/\\]ed25519\.js$/;
+const WEIERSTRASS = /[/\\]@noble[/\\]curves[/\\]abstract[/\\]weierstrass\.js$/;
 const INT64 = /[/\\]@bufbuild[/\\].*[/\\]proto-int64\.js$/;
 const DESCRIPTOR = /[/\\]wkt[/\\]gen[/\\]google[/\\]protobuf[/\\]descriptor_pb\.js$/;
 
@@ -11,9 +12,28 @@ const DESCRIPTOR = /[/\\]wkt[/\\]gen[/\\]google[/\\]protobuf[/\\]descriptor_pb\.
 const COMPILER_MESSAGES =
   "FileOptions|ExtensionRangeOptions|Declaration|EditionDefault|FeatureSupport|UninterpretedOption|NamePart|FeatureSetDefaults|FeatureSetEditionDefault|SourceCodeInfo|Location|GeneratedCodeInfo|Annotation";
 
-/** Returns the plugins that reduce the size of libraries in browser bundles, without changing their results. */
+/** Returns the plugins that reduce the size of libraries in browser bundles, without changing the results of the functions that browsers call. */
 export function shrinkLibraries(): Plugin[] {
-  return [compactWordlist(), dropX25519Tables(), dropCompilerFields(), dropInt64Fallback()];
+  return [
+    compactWordlist(),
+    dropX25519Tables(),
+    dropEcdsaSigning(),
+    dropCompilerFields(),
+    dropInt64Fallback(),
+  ];
+}
+
+/** Returns a plugin that omits ECDSA signing, key generation, key recovery and ECDH, because browsers only verify certificates and quotes. */
+function dropEcdsaSigning(): Plugin {
+  const handler = (source: string) =>
+    source
+      .replace(/^ +(?:keygen|getPublicKey|getSharedSecret|utils|sign|recoverPublicKey),\n/gm, "")
+      .replace(/^( +)recoverPublicKey\(messageHash\) \{[\s\S]*?^\1\}/m, "")
+      .replace(
+        /return Object\.freeze\(\{ getPublicKey, getSharedSecret, keygen, Point, utils, lengths \}\)/,
+        "return { lengths }",
+      );
+  return { name: "ecdsa-signing", transform: { filter: { id: WEIERSTRASS }, handler } };
 }
 
 /** Returns a plugin that omits the protobuf runtime's fallback for engines without `BigInt`, which the SDK requires anyway. */
