@@ -114,7 +114,7 @@ describe("a report server", () => {
   test("fails with expired evidence", async () => {
     const reports = await validReports(new Date("2021-01-01"));
     expect(await doctor(await uriOf(reports))).toEqual([
-      expect.stringMatching(/^problem: the enclave behind the report is not trusted/),
+      expect.stringMatching(/^problem: .* valid only until 2021-01-30.* the server must renew its evidence/),
     ]);
   });
 
