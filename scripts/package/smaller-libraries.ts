@@ -5,6 +5,7 @@ import { Visitor } from "rolldown/utils";
 const WORDLIST = /[/\\]@scure[/\\]bip39[/\\]wordlists[/\\]english\.js$/;
 const CURVE_25519 = /[/\\]@noble[/\\]curves[/\\]ed25519\.js$/;
 const WEIERSTRASS = /[/\\]@noble[/\\]curves[/\\]abstract[/\\]weierstrass\.js$/;
+const PROMISE_CLIENT = /[/\\]@connectrpc[/\\].*[/\\]promise-client\.js$/;
 const INT64 = /[/\\]@bufbuild[/\\].*[/\\]proto-int64\.js$/;
 const DESCRIPTOR = /[/\\]wkt[/\\]gen[/\\]google[/\\]protobuf[/\\]descriptor_pb\.js$/;
 
@@ -18,6 +19,7 @@ export function shrinkLibraries(): Plugin[] {
     compactWordlist(),
     dropX25519Tables(),
     dropEcdsaSigning(),
+    dropClientStreaming(),
     dropCompilerFields(),
     dropInt64Fallback(),
   ];
@@ -34,6 +36,12 @@ function dropEcdsaSigning(): Plugin {
         "return { lengths }",
       );
   return { name: "ecdsa-signing", transform: { filter: { id: WEIERSTRASS }, handler } };
+}
+
+/** Returns a plugin that omits client-streaming calls, which no MobileCoin service has. Other streams are retained. */
+function dropClientStreaming(): Plugin {
+  const handler = (source: string) => source.replace(/case "client_streaming":\s*return [^;]*;/, "");
+  return { name: "client-streaming", transform: { filter: { id: PROMISE_CLIENT }, handler } };
 }
 
 /** Returns a plugin that omits the protobuf runtime's fallback for engines without `BigInt`, which the SDK requires anyway. */
