@@ -4,6 +4,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { PASSWORD, WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { startBlockingProxy } from "./blocking-proxy.ts";
 
 const chromiumPath = findChromium();
 
@@ -11,7 +12,8 @@ test.skipIf(chromiumPath === undefined)(
   "sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment",
   async () => {
     await using apps = await RunningApps.start(chromiumPath ?? "");
-    const visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    using proxy = await startBlockingProxy();
+    const visitor = await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } });
     visitor.setDefaultTimeout(200_000);
     // The test answers every HTTPS request itself, so none leaves this machine.
     const priceRequests: string[] = [];
@@ -86,8 +88,7 @@ test.skipIf(chromiumPath === undefined)(
     expect(await button("Max").count()).toBe(0);
 
     // The network never receives this payment, and receives its cancellation only after a reload.
-    const proposals = /\/ClientTxPropose$/;
-    await visitor.route(proposals, (route) => route.abort());
+    const outage = proxy.block(/\/ClientTxPropose$/);
     const rings = Promise.withResolvers<void>();
     await visitor.route(/\/GetOutputs$/, (route) => rings.promise.then(() => route.fallback()));
     await wallet.submitForReview();
@@ -104,7 +105,7 @@ test.skipIf(chromiumPath === undefined)(
     await page.reload();
     await wallet.unlock();
     await wallet.waitForStatus("canceling");
-    await visitor.unroute(proposals);
+    outage[Symbol.dispose]();
     await wallet.waitForStatus("canceled");
     await button("Done").click();
     await page.getByText("Payment canceled").waitFor();
