@@ -1,7 +1,9 @@
+import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
@@ -72,6 +74,42 @@ test("a failed payment is marked as cancelled after a restart, so that a copy of
   await using wallet = await walletOf(shop, ledger, store);
   await wallet.sync();
   expect(await wallet.payment("order-1")).toMatchObject(cancelled);
+});
+
+test("a wallet that is killed after it stores a cancellation never sends the cancelled payment again", async () => {
+  ledger.fate = "forgotten";
+  const store = memoryStore();
+  const copies: Store[] = [];
+  const update: Store["update"] = async (name, change) => {
+    const result = await store.update(name, change);
+    const copy = memoryStore();
+    for (const stored of await store.names("")) {
+      const bytes = await store.get(stored);
+      await copy.update(stored, () => bytes);
+    }
+    copies.push(copy);
+    return result;
+  };
+  {
+    await using wallet = await walletOf(shop, ledger, { ...store, update });
+    await wallet.pay(invoice, key);
+    copies.length = 0;
+    await wallet.cancel("order-1", { untilAccepted: true });
+  }
+
+  const [payment, cancellation] = ledger.proposed;
+  let restarts = 0;
+  for (const copy of copies) {
+    ledger.proposed.length = 0;
+    // Like a disk, this store takes longer to write than to read.
+    const slowUpdate: Store["update"] = (...call) => setTimeout(20).then(() => copy.update(...call));
+    await using wallet = await walletOf(shop, ledger, { ...copy, update: slowUpdate });
+    if (!wallet.openPayments.some(({ cancels }) => cancels === "order-1")) continue;
+    restarts++;
+    await expect.poll(() => ledger.proposed).toContainEqual(cancellation);
+    expect(ledger.proposed).not.toContainEqual(payment);
+  }
+  expect(restarts).toBeGreaterThan(1);
 });
 
 test("a copy of a cancellation's lock is not reported as a cancellation, because a view-only wallet would skip it", async () => {
