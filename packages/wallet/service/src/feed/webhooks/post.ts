@@ -60,6 +60,14 @@ export function isPrivateUrl({ hostname }: URL): boolean {
   return isIP(address) === 0 ? /(^|\.)localhost\.?$/.test(address) : isPrivateAddress(address);
 }
 
+/**
+ * Returns whether only a proxy would learn where a URL leads. Otherwise, the service either checks the address, or TLS
+ * ensures that the name cannot lead to an unrelated private server.
+ */
+export function isUncheckedUrl({ protocol }: URL): boolean {
+  return getActiveProxy() !== undefined && protocol !== "https:";
+}
+
 function post(
   url: URL,
   allowPrivate: boolean,
@@ -69,11 +77,8 @@ function post(
 ): Promise<Reply> {
   // IP addresses bypass the DNS lookup, so check them here.
   if (!allowPrivate && isPrivateUrl(url)) throw privateAddress(url.hostname);
-  const proxy = getActiveProxy();
-  // Only the proxy learns the address of a name. TLS then ensures that the name cannot lead to an unrelated private server.
-  if (proxy !== undefined && !allowPrivate && url.protocol !== "https:") {
+  if (!allowPrivate && isUncheckedUrl(url))
     throw new Error("a webhook behind a proxy must use https, unless it allows private addresses");
-  }
   return new Promise((resolve, reject) => {
     const send = url.protocol === "https:" ? requestHttps : requestHttp;
     const request = send(url, {
@@ -82,7 +87,7 @@ function post(
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
       ...(allowPrivate ? {} : { lookup: publicLookup }),
       // Do not reuse connections: a pooled one may have been opened for a webhook that allows private addresses.
-      agent: proxy?.agent ?? false,
+      agent: getActiveProxy()?.agent ?? false,
     });
     request.on("error", reject);
     request.on("response", (response) => {

@@ -2,6 +2,8 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { memoryStore } from "@mobilecoin-ts/sdk";
+import { useProxy } from "@mobilecoin-ts/service/proxy";
+import { startTestProxy } from "@mobilecoin-ts/service/testing";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { StoredValue } from "../../records/stored-value.ts";
 import { eventually } from "../../testing/eventually.ts";
@@ -230,6 +232,16 @@ test("rejects a receiver on this machine unless it is allowed", async () => {
     code: "InvalidArgument",
   });
   expect(receiver.messages).toEqual([]);
+});
+
+test("rejects a plain HTTP webhook that a proxy would keep from being delivered", async () => {
+  using proxy = await startTestProxy("socks5");
+  using _ = useProxy(proxy.url);
+  const add = (url: string, allowPrivate: boolean) => webhooks.add(settings({ url, allowPrivate }));
+  await expect(add("http://shop.test/hook", false)).rejects.toThrow("use https, or set allow_private");
+  await add("https://shop.test/hook", false);
+  await add("http://shop.test/hook", true);
+  expect(webhooks.all).toHaveLength(2);
 });
 
 test("full-service's webhook reports which accounts received funds, as long as it is configured", async () => {

@@ -7,7 +7,7 @@ import { type EngineRecords, StoredValue } from "../../records/stored-value.ts";
 import type { FeedSource } from "../feed-source.ts";
 import { startingCursor } from "../starting-cursor.ts";
 import { Delivery, startingAfter } from "./delivery.ts";
-import { isPrivateUrl, requireWebUrl } from "./post.ts";
+import { isPrivateUrl, isUncheckedUrl, requireWebUrl } from "./post.ts";
 import { newWebhookSecret } from "./signature.ts";
 import {
   type Progress,
@@ -181,9 +181,17 @@ function requireUrl({ url, allowPrivate }: Pick<Webhook, "url" | "allowPrivate">
     const message = "invalid webhook url: expected https://… or http://…, without a user name or password";
     throw new WalletServiceError("InvalidArgument", message, { cause });
   }
-  if (allowPrivate || !isPrivateUrl(parsed)) return;
-  throw new WalletServiceError(
-    "InvalidArgument",
-    "url points to a private network or to this machine: set allow_private if this is intended",
-  );
+  if (allowPrivate) return;
+  if (isPrivateUrl(parsed)) {
+    throw new WalletServiceError(
+      "InvalidArgument",
+      "url points to a private network or to this machine: set allow_private if this is intended",
+    );
+  }
+  if (isUncheckedUrl(parsed)) {
+    throw new WalletServiceError(
+      "InvalidArgument",
+      "the service cannot check the address of a plain HTTP url through its proxy: use https, or set allow_private",
+    );
+  }
 }
