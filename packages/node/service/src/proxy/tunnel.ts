@@ -10,7 +10,8 @@ import { ServiceError } from "../error.ts";
 
 const TIMEOUT_MS = 30_000;
 /** The SOCKS library's error message, which has no code. */
-const SOCKS_LOGIN_REJECTED = "Socks5 Authentication failed";
+const SOCKS_AUTHENTICATION_FAILED = "Socks5 Authentication failed";
+const LOGIN_REJECTED = "the proxy rejected the login; check the user name and password in the proxy URL";
 
 export interface ProxyAddress {
   readonly isSocks: boolean;
@@ -60,7 +61,7 @@ export async function openTunnel(
     return await connectThrough({ ...proxy, username: isolationKey, password: isolationKey }, target);
   } catch (error) {
     // Tor accepts every login. A proxy that checks logins may still accept clients without one.
-    if (!reasonOf(error).endsWith(SOCKS_LOGIN_REJECTED)) throw error;
+    if (!reasonOf(error).endsWith(LOGIN_REJECTED)) throw error;
     return connectThrough(proxy, target);
   }
 }
@@ -98,6 +99,8 @@ async function requestSocks(socket: Socket, proxy: ProxyAddress, host: string, p
     existing_socket: socket,
     proxy: { type: 5, host: proxy.host, port: proxy.port, userId: proxy.username, password: proxy.password },
     destination: { host, port },
+  }).catch((error: unknown) => {
+    throw reasonOf(error) === SOCKS_AUTHENTICATION_FAILED ? new Error(LOGIN_REJECTED) : error;
   });
   // The library returns any bytes that followed its handshake in the next iteration of the event loop, as a `data`
   // event. An HTTP/2 server speaks first, so put those bytes back for the next reader.
@@ -127,8 +130,7 @@ async function requestConnect(
       ...(username + password !== "" && { "proxy-authorization": basicAuthorization(username, password) }),
     },
   });
-  if (statusCode === 407)
-    throw new Error("the proxy responded with status 407; check the user name and password in the proxy URL");
+  if (statusCode === 407) throw new Error(LOGIN_REJECTED);
   if (statusCode < 200 || statusCode > 299) throw new Error(`the proxy responded with status ${statusCode}`);
 }
 

@@ -109,7 +109,7 @@ describe.each(["socks5", "http"] as const)("a %s proxy", (scheme) => {
         const text = inspect(result, { depth: 20 });
         expect(text).toMatch(/through the proxy.*ECONNREFUSED/s);
         expect(text).not.toContain("hunter");
-        if (fault === "rejects the password") expect(text).toMatch(/user name and password|authentication/i);
+        if (fault === "rejects the password") expect(text).toContain("check the user name and password");
       }
       expect(connections).toBe(0);
     },
