@@ -20,6 +20,14 @@ test("prints a failure with each cause once, followed by the advice", () => {
   expect([failure, root].map(exitCodeOf)).toEqual([3, 1]);
 });
 
+test("prints a reason once if several errors include it", () => {
+  const root = new Error("the clock may be wrong");
+  const middle = new Error(`the evidence was rejected: ${root.message}`, { cause: root });
+  expect(describeFailure(new Error(`cannot verify the node: ${root.message}`, { cause: middle }))).toBe(
+    lines("error: cannot verify the node: the clock may be wrong", "  because: the evidence was rejected"),
+  );
+});
+
 test("prints the original failure before cleanup failures", () => {
   const first = new CliError("no block 7", { advice: "name another one", exitCode: 2 });
   const closing = new SuppressedError(

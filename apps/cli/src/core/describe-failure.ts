@@ -64,9 +64,12 @@ function collect(failure: unknown, indent: number, label: string, lines: Line[],
     collect(failure.error, 1, "then, during cleanup: ", lines, seen);
     return;
   }
-  const message = messageOf(failure);
   // Some errors include their cause in their own message. Avoid printing such a cause twice.
-  const isAlreadyShown = message === "" || lines.some(({ text }) => text.includes(message));
+  const isShown = (part: string) => lines.some(({ text }) => text.includes(part));
+  const reason = failure instanceof Error && failure.cause instanceof Error ? failure.cause.message : "";
+  const full = messageOf(failure);
+  const message = full.endsWith(`: ${reason}`) && isShown(reason) ? full.slice(0, -reason.length - 2) : full;
+  const isAlreadyShown = full === "" || isShown(full);
   if (!isAlreadyShown) lines.push({ indent, text: `${label}${message}${codeOf(failure, message)}` });
   if (failure instanceof AggregateError) {
     for (const error of failure.errors) {
