@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 import { applyMemorySettings } from "./core/apply-memory-settings.ts";
 import { describeFailure, exitCodeOf } from "./core/describe-failure.ts";
-import { runWords } from "./program.ts";
 
 const args = process.argv.slice(2);
 applyMemorySettings(args);
@@ -13,6 +12,7 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 });
 
 try {
+  const { runWords } = await import("./program.ts");
   await runWords(args.length === 0 ? ["--help"] : args, {
     terminal: { out: process.stdout, err: process.stderr },
   });

@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { closeSync, openSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
 const SCRIPT = `
@@ -27,3 +28,15 @@ test.runIf(process.platform === "linux")(
     }
   },
 );
+
+test.runIf(process.platform === "linux")("leaves the streams that it shares with a shell blocking", () => {
+  const main = fileURLToPath(import.meta.resolve("../main.ts"));
+  // A shell that reads its script from a non-blocking pipe exits with an error.
+  const script = 'flags() { grep -h flags /proc/self/fdinfo/[012]; }; flags; "$@" --help; flags';
+  const { stdout } = spawnSync("sh", ["-c", script, "sh", process.execPath, main, "ledger-sync"], {
+    encoding: "utf8",
+  });
+  const [before, after] = stdout.match(/(?:^flags:.*\n){3}/gm) ?? [];
+  expect(stdout).toContain("--once");
+  expect(after).toBe(before ?? "the flags of three streams");
+});

@@ -8,6 +8,9 @@ const TUNED_COMMANDS = ["consensus-node", "ledger-sync", "ledger-from-archive", 
 /**
  * If the command is one of `TUNED_COMMANDS`, replaces this process with one that has a node's memory settings, and does not
  * return. The process keeps its id and standard streams, so a service manager sees no difference.
+ *
+ * Call it before anything opens a standard stream, which even an import of `node:process` does. Node.js makes pipes
+ * non-blocking, and the new process would not undo that for the other programs that share them.
  */
 export function applyMemorySettings([name = "", subcommand]: readonly string[]): void {
   const command = REFERENCE_PROGRAMS[name]?.command ?? name;
