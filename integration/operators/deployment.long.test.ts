@@ -109,7 +109,9 @@ afterAll(() => {
 });
 
 // Thirty processes and a continuously paying wallet are too slow for every run of the suite.
-test("payments continue while servers are replaced, backed up and restored with the manual's commands", async () => {
+test("payments continue while servers are replaced, backed up and restored with the manual's commands", {
+  timeout: 900_000,
+}, async () => {
   const units = [
     ...plan.nodes.flatMap(({ name }) => [
       `mobilecoin-consensus-node@${name}`,
