@@ -61,7 +61,8 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet): Promise<
   await user.press("Send now");
   await user.see("Confirmed");
   await user.press("Done");
-  await user.see(`−${AMOUNT} MOB`);
+  // The activity list shows the change in the balance, which includes the fee.
+  await user.see("-12.5004 MOB");
   await user.see(REMAINING);
   assert.deepEqual([await sender.balance(), await payee.balance()], [REMAINING, `${AMOUNT} MOB`]);
 }
