@@ -45,7 +45,10 @@ export async function compareWithCommit(revision: string, options: ComparisonOpt
     const expected = await observeBaseline(input);
     const found = await observers[index % observers.length]!(input);
     for (const outcome of listOutcomes(expected)) tallies.set(outcome, (tallies.get(outcome) ?? 0) + 1);
-    const step = [...expected.keys(), ...found.keys()].find((name) => expected.get(name) !== found.get(name));
+    const differs = (name: string) =>
+      expected.get(name) !== found.get(name) &&
+      !(name === "relay" && isOnlyShorter(found.get(name), expected.get(name)) && input.txs.some(isTooDeep));
+    const step = [...expected.keys(), ...found.keys()].find(differs);
     if (step === undefined || ++differences > SHOWN_DIFFERENCES) continue;
     const limit = replayed === undefined ? SHOWN_CHARACTERS : undefined;
     print(`\nDIFFERENT ${step}, case ${index}, block version ${input.blockVersion}`);
@@ -57,6 +60,25 @@ export async function compareWithCommit(revision: string, options: ComparisonOpt
     print(`${`${tallies.get(outcome)}`.padStart(8)}  ${outcome}`);
   print(`\n${index - first} cases, ${differences} differences from ${other.name}, seed ${seed}`);
   return differences === 0;
+}
+
+/** Returns whether a transaction is valid alone, but nested too deeply for a list. Release 0.4 relayed it unchanged. */
+function isTooDeep(tx: Uint8Array): boolean {
+  const decodes = (maxDepth: number) => {
+    try {
+      return decodePackedTx(tx, { maxDepth }) !== undefined;
+    } catch {
+      return false;
+    }
+  };
+  return decodes(100) && !decodes(99);
+}
+
+/** Returns whether a relayed message is shorter than another, and has the same result at the peer. */
+function isOnlyShorter(relay = "", other = ""): boolean {
+  const length = /"length":(\d+)/;
+  const isShorter = Number(length.exec(relay)?.[1]) < Number(length.exec(other)?.[1]);
+  return isShorter && relay.replace(length, "") === other.replace(length, "");
 }
 
 /** Returns each step's name with its first error code, which shows how far the cases get. */
