@@ -102,6 +102,7 @@ export class Schedule {
       await this.#trade(overspenders);
       network.isFaulty = false;
       traded.abort();
+      for (const overspender of overspenders) await overspender.useUpLimit();
       await drills.run();
       await Promise.all([this.#closingWithdrawals(), this.#sweeper.replay()]);
       closed.abort();

@@ -111,6 +111,13 @@ export class Overspender {
     }
   }
 
+  /** Spends as much of the daily limit as the service allows, so that any spending that it has forgotten exceeds it. */
+  async useUpLimit(): Promise<void> {
+    const [limit = 0n] = this.#rules.dailyLimits ?? [];
+    for (let value = limit / 2n; value >= UNIT; value /= 2n)
+      await this.#try({ ...this.#newRequest("v2"), amount: { value, tokenId: 0n } });
+  }
+
   async #try(request: Request): Promise<void> {
     const isAccepted = !((await attempt(this.#send(request))) instanceof ApiError);
     this.#world.count(isAccepted ? "restrictedAccepted" : "restrictedRejected");
