@@ -1,6 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { setTimeout as delay, setImmediate } from "node:timers/promises";
 import type { Transport } from "@connectrpc/connect";
 import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
 import type { Clock } from "@mobilecoin-ts/sdk";
@@ -180,7 +180,11 @@ export class MortalService {
     if (gatewayUrl === undefined || mobilecoindUri === undefined)
       throw new Error("the wallet service did not start its mobilecoind API");
     const baseUrl = `http://${LOOPBACK.host}:${mobilecoindUri.port}`;
-    const sessionManager = resources.adopt(new Http2SessionManager(baseUrl), (sessions) => sessions.abort());
+    // A crash can occur while Node.js parses this session's input, when it is unsafe to destroy it. See `deferDestroy`.
+    const sessionManager = resources.adopt(new Http2SessionManager(baseUrl), async (sessions) => {
+      await setImmediate();
+      sessions.abort();
+    });
     this.endpoints = {
       url,
       gatewayUrl,

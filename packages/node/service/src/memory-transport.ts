@@ -3,6 +3,7 @@ import { duplexPair } from "node:stream";
 import type { ConnectRouter, Interceptor } from "@connectrpc/connect";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type GrpcTransport, grpcTransport } from "./client/grpc-transport.ts";
+import { deferDestroy } from "./defer-destroy.ts";
 import { silentLogger } from "./logger.ts";
 import { createRpcHandler } from "./server/rpc-handler.ts";
 import { DEFAULT_MAX_HEADER_BYTES, DEFAULT_MAX_REQUEST_BYTES } from "./server/start-server.ts";
@@ -34,7 +35,7 @@ export function memoryTransport(uri: ServiceUri, options: MemoryTransportOptions
     closing: never,
     shutdownSignal: never,
   });
-  const server = createServer();
+  const server = createServer().on("session", deferDestroy);
   server.on("stream", (stream, headers, _flags, rawHeaders) => void onStream(stream, headers, rawHeaders));
   return grpcTransport(uri, {
     connect: () => {

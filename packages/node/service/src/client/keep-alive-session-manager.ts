@@ -7,6 +7,7 @@ import {
 } from "node:http2";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { Http2SessionManager } from "@connectrpc/connect-node";
+import { deferDestroy } from "../defer-destroy.ts";
 import { holdNativeSession } from "../hold-native-session.ts";
 import { KeepAlive, PingAllowance } from "../keep-alive.ts";
 
@@ -86,6 +87,7 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     const known = this.#known.get(session);
     if (known !== undefined) return known;
     holdNativeSession(session);
+    deferDestroy(session);
     // The initial 64 KiB connection window would split large responses into many round trips.
     session.setLocalWindowSize(CLIENT_WINDOW);
     const pings = new PingAllowance();

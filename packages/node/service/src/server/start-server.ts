@@ -4,6 +4,7 @@ import { type AddressInfo, createServer as createTcpServer, type Server, type So
 import { createServer as createTlsServer, type Server as TlsServer } from "node:tls";
 import type { ConnectRouter, Interceptor } from "@connectrpc/connect";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
+import { deferDestroy } from "../defer-destroy.ts";
 import { ServiceError } from "../error.ts";
 import { holdNativeSession } from "../hold-native-session.ts";
 import { KeepAlive } from "../keep-alive.ts";
@@ -351,6 +352,7 @@ class RpcServer implements RunningServer {
     }
     this.#sessions.add(session);
     holdNativeSession(session);
+    deferDestroy(session);
     session.setLocalWindowSize(CONNECTION_WINDOW);
     session.on("error", (error) => this.#logger.debug({ reason: error.message }, "HTTP/2 session failed"));
     const settings = setTimeout(() => session.destroy(), this.#handshakeTimeoutMs);

@@ -2,33 +2,15 @@
 // `--expose-gc`.
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { startServer } from "../server/start-server.ts";
+import { END_HEADERS, END_STREAM, field, frame, PREFACE, postFields, SETTINGS } from "./http2-frames.ts";
 
 const ROUNDS = 10;
-const END_STREAM = 1;
-const END_HEADERS = 4;
 const ACK = 1;
-const PREFACE = [...new TextEncoder().encode("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")];
 
 const collectGarbage = globalThis.gc;
 if (collectGarbage === undefined) throw new Error("run this with --expose-gc");
 
-function frame(type: number, flags: number, stream: number, payload: readonly number[]): number[] {
-  return [0, payload.length >> 8, payload.length & 255, type, flags, 0, 0, 0, stream, ...payload];
-}
-
-/** A literal field that is not indexed (RFC 7541 section 6.2.2). */
-function field(name: string, value: string): number[] {
-  const text = (characters: string) => [characters.length, ...new TextEncoder().encode(characters)];
-  return [0, ...text(name), ...text(value)];
-}
-
-const settings = frame(4, 0, 0, []);
-const request = frame(1, END_HEADERS, 1, [
-  ...field(":method", "POST"),
-  ...field(":scheme", "http"),
-  ...field(":authority", "a"),
-  ...field(":path", "/"),
-]);
+const request = frame(1, END_HEADERS, 1, postFields("/"));
 // These trailers have more fields than Node.js accepts. The fields that it has already read stay attached to the
 // stream.
 const trailers = Array.from({ length: 200 }, (_, i) => field(`name-${i}`, `value-${i}`)).flat();
@@ -53,7 +35,7 @@ const collecting = await open((collector.address() as AddressInfo).port);
 
 for (let round = 0; round < ROUNDS; round++) {
   const socket = await open(server.port);
-  socket.write(Uint8Array.from([...PREFACE, ...settings]));
+  socket.write(Uint8Array.from([...PREFACE, ...SETTINGS]));
   await new Promise((resolve) => socket.once("data", resolve));
   const closed = new Promise((resolve) => socket.once("close", resolve));
   const collected = new Promise((resolve) => collecting.once("data", resolve));
