@@ -9,6 +9,7 @@ const page = z.object({
     z.object({
       id: z.string(),
       idempotency_key: z.string(),
+      failure_reason: z.string().nullable(),
       block_index: u64.transform(Number).nullable(),
       payees: z.array(z.object({ public_key: z.string(), amount })),
     }),
@@ -25,7 +26,10 @@ const logs = z.object({
   ),
 });
 
-/** Records the events of `GET /withdrawals` with one stored cursor. Only a restore may cause a redelivery. */
+/**
+ * Records the events of `GET /withdrawals` with one stored cursor. Without a restore, an id may be repeated only once,
+ * to report that a failed attempt has been cancelled.
+ */
 export class WithdrawalReader {
   readonly #world: World;
   #cursor: string | null = null;
@@ -48,12 +52,23 @@ export class WithdrawalReader {
       const { withdrawals, cursor } = await api.http(`/withdrawals?${query}`, undefined, page);
       this.#cursor = cursor;
       if (withdrawals.length === 0) return true;
-      for (const { id, idempotency_key: key, block_index: block, payees } of withdrawals) {
-        if (!records.withdrawalEvents.has(id)) world.count("withdrawalEvents");
-        else if (service.restores === 0)
-          world.report("wrongEvent", `the event of ${key} was delivered twice`);
+      for (const {
+        id,
+        idempotency_key: key,
+        block_index: block,
+        failure_reason: reason,
+        payees,
+      } of withdrawals) {
+        const earlier = records.withdrawalEvents.get(id);
+        if (earlier === undefined) world.count("withdrawalEvents");
+        else if (service.restores === 0 && (reason !== "cancelled" || earlier.reason === reason))
+          world.report(
+            "wrongEvent",
+            `the event of ${key} was delivered twice (${earlier.reason}, then ${reason})`,
+          );
         records.withdrawalEvents.set(id, {
           key,
+          reason,
           block: block ?? undefined,
           blockCount,
           payees: payees.map((payee) => ({ publicKey: payee.public_key, amount: payee.amount })),

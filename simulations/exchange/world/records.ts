@@ -80,6 +80,7 @@ export interface Sweep {
 
 export interface WithdrawalEvent {
   readonly key: string;
+  readonly reason: string | null;
   /** The block that paid the withdrawal, or undefined if it failed. */
   readonly block: number | undefined;
   readonly payees: readonly { readonly publicKey: string; readonly amount: Amount }[];

@@ -114,6 +114,25 @@ test("a failed attempt keeps its event id if a restore loses its submission and 
   await expect.poll(() => readEvents()).toMatchObject([{ id: expired?.id, failure_reason: "cancelled" }]);
 });
 
+test("an attempt that expires before its cancellation lands is listed again under the same id", async () => {
+  await using shop = await TestShop.open();
+  const { rpc, pay, readEvents, addBlocks } = await setUp(shop);
+  await shop.pay({ subaddress_index: "0" }, [9n * MOB]);
+  const dropping = vi.spyOn(shop.ledger, "propose").mockResolvedValue({ accepted: true, blockCount: 3n });
+  await pay("refunded", { tombstone_block: "5" });
+  await rpc("cancel_transaction", { idempotency_key: "refunded" });
+  const [cancellation] = dropping.mock.lastCall ?? [];
+  await addBlocks(3);
+  await expect.poll(() => readEvents()).toMatchObject([{ failure_reason: "expired" }]);
+  const [expired] = await readEvents();
+  dropping.mockRestore();
+  expect(cancellation && (await shop.ledger.propose(cancellation))).toMatchObject({ accepted: true });
+  await addBlocks(1);
+  await expect
+    .poll(() => readEvents(`after=${expired?.cursor}`))
+    .toMatchObject([{ id: expired?.id, failure_reason: "cancelled" }]);
+});
+
 test("a statement adds up for dates and blocks, and keeps comments as text", async () => {
   await using shop = await TestShop.open();
   const { rpc, pay, readEvents, headers } = await setUp(shop);
