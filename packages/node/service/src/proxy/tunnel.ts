@@ -9,9 +9,16 @@ import type { TunnelTarget } from "../client/active-proxy.ts";
 import { ServiceError } from "../error.ts";
 
 const TIMEOUT_MS = 30_000;
-/** The SOCKS library's error message, which has no code. */
-const SOCKS_AUTHENTICATION_FAILED = "Socks5 Authentication failed";
-const LOGIN_REJECTED = "the proxy rejected the login; check the user name and password in the proxy URL";
+/** The SOCKS library's messages for a wrong and a missing login. Its errors have no codes. */
+const SOCKS_LOGIN_ERRORS = [
+  "Socks5 Authentication failed",
+  "Received invalid Socks5 initial handshake (no accepted authentication type)",
+];
+
+class LoginError extends Error {
+  override readonly message =
+    "the proxy rejected the login; check the user name and password in the proxy URL";
+}
 
 export interface ProxyAddress {
   readonly isSocks: boolean;
@@ -61,7 +68,7 @@ export async function openTunnel(
     return await connectThrough({ ...proxy, username: isolationKey, password: isolationKey }, target);
   } catch (error) {
     // Tor accepts every login. A proxy that checks logins may still accept clients without one.
-    if (!reasonOf(error).endsWith(LOGIN_REJECTED)) throw error;
+    if (!(error instanceof Error && error.cause instanceof LoginError)) throw error;
     return connectThrough(proxy, target);
   }
 }
@@ -87,8 +94,8 @@ async function connectThrough(
   } catch (error) {
     socket.destroy();
     const message = `cannot reach ${formatAuthority(host, port)} through the proxy at ${formatAuthority(proxy.host, proxy.port)}: ${reasonOf(error)}`;
-    // Only a TLS error is attached, because the SOCKS library's errors contain the credentials.
-    const options = socket instanceof TLSSocket ? { cause: error } : {};
+    // Other errors are not attached, because those of the SOCKS library contain the credentials.
+    const options = socket instanceof TLSSocket || error instanceof LoginError ? { cause: error } : {};
     throw Object.assign(new Error(message, options), { code: "ECONNREFUSED" });
   }
 }
@@ -100,7 +107,7 @@ async function requestSocks(socket: Socket, proxy: ProxyAddress, host: string, p
     proxy: { type: 5, host: proxy.host, port: proxy.port, userId: proxy.username, password: proxy.password },
     destination: { host, port },
   }).catch((error: unknown) => {
-    throw reasonOf(error) === SOCKS_AUTHENTICATION_FAILED ? new Error(LOGIN_REJECTED) : error;
+    throw SOCKS_LOGIN_ERRORS.includes(reasonOf(error)) ? new LoginError() : error;
   });
   // The library returns any bytes that followed its handshake in the next iteration of the event loop, as a `data`
   // event. An HTTP/2 server speaks first, so put those bytes back for the next reader.
@@ -130,7 +137,7 @@ async function requestConnect(
       ...(username + password !== "" && { "proxy-authorization": basicAuthorization(username, password) }),
     },
   });
-  if (statusCode === 407) throw new Error(LOGIN_REJECTED);
+  if (statusCode === 407) throw new LoginError();
   if (statusCode < 200 || statusCode > 299) throw new Error(`the proxy responded with status ${statusCode}`);
 }
 

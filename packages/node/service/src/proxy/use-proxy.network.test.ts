@@ -49,6 +49,13 @@ describe.each(["socks5", "http"] as const)("a %s proxy", (scheme) => {
     expect(proxy.targets).toEqual([`node.test:${port}`, `node.test:${port}`]);
   });
 
+  test("that requires a login points to the proxy URL if that has none", async () => {
+    using proxy = await startTestProxy(scheme);
+    using _ = useProxy(`${scheme}://127.0.0.1:${proxy.port}`);
+    const ping = createPing(`insecure-mc://node.test:${await listen(createServer(handler))}/`);
+    await expect(ping()).rejects.toThrow("check the user name and password in the proxy URL");
+  });
+
   test("reports a gRPC server that closes the session with its first bytes", async () => {
     const settingsAndGoaway = Buffer.from("0000000400000000000000080700000000000000000000000001", "hex");
     const port = await listen(

@@ -77,7 +77,8 @@ async function readConnect(client: Socket): Promise<string | undefined> {
 
 /** Performs the handshakes of RFC 1928 and RFC 1929, up to the final reply. */
 async function readSocks(client: Socket, policy: LoginPolicy, logins: string[]): Promise<string | undefined> {
-  const usesLogin = (await read(client)).subarray(2).includes(2) || policy === "required";
+  const usesLogin = (await read(client)).subarray(2).includes(2);
+  if (!usesLogin && policy === "required") return void client.end(Buffer.of(5, 0xff));
   client.write(Buffer.of(5, usesLogin ? 2 : 0));
   if (usesLogin) {
     const message = await read(client);
