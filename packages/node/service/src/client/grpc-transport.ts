@@ -70,6 +70,15 @@ export interface GrpcTransport extends Transport, Disposable {
 
 const MAX_RESPONSE_BYTES = 2 ** 31 - 1;
 
+/** The codes that a call can get if its connection is lost. A truncated message results in INVALID_ARGUMENT. */
+const STREAM_FAILURES: ReadonlySet<Code> = new Set([
+  Code.Internal,
+  Code.Unknown,
+  Code.Aborted,
+  Code.Canceled,
+  Code.InvalidArgument,
+]);
+
 /**
  * Creates a gRPC transport to a service. It uses one HTTP/2 connection, which is opened by the first call, kept alive,
  * and reopened if lost.
@@ -193,7 +202,8 @@ class Connection {
     await sleep(1);
     const state = this.#sessions.state();
     const isLost = state === "closed" || state === "error";
-    return isLost && signal?.aborted !== true ? asUnavailable(error) : error;
+    const isClosedByCaller = this.#sessions.ended && ConnectError.from(error).code === Code.Canceled;
+    return isLost && !isClosedByCaller && signal?.aborted !== true ? asUnavailable(error) : error;
   }
 
   async ready(signal: AbortSignal): Promise<void> {
@@ -262,9 +272,7 @@ class Connection {
 function asUnavailable(reason: unknown): ConnectError {
   const error = ConnectError.from(reason);
   const isServerError = [...error.metadata.keys()].length > 0;
-  const isStreamFailure =
-    error.code === Code.Internal || error.code === Code.Unknown || error.code === Code.Aborted;
-  if (isServerError || !isStreamFailure) return error;
+  if (isServerError || !STREAM_FAILURES.has(error.code)) return error;
   return new ConnectError(
     `the connection was lost: ${error.rawMessage}`,
     Code.Unavailable,

@@ -52,6 +52,7 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     const stream = await super.request(method, path, headers, options);
     const session = stream.session as ClientHttp2Session | undefined;
     if (session === undefined || session.destroyed) return stream;
+    failWithoutResponse(stream);
     const { keepAlive, pings } = this.#keepAliveFor(session);
     pings.callStarted();
     stream.once("response", () => pings.dataReceived());
@@ -107,4 +108,16 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     this.#known.set(session, entry);
     return entry;
   }
+}
+
+/** Reports an error if a stream closes with neither a response nor an error code. The library would wait forever. */
+function failWithoutResponse(stream: ClientHttp2Stream): void {
+  const fail = () => {
+    if (stream.rstCode !== constants.NGHTTP2_NO_ERROR) return;
+    stream.emit(
+      "error",
+      new ConnectError("the server closed the stream without a response", Code.Unavailable),
+    );
+  };
+  stream.once("close", fail).once("response", () => stream.off("close", fail));
 }

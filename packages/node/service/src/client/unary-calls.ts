@@ -158,7 +158,8 @@ function exchange(
     stream.on("data", (chunk: Uint8Array) => attempt(() => reader.add(chunk)));
     stream.on("end", () =>
       attempt(() => {
-        if (isOver) return;
+        // If there was no response, an error follows when the stream closes.
+        if (isOver || headers[":status"] === undefined) return;
         const message = reader.isEmpty ? undefined : reader.end();
         end();
         resolve({ headers, trailers, message });
