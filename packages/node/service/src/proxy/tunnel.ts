@@ -9,6 +9,7 @@ import type { TunnelTarget } from "../client/active-proxy.ts";
 import { ServiceError } from "../error.ts";
 
 const TIMEOUT_MS = 30_000;
+const MAX_SOCKS_LOGIN_BYTES = 255;
 /** The SOCKS library's messages for a wrong and a missing login. Its errors have no codes. */
 const SOCKS_LOGIN_ERRORS = [
   "Socks5 Authentication failed",
@@ -39,17 +40,20 @@ export function parseProxyUrl(text: string): ProxyAddress {
   // An unescaped character in a password would turn the user name into the host.
   if (url.hostname === "" || !/^\/?$/.test(url.pathname + url.search + url.hash)) throw invalid;
   const isSocks = url.protocol !== "http:";
-  try {
-    return {
-      isSocks,
-      host: removeBrackets(url.hostname),
-      port: Number(url.port || (isSocks ? 1080 : 80)),
-      username: decodeURIComponent(url.username),
-      password: decodeURIComponent(url.password),
-    };
-  } catch {
-    throw invalid;
+  const decode = (part: string): string => {
+    try {
+      return decodeURIComponent(part);
+    } catch {
+      throw invalid;
+    }
+  };
+  const [username, password] = [decode(url.username), decode(url.password)];
+  if (isSocks && [username, password].some((part) => Buffer.byteLength(part) > MAX_SOCKS_LOGIN_BYTES)) {
+    const problem = `a SOCKS user name or password can have at most ${MAX_SOCKS_LOGIN_BYTES} bytes`;
+    throw new ServiceError("Proxy", `invalid proxy URL: ${problem}`);
   }
+  const port = Number(url.port || (isSocks ? 1080 : 80));
+  return { isSocks, host: removeBrackets(url.hostname), port, username, password };
 }
 
 /**

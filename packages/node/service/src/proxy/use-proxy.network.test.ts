@@ -129,6 +129,7 @@ test.each([
   "socks4://127.0.0.1:1",
   "http://ann:1/hunter2@127.0.0.1",
   "socks5://ann:hunter%@127.0.0.1",
+  `socks5://ann:hunter${"é".repeat(125)}@127.0.0.1`,
 ])("the proxy URL %j is rejected without being repeated", (url) => {
   expect(() => useProxy(url)).toThrow(/^invalid proxy URL(?!.*hunter)/);
 });
