@@ -1,3 +1,4 @@
+import { Code, ConnectError } from "@connectrpc/connect";
 import { expect, test } from "vitest";
 import { CliError } from "./cli-error.ts";
 import { describeFailure, exitCodeOf } from "./describe-failure.ts";
@@ -25,6 +26,22 @@ test("prints a reason once if several errors include it", () => {
   const middle = new Error(`the evidence was rejected: ${root.message}`, { cause: root });
   expect(describeFailure(new Error(`cannot verify the node: ${root.message}`, { cause: middle }))).toBe(
     lines("error: cannot verify the node: the clock may be wrong", "  because: the evidence was rejected"),
+  );
+});
+
+test("prints a gRPC error once if another one wraps it", () => {
+  const cause = new ConnectError("the proxy is down", Code.Unavailable);
+  const failure = new ConnectError(`cannot connect: ${cause.rawMessage}`, cause.code, {}, [], cause);
+  expect(describeFailure(failure)).toBe("error: [unavailable] cannot connect: the proxy is down");
+});
+
+test("keeps the reason of each independent error", () => {
+  const errors = [3200, 320, 3200].map((port, node) => {
+    const cause = new Error(`cannot reach port ${port}`);
+    return new Error(`node ${node}: ${cause.message}`, { cause });
+  });
+  expect(describeFailure(new AggregateError(errors, "no node responded"))).toBe(
+    lines("error: no node responded", ...errors.map(({ message }) => `  - ${message}`)),
   );
 });
 

@@ -10,6 +10,9 @@ const MAX_LINES = 24;
 /** The bullet that precedes each error in an `AggregateError`. */
 const ITEM = "- ";
 
+/** The status code that starts the message of a `ConnectError`, such as "[unavailable] ". */
+const GRPC_CODE = /^\[[a-z_]+\] /;
+
 interface Line {
   readonly indent: number;
   readonly text: string;
@@ -21,9 +24,7 @@ interface Line {
  */
 export function describeFailure(failure: unknown): string {
   const first = firstFailure(failure);
-  const lines: Line[] = [];
-  const seen = new Set<unknown>();
-  collect(failure, 0, "error: ", lines, seen);
+  const lines = collect(failure, 0, "error: ", "", new Set());
   const shown = lines.slice(0, MAX_LINES).map(({ indent, text }) => `${"  ".repeat(indent)}${text}`);
   if (lines.length > MAX_LINES) shown.push(`  and ${lines.length - MAX_LINES} more`);
   shown.push(...exhaustionAdvice(first));
@@ -56,29 +57,33 @@ function firstFailure(failure: unknown): unknown {
   return failure instanceof SuppressedError ? firstFailure(failure.suppressed) : failure;
 }
 
-function collect(failure: unknown, indent: number, label: string, lines: Line[], seen: Set<unknown>): void {
-  if (seen.has(failure)) return;
+/** Returns the lines of a failure and its causes. `above` has the messages of the errors that contain the failure. */
+function collect(failure: unknown, indent: number, label: string, above: string, seen: Set<unknown>): Line[] {
+  if (seen.has(failure)) return [];
   seen.add(failure);
   if (failure instanceof SuppressedError) {
-    collect(failure.suppressed, indent, label, lines, seen);
-    collect(failure.error, 1, "then, during cleanup: ", lines, seen);
-    return;
+    return [
+      ...collect(failure.suppressed, indent, label, above, seen),
+      ...collect(failure.error, 1, "then, during cleanup: ", above, seen),
+    ];
   }
   // Some errors include their cause in their own message. Avoid printing such a cause twice.
-  const isShown = (part: string) => lines.some(({ text }) => text.includes(part));
   const reason = failure instanceof Error && failure.cause instanceof Error ? failure.cause.message : "";
   const full = messageOf(failure);
-  const message = full.endsWith(`: ${reason}`) && isShown(reason) ? full.slice(0, -reason.length - 2) : full;
-  const isAlreadyShown = full === "" || isShown(full);
-  if (!isAlreadyShown) lines.push({ indent, text: `${label}${message}${codeOf(failure, message)}` });
+  const message =
+    full.endsWith(`: ${reason}`) && above.includes(reason) ? full.slice(0, -reason.length - 2) : full;
+  const isShown = above.includes(full.replace(GRPC_CODE, ""));
+  const lines = isShown ? [] : [{ indent, text: `${label}${message}${codeOf(failure, message)}` }];
+  const shown = `${above}\n${full}`;
   if (failure instanceof AggregateError) {
-    for (const error of failure.errors) {
-      collect(error, isAlreadyShown ? indent : indent + 1, isAlreadyShown ? label : ITEM, lines, seen);
-    }
+    for (const error of failure.errors)
+      lines.push(...collect(error, isShown ? indent : indent + 1, isShown ? label : ITEM, shown, seen));
   }
   if (failure instanceof Error && failure.cause !== undefined) {
-    collect(failure.cause, label === ITEM ? indent + 1 : Math.max(indent, 1), "because: ", lines, seen);
+    const depth = label === ITEM ? indent + 1 : Math.max(indent, 1);
+    lines.push(...collect(failure.cause, depth, "because: ", shown, seen));
   }
+  return lines;
 }
 
 function messageOf(failure: unknown): string {
