@@ -41,7 +41,10 @@ test("a host can resend a query to a store, but cannot substitute the reply to a
   const { sealedQuery } = second;
   const wrong = router.collate({ sealedQuery, replies: await replyTo(first) });
   await expect(wrong).rejects.toMatchObject(refusal("StoreReply"));
-  const altered = router.collate({ sealedQuery: sealedQuery.with(3, 0), replies: await replyTo(second) });
+  const altered = router.collate({
+    sealedQuery: sealedQuery.with(3, sealedQuery[3]! ^ 1),
+    replies: await replyTo(second),
+  });
   await expect(altered).rejects.toMatchObject(refusal("MacFailure"));
   const reply = await router.collate({ sealedQuery: first.sealedQuery, replies: await replyTo(again) });
   expect(client.read(reply)).toEqual([1, 0]);
