@@ -64,6 +64,9 @@ export interface Integer extends Range {
 const NO_TERMS: readonly Term[] = [];
 let atomCount = 0;
 
+/** Returns the number of atoms that have been created. */
+export const countAtoms = (): number => atomCount;
+
 export const powerOfTwo = (exponent: number): bigint => 1n << BigInt(exponent);
 export const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);
 export const max = (a: bigint, b: bigint): bigint => (a > b ? a : b);

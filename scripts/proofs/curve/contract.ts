@@ -12,6 +12,7 @@ import {
   addConstant,
   BIT,
   constant,
+  countAtoms,
   createAtom,
   type Evaluator,
   type Integer,
@@ -234,6 +235,7 @@ function applyContract(proof: Proof, contract: Contract, values: readonly Value<
     machine.onAccess(start, end - start, true);
     machine.memory.fill(start, end - start, undefined);
   }
+  const earlierAtoms = countAtoms();
   for (const [lane, inputs] of before.entries()) {
     const residues = digit.low === digit.high ? defineResidues(contract, signature, inputs) : undefined;
     const known = inputs.flatMap((input) => proof.logarithms.find(input) ?? []);
@@ -250,6 +252,8 @@ function applyContract(proof: Proof, contract: Contract, values: readonly Value<
       if (logarithms[i] !== undefined) proof.logarithms.set(result, logarithms[i]);
     }
   }
+  proof.remainingAtoms -= countAtoms() - earlierAtoms;
+  if (proof.remainingAtoms < 0) reject("too many calls");
   return [];
 }
 
