@@ -29,10 +29,13 @@ test("prints a reason once if several errors include it", () => {
   );
 });
 
-test("prints a gRPC error once if another one wraps it", () => {
+test("omits a wrapped gRPC error only if its status code was printed too", () => {
   const cause = new ConnectError("the proxy is down", Code.Unavailable);
   const failure = new ConnectError(`cannot connect: ${cause.rawMessage}`, cause.code, {}, [], cause);
   expect(describeFailure(failure)).toBe("error: [unavailable] cannot connect: the proxy is down");
+  expect(describeFailure(new Error(`cannot submit: ${cause.rawMessage}`, { cause }))).toBe(
+    lines("error: cannot submit: the proxy is down", "  because: [unavailable] the proxy is down"),
+  );
 });
 
 test("keeps the reason of each independent error", () => {

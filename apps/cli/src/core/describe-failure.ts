@@ -11,7 +11,7 @@ const MAX_LINES = 24;
 const ITEM = "- ";
 
 /** The status code that starts the message of a `ConnectError`, such as "[unavailable] ". */
-const GRPC_CODE = /^\[[a-z_]+\] /;
+const GRPC_CODE = /^(\[[a-z_]+\] )/;
 
 interface Line {
   readonly indent: number;
@@ -72,7 +72,7 @@ function collect(failure: unknown, indent: number, label: string, above: string,
   const full = messageOf(failure);
   const message =
     full.endsWith(`: ${reason}`) && above.includes(reason) ? full.slice(0, -reason.length - 2) : full;
-  const isShown = above.includes(full.replace(GRPC_CODE, ""));
+  const isShown = full.split(GRPC_CODE).every((part) => above.includes(part));
   const lines = isShown ? [] : [{ indent, text: `${label}${message}${codeOf(failure, message)}` }];
   const shown = `${above}\n${full}`;
   if (failure instanceof AggregateError) {
