@@ -49,7 +49,7 @@ export class Proof {
   readonly written = new Set<number>();
   /** Set this if the code has a cache in static memory, whose first content the proof may read. */
   hasCache = false;
-  /** Limits the memory that the results of replaced calls take. Such a call is one step, but creates hundreds of atoms. */
+  /** Limits the memory used by replaced calls. Each counts as one step, but can create hundreds of atoms. */
   remainingAtoms = 2_000_000;
   readonly #writable = new Uint8Array(MEMORY_BYTES);
   #free: number;

@@ -111,7 +111,7 @@ export class Overspender {
     }
   }
 
-  /** Spends as much of the daily limit as the service allows, so that any spending that it has forgotten exceeds it. */
+  /** Spends as much of the daily limit as the service allows, which exceeds the limit if a restore has reset it. */
   async useUpLimit(): Promise<void> {
     const [limit = 0n] = this.#rules.dailyLimits ?? [];
     for (let value = limit / 2n; value >= UNIT; value /= 2n)

@@ -57,7 +57,7 @@ function firstFailure(failure: unknown): unknown {
   return failure instanceof SuppressedError ? firstFailure(failure.suppressed) : failure;
 }
 
-/** Returns the lines of a failure and its causes. `above` has the messages of the errors that contain the failure. */
+/** Returns the lines of a failure and its causes. `above` holds the messages of the enclosing errors. */
 function collect(failure: unknown, indent: number, label: string, above: string, seen: Set<unknown>): Line[] {
   if (seen.has(failure)) return [];
   seen.add(failure);
@@ -72,6 +72,7 @@ function collect(failure: unknown, indent: number, label: string, above: string,
   const full = messageOf(failure);
   const message =
     full.endsWith(`: ${reason}`) && above.includes(reason) ? full.slice(0, -reason.length - 2) : full;
+  // The status code and the text of a gRPC error may appear separately in the enclosing messages.
   const isShown = full.split(GRPC_CODE).every((part) => above.includes(part));
   const lines = isShown ? [] : [{ indent, text: `${label}${message}${codeOf(failure, message)}` }];
   const shown = `${above}\n${full}`;

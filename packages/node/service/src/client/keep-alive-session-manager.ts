@@ -110,7 +110,7 @@ export class KeepAliveSessionManager extends Http2SessionManager {
   }
 }
 
-/** Reports an error if a stream closes with neither a response nor an error code. The library would wait forever. */
+/** Reports an error if a stream closes with neither a response nor an error code. The library would otherwise wait forever. */
 function failWithoutResponse(stream: ClientHttp2Stream): void {
   const fail = () => {
     if (stream.rstCode !== constants.NGHTTP2_NO_ERROR) return;
