@@ -90,6 +90,7 @@ export function* upgrade(site: Installation): Checks {
     async () => {
       await site.kubectl("delete statefulsets --all --cascade=orphan");
       await site.helm("upgrade");
+      await site.waitForPods();
       equal(
         await site.get("statefulset/node1", ".spec.volumeClaimTemplates[0].spec.storageClassName"),
         findOldClass(site),
@@ -101,7 +102,7 @@ export function* upgrade(site: Installation): Checks {
     async () => {
       const values = { storageClass: "gp3" };
       await rejects(site.helm("upgrade", values), /if no claim is bound yet/);
-      await site.kubectl("delete statefulsets --all");
+      await site.kubectl("delete statefulsets --all --cascade=foreground");
       await site.kubectl("delete persistentvolumeclaims --all");
       await site.helm("upgrade", values);
       await site.waitForPods();
