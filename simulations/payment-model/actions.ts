@@ -66,18 +66,12 @@ function listBackgroundActions(step: Step): readonly Action[] {
   const open = Object.values(step.store.records).filter(isOpen);
   const actions: Action[] = open.length > 0 && step.world.blocks.length > 0 ? [() => sync(step)] : [];
   for (const record of open) {
-    const { id, state, cancels } = record;
+    const { id, state } = record;
     if (state.kind === "pending" && step.has("resumption") && step.process.submissions[id] === undefined) {
       actions.push(() => {
         step.note(`resumes the ${findRequest(record)}`);
         openSubmission(step, id, { isResumed: true });
         return runSubmission(step, id);
-      });
-    }
-    if (state.kind === "pending" && cancels !== undefined && step.store.records[cancels] !== undefined) {
-      actions.push(() => {
-        step.note("notices the pending cancellation");
-        step.apply(cancels, { type: "cancelling" });
       });
     }
     // A wrong clock can end a lease at any time.

@@ -1,5 +1,5 @@
 /** The model of `Pipeline`, `Tracker` and `cancelPayment`: the calls that an application makes, and their results. */
-import { requireLock, requireSent } from "../../packages/wallet/sdk/src/payments/cancel.ts";
+import { requireSent } from "../../packages/wallet/sdk/src/payments/cancel.ts";
 import {
   beingCancelled,
   keyCancelled,
@@ -27,6 +27,7 @@ import {
   hasEnded,
   isAnswered,
 } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
+import { UNKNOWN_TERMS } from "../../packages/wallet/sdk/src/payments/terms.ts";
 import { distrustIfInherited, planDraft, storeDraft } from "./drafter.ts";
 import { REQUESTS, type Request } from "./requests.ts";
 import { expectSdkError, type Step, UNAVAILABLE } from "./step.ts";
@@ -59,8 +60,13 @@ export function advanceCall(step: Step): Promise<void> {
         return discard(step, call);
       case "export":
         return exportTransaction(step, call);
+      case "stop":
+        return stop(step, call);
       case "cancel":
-        return call.intent.cancels === undefined ? cancel(step, call) : pay(step, call);
+      case "cancelKey":
+        if (call.intent.cancels !== undefined) return pay(step, call);
+        if (call.next === "read") return stop(step, call);
+        return call.method === "cancel" ? cancel(step, call) : cancelKey(step, call);
     }
   });
 }
@@ -79,7 +85,7 @@ export async function runSubmission(step: Step, id: string): Promise<void> {
       return isWithdrawnElsewhere(state) ? { ...call, next: "read" } : requireSubmitted(state, undefined);
     if (isStale(state)) return { ...call, next: "read" };
     const record = requireAccepted(state, call.intent.terms);
-    return call.method === "cancel" ? step.read(REQUESTS[call.request].id) : record;
+    return call.intent.cancels === undefined ? record : step.findOrNew(REQUESTS[call.request]);
   });
 }
 
@@ -120,8 +126,8 @@ async function runCall(step: Step, part: (call: Call) => Promise<Progress>): Pro
   } catch (error) {
     const { code } = expectSdkError(error);
     step.updateProcess({ call: undefined });
-    // The errors of a cancellation have the outcome of the payment's record, and the other two calls send nothing.
-    if (method === "cancel" || method === "discard" || method === "export")
+    // The errors of a cancellation have the outcome of the payment's record, and the other calls send nothing.
+    if (method !== "pay" && method !== "prepare" && method !== "submit")
       return step.note(`throws ${code} from ${method}`);
     const { outcome } = await addOutcome(step, call, error).catch(readOutcome);
     step.note(`throws ${code} from ${method} with the outcome ${outcome}`);
@@ -146,6 +152,7 @@ function mayRebuild(step: Step, id: string): boolean {
   return submission !== undefined && canRebuild(submission.state);
 }
 
+/** Omits the early check for a stop that `Pipeline.admit` makes, so that the journal alone has to enforce it. */
 function readKnown(step: Step, intent: Intent): PaymentRecord {
   const record = step.findOrNew(intent);
   if (isCancelled(record)) throw keyCancelled();
@@ -162,7 +169,7 @@ function requireNoCancellation(step: Step, id: string): void {
 function pay(step: Step, call: Call): Progress {
   const known = readKnown(step, call.intent);
   if (known.state.kind === "paid")
-    return call.method === "cancel" ? step.read(REQUESTS[call.request].id) : known;
+    return call.intent.cancels === undefined ? known : step.findOrNew(REQUESTS[call.request]);
   const intent = { ...call.intent, discardsAtStart: call.intent.discardsAtStart ?? known.discards };
   requireNoCancellation(step, intent.id);
   openSubmission(step, intent.id, { intent });
@@ -182,7 +189,9 @@ function submit(step: Step, call: Call): Progress {
 }
 
 async function prepare(step: Step, call: Call): Promise<Progress> {
-  const { intent, next } = call;
+  const { next } = call;
+  const { discardsAtStart = step.findOrNew(call.intent).discards } = call.intent;
+  const intent = { ...call.intent, discardsAtStart };
   const draft = typeof next === "object" ? storeDraft(step, next) : await planPreparation(step, intent);
   if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
   return "choice" in draft ? { ...call, next: draft } : draft.record;
@@ -215,15 +224,37 @@ function exportTransaction(step: Step, { intent }: Call): Progress {
   return record;
 }
 
+/** Stores a cancel request. This is all that `stop` does, and the first step of `cancel` and `cancelKey`. */
+function stop(step: Step, call: Call): Progress {
+  const { id } = call.intent;
+  const isFinal = call.method === "cancelKey";
+  const found = step.find(id);
+  if (found !== undefined) distrustIfInherited(step, found);
+  step.note(`${isFinal ? "bars" : "stops"} a payment that is ${found?.state.kind ?? "not stored"}`);
+  const stopped = step.apply({ id, terms: UNKNOWN_TERMS }, { type: "cancelRequested", isFinal });
+  step.auditStop(id, isFinal);
+  if (call.method === "cancel") requireSent(found, stopped);
+  return call.method === "stop" ? stopped : { ...call, next: "examine" };
+}
+
+/** Examines a key without its terms, and continues like `cancel` if it is open. */
+async function cancelKey(step: Step, call: Call): Promise<Progress> {
+  await sync(step);
+  const state = await step.evidence.readKey({ synced: step.synced, key: call.intent.id });
+  step.note(`finds the key ${state}`);
+  if (state === "contested") throw keyContested();
+  if (state === "open") return { ...call, intent: REQUESTS.cancellation };
+  if (state === "cancelled") step.report(call.request, state);
+  return step.findOrNew(call.intent);
+}
+
 /** Examines a payment, and continues as a call to `pay` for its cancellation unless the ledger has decided. */
 async function cancel(step: Step, call: Call): Promise<Progress> {
   const stored = step.read(call.intent.id);
   if (stored.state.kind === "paid" || isCancelled(stored)) return stored;
-  requireLock(stored);
   await sync(step);
   const { record, verdict } = await step.settle(step.read(stored.id), { canRebuild: true, isThorough: true });
   if (verdict.key === "contested") throw keyContested();
   if (record.state.kind === "paid" || verdict.key !== undefined) return record;
-  requireSent(record);
   return { ...call, intent: REQUESTS.cancellation };
 }

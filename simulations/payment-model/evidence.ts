@@ -13,10 +13,9 @@ import {
   type SettlerJournal,
 } from "../../packages/wallet/sdk/src/payments/evidence/settler.ts";
 import {
-  newRecord,
   type PaymentEvent,
   type PaymentRecord,
-  requireNotDiscarded,
+  resolveRecord,
   transition,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
 import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/terms.ts";
@@ -63,8 +62,9 @@ export function createEvidence(values: ValueTable) {
     const journal: SettlerJournal = {
       open: new Map(),
       async find(id) {
-        if (records[id] !== undefined) revisions.push(records[id]);
-        return records[id];
+        const found = findPayment(records, id);
+        if (found !== undefined) revisions.push(found);
+        return found;
       },
       async apply(target, event) {
         const changed = applyEvent(records, target, event);
@@ -88,15 +88,27 @@ export function createEvidence(values: ValueTable) {
 
   const build = values.memoize((spec: TransactionSpec) => values.share(buildTransaction(spec)));
 
-  return { settle, findSeriesLock, build };
+  const readKey = values.memoize(({ synced, key }: { readonly synced: Synced; readonly key: string }) =>
+    KeyEvidence.readState(ACCOUNT, new SyncedLedger(synced), key),
+  );
+
+  return { settle, readKey, findSeriesLock, build };
 }
 
 /** Returns a payment's record after an event, like `Journal.apply`. Throws the same errors. */
 export function applyEvent(records: Store["records"], payment: Target, event: PaymentEvent): PaymentRecord {
   const target = typeof payment === "string" ? { id: payment } : payment;
-  const record = records[target.id] ?? ("terms" in target ? newRecord(target, 0n) : rejectUnknownPayment());
-  requireNotDiscarded(record, target);
-  return transition(record, event);
+  const stored = records[target.id];
+  const record =
+    "terms" in target
+      ? resolveRecord(stored, target, 0n)
+      : (findPayment(records, target.id) ?? rejectUnknownPayment());
+  return transition(record, event, target);
+}
+
+/** Returns a stored payment, like `Journal.find`. */
+export function findPayment(records: Store["records"], id: string): PaymentRecord | undefined {
+  return records[id]?.state.kind === "new" ? undefined : records[id];
 }
 
 export function rejectUnknownPayment(): never {

@@ -77,7 +77,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     violates: "paidTwice",
     edits: replace(
       "evidence/key-evidence.ts",
-      'return stamp && this.#statesCancellation(payload) ? "cancelled" : "reused";',
+      'return this.#statesCancellation(occupant) ? "cancelled" : "reused";',
       "return thirdParty;",
     ),
   },
@@ -102,10 +102,42 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ),
   },
   {
+    // A new request reopens a stopped payment that can still land.
+    name: "reopens-stopped",
+    violates: "sentAfterStop",
+    edits: replace(
+      "journal/state.ts",
+      'findOutcome(record) === "unknown" || isDiscardedSince',
+      "isDiscardedSince",
+    ),
+  },
+  {
+    // A stop does not affect a call that has stored nothing yet.
+    name: "stop-misses-running-call",
+    violates: "sentAfterStop",
+    edits: replace("journal/state.ts", "Number(isDiscard || isStop)", "Number(isDiscard)"),
+  },
+  {
+    // A new request reopens a barred key.
+    name: "reopens-barred",
+    violates: "sentAfterStop",
+    edits: replace("journal/state.ts", 'if (record.cancelRequest === "barred") return true;', ""),
+  },
+  {
+    // Without the terms, a payment counts as a cancellation.
+    name: "paid-key-is-cancelled",
+    violates: "falseCancelled",
+    edits: replace(
+      "evidence/key-evidence.ts",
+      'if (isCancellation) return "cancelled";',
+      'return "cancelled";',
+    ),
+  },
+  {
     // Any other use of the key counts as a cancellation.
     name: "reuse-counts-as-cancelled",
     violates: "falseCancelled",
-    edits: replace("evidence/key-evidence.ts", "this.#statesCancellation(payload) ?", "true ?"),
+    edits: replace("evidence/key-evidence.ts", "this.#statesCancellation(occupant) ?", "true ?"),
   },
   {
     // A request with other terms is reported as unpaid, although its key's payment can land.

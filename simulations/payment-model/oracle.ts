@@ -11,6 +11,7 @@ export type Property =
   | "falseUnpaid"
   | "falseVoid"
   | "falseCancelled"
+  | "sentAfterStop"
   | "brokenSeries";
 
 export interface Violation {
@@ -82,6 +83,14 @@ const cancelledNeverPays: Invariant = ({ reported }, landed) => {
   return surprise && `transaction ${surprise.number} paid the ${surprise.request}, whose key was cancelled`;
 };
 
+/** After a stop, no process on that store proposes the payment, unless a new request has legitimately reopened it. */
+const stoppedIsNotProposed: Invariant = ({ stores }) => {
+  const [number] = stores.flatMap(({ audit }) => audit.proposedAfterStop ?? []);
+  return number === undefined
+    ? undefined
+    : `transaction ${number} was proposed after its payment was stopped`;
+};
+
 /** Each position of a series is used once: a payment lands only if its wallet had found all earlier ones. */
 const seriesIsComplete: Invariant = (_, landed) => {
   const series = landed.filter(({ request }) => REQUESTS[request].series !== undefined);
@@ -99,5 +108,6 @@ const INVARIANTS: readonly (readonly [Property, Invariant])[] = [
   ["falseCancelled", cancelledNeverPays],
   ["falseUnpaid", unpaidStaysUnpaid],
   ["falseVoid", voidStaysVoid],
+  ["sentAfterStop", stoppedIsNotProposed],
   ["brokenSeries", seriesIsComplete],
 ];

@@ -68,7 +68,9 @@ const prepare = call("prepare");
 const submit = call("submit");
 const discard = call("discard");
 const exportTx = call("export");
+const stop = call("stop");
 const cancel = call("cancel");
+const cancelKey = call("cancelKey");
 
 /** The scenarios of the unit tier. */
 export const SMALL_SCENARIOS: readonly Scenario[] = [
@@ -188,6 +190,45 @@ export const SMALL_SCENARIOS: readonly Scenario[] = [
       "as abandoned",
       "the cancellation as void (keyReused)",
       "OutcomeUnknown from pay",
+    ],
+  },
+  {
+    name: "stop",
+    devices: [[[pay, pay], [stop]]],
+    transactions: 2,
+    responses: ["accepted", "unreached"],
+    features: ["expiry"],
+    reaches: [
+      "stops a payment that is not stored",
+      "stops a payment that is prepared",
+      "finds the stop before it proposes",
+      "OutcomeUnknown from pay",
+      "transaction 1 lands",
+    ],
+  },
+  {
+    name: "stop-and-restart",
+    devices: [[[pay, submit], [stop]]],
+    transactions: 1,
+    responses: ["accepted", "rejected"],
+    features: ["crashes", "resumption", "waiting"],
+    reaches: [
+      "stops a payment that is waiting",
+      "stops a payment that is refused",
+      "OutcomeUnknown from submit",
+    ],
+  },
+  {
+    name: "bar",
+    devices: [[[cancelKey, pay, cancelKey]], [[pay]]],
+    transactions: 2,
+    responses: ["accepted", "unreached"],
+    features: [],
+    reaches: [
+      "bars a payment that is not stored",
+      "finds the key cancelled",
+      "finds the key paid",
+      "UnknownPayment from pay",
     ],
   },
   {

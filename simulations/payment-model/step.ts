@@ -3,17 +3,17 @@ import type { SettleOptions } from "../../packages/wallet/sdk/src/payments/evide
 import {
   isCancelled,
   isOpen,
-  newRecord,
   type PaymentEvent,
   type PaymentRecord,
+  resolveRecord,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
 import { findOutcome, type PaymentOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
 import { reduce } from "../../packages/wallet/sdk/src/payments/submit/reducer.ts";
 import { hasEnded } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
 import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/terms.ts";
-import { applyEvent, type Evidence, rejectUnknownPayment, type Target } from "./evidence.ts";
-import type { Synced } from "./ledger.ts";
-import { findRequest, type Request } from "./requests.ts";
+import { applyEvent, type Evidence, findPayment, rejectUnknownPayment, type Target } from "./evidence.ts";
+import { isValid, type Synced } from "./ledger.ts";
+import { findRequest, REQUESTS, type Request } from "./requests.ts";
 import type { Feature, Scenario } from "./scenarios.ts";
 import type { Choose } from "./search.ts";
 import { type Audit, include, type Process, type Store, type Submission, type World } from "./world.ts";
@@ -92,7 +92,7 @@ export class Step {
   }
 
   find(id: string): PaymentRecord | undefined {
-    const record = this.store.records[id];
+    const record = findPayment(this.store.records, id);
     if (record !== undefined) this.#notify(record);
     return record;
   }
@@ -102,13 +102,15 @@ export class Step {
   }
 
   findOrNew(payment: NamedTerms): PaymentRecord {
-    return this.find(payment.id) ?? newRecord(payment, 0n);
+    return this.find(payment.id) ?? resolveRecord(this.store.records[payment.id], payment, 0n);
   }
 
   /** Applies an event to the journal. Throws the same errors as `Journal.apply`. */
   apply(payment: Target, event: PaymentEvent): PaymentRecord {
     const record = applyEvent(this.store.records, payment, event);
     this.#commit(record);
+    if (event.type === "started" || event.type === "prepared" || event.type === "queued")
+      this.#auditReopening(record.id);
     return record;
   }
 
@@ -123,14 +125,45 @@ export class Step {
   /** Updates every open payment from the synced blocks. */
   async settleAll(canRebuild: (id: string) => boolean): Promise<void> {
     for (const id of Object.keys(this.store.records).sort()) {
-      const record = this.read(id);
-      if (isOpen(record)) await this.settle(record, { canRebuild: canRebuild(id) });
+      const record = this.find(id);
+      if (record !== undefined && isOpen(record)) await this.settle(record, { canRebuild: canRebuild(id) });
     }
   }
 
   /** Notes that a transaction was stored. */
   auditStored(number: number): void {
     this.#updateAudit({ stored: include(this.store.audit.stored, number) });
+  }
+
+  /** Notes that a caller has stopped a key. */
+  auditStop(id: string, isFinal: boolean): void {
+    const { stops } = this.store.audit;
+    this.#updateAudit({ stops: { ...stops, [id]: isFinal ? "barred" : (stops[id] ?? "stopped") } });
+    const processes = this.world.processes.map((process) =>
+      process.device === this.process.device && process.call?.intent.id === id
+        ? { ...process, call: { ...process.call, isStopped: true } }
+        : process,
+    );
+    this.update({ processes });
+  }
+
+  /** Notes that the process proposes a payment's transaction. That is harmless once the transaction cannot land. */
+  auditProposal(id: string, number: number): void {
+    if (this.store.audit.stops[id] !== undefined && this.#canLand(id, number))
+      this.#updateAudit({ proposedAfterStop: number });
+  }
+
+  #auditReopening(id: string): void {
+    const { call } = this.process;
+    const { stops, released } = this.store.audit;
+    if (stops[id] !== "stopped" || call?.intent.id !== id || call.isStopped) return;
+    if (!released.some((number) => this.#canLand(id, number)))
+      this.#updateAudit({ stops: { ...stops, [id]: undefined } });
+  }
+
+  #canLand(id: string, number: number): boolean {
+    const { request, tx } = this.world.transactions[number]!;
+    return REQUESTS[request].id === id && isValid(this.world.blocks, tx);
   }
 
   /** Gives a transaction to a node or to the caller. */
@@ -174,8 +207,12 @@ export class Step {
   }
 
   #commit(record: PaymentRecord): void {
-    if (record.state.kind === "new") return;
     const { records } = this.store;
+    if (record.state.kind === "new") {
+      if (record.cancelRequest !== undefined)
+        this.#updateStore({ records: { ...records, [record.id]: record } });
+      return;
+    }
     const previous = records[record.id];
     if (record !== previous) {
       this.#updateStore({ records: { ...records, [record.id]: record } });

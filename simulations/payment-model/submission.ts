@@ -129,7 +129,11 @@ async function perform(step: Step, id: string, effect: Effect): Promise<Progress
       return { ...effect, type: "repaired", draft: undefined };
     }
     case "propose":
-      return { type: "proposed", response: propose(step, effect.tx) };
+      if (step.store.records[id]?.cancelRequest === undefined)
+        return { type: "proposed", response: propose(step, id, effect.tx) };
+      step.note("finds the stop before it proposes");
+      step.find(id);
+      return { type: "aborted" };
     case "check": {
       const { record: before, shouldProbe: probes = false } = state;
       if (step.happens("failedReads")) throw UNAVAILABLE;
@@ -195,10 +199,11 @@ function queue(step: Step, intent: Intent, sender: string): SubmissionEvent {
     : { type: "drafted", draft: { record } };
 }
 
-function propose(step: Step, tx: Tx): Response {
+function propose(step: Step, id: string, tx: Tx): Response {
   const number = step.world.transactions.findIndex((transaction) => transaction.tx === tx);
   const response = step.choose(step.scenario.responses);
   step.note(`proposes transaction ${number}: ${response}`);
+  step.auditProposal(id, number);
   if (response !== "unreached") step.release(number);
   return RESPONSES[response];
 }

@@ -60,10 +60,17 @@ export interface Audit {
   readonly released: readonly number[];
   /** The requests that a caller has made since the store last reported them as unpaid. */
   readonly requested: readonly Request[];
+  /**
+   * The keys that a caller has stopped or barred. A stop is lifted when a call that started after it reopens the payment,
+   * provided that no transaction from this store can still land.
+   */
+  readonly stops: Readonly<Record<string, "stopped" | "barred" | undefined>>;
+  /** A transaction that was proposed although its key was in `stops`. */
+  readonly proposedAfterStop?: number;
 }
 
 export interface Command {
-  readonly method: "pay" | "prepare" | "submit" | "discard" | "export" | "cancel";
+  readonly method: "pay" | "prepare" | "submit" | "discard" | "export" | "stop" | "cancel" | "cancelKey";
   readonly request: Request;
 }
 
@@ -81,12 +88,14 @@ export interface Process {
 }
 
 export interface Call extends Command {
-  /** The payment that the call sends. For `cancel`, that is the cancellation. */
+  /** The payment that the call sends. For `cancel` and `cancelKey`, that is the cancellation. */
   readonly intent: Intent;
   /** The call's next step, or `submission` while it waits for one. */
-  readonly next: "read" | "submission" | "discard" | Build;
+  readonly next: "read" | "submission" | "discard" | "examine" | Build;
   /** Whether the call has stored its own transaction or wait. After that, it is no longer a new request. */
   readonly isSpent?: boolean;
+  /** The oracle's note that the key was stopped during this call. */
+  readonly isStopped?: boolean;
 }
 
 export interface Submission {
@@ -107,7 +116,10 @@ export interface Build {
   readonly predecessors: readonly number[];
 }
 
-export const EMPTY_STORE: Store = { records: {}, audit: { stored: [], released: [], requested: [] } };
+export const EMPTY_STORE: Store = {
+  records: {},
+  audit: { stored: [], released: [], requested: [], stops: {} },
+};
 
 /** Returns a process that has just started, and has only its script. */
 export function startProcess({ device, script }: Pick<Process, "device" | "script">): Process {

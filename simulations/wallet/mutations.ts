@@ -193,7 +193,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [
       {
         file: `${SDK}/payments/evidence/key-evidence.ts`,
-        find: "isVisible && coversAllBlocksThrough(owned.coverage, blockIndex)",
+        find: "isVisible && coversAllBlocksThrough(this.#ledger.owned.coverage, blockIndex)",
         replace: "isVisible",
       },
     ],
@@ -282,8 +282,8 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [
       {
         file: `${SDK}/payments/pipeline.ts`,
-        find: "const { attempt: attemptId } = waiting;",
-        replace: "const attemptId = undefined;",
+        find: "const { attempt: attemptId, discardsAtStart } = waiting;",
+        replace: "const { discardsAtStart } = waiting, attemptId = undefined;",
       },
     ],
   },
@@ -339,8 +339,8 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [
       {
         file: `${SDK}/payments/plan/drafter.ts`,
-        find: "await intent.authorize?.(payment, outputs);",
-        replace: "if (!record.hasCollided) await intent.authorize?.(payment, outputs);",
+        find: "intent.authorize?.(payment, outputs)",
+        replace: "record.hasCollided || intent.authorize?.(payment, outputs)",
       },
     ],
   },
@@ -356,7 +356,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
         find: "blockIndexOf(await pipeline.ended(intent.id, waiting));",
         replace: `blockIndexOf(await pipeline.ended(intent.id, waiting));
           const verdict = { key: "cancelled", failures: { get: () => "outputTaken" } };
-          return await pipeline.journal.apply(id, { type: "observed", terms: before.record.terms, verdict });`,
+          return await pipeline.journal.apply(record.id, { type: "observed", terms: record.terms, verdict });`,
       },
     ],
   },

@@ -114,7 +114,7 @@ export interface SdkErrorData {
    * @remedy Check that the wallet was opened with the store that contains the payment.
    * @retryable if the payment was discarded or interrupted and can be sent again, except for a waiting call to `pay` that `discard` cancelled
    */
-  readonly UnknownPayment: ErrorData;
+  readonly UnknownPayment: ErrorData & { readonly isCancelRequested?: true };
   /**
    * A node rejected the payment, but may still have forwarded it. `result` is the name of the node's result code.
    * @remedy Retry only with the same idempotency key, or call `cancel`. If `retryable` is false, show the message first.
@@ -139,7 +139,7 @@ export interface SdkErrorData {
    * @remedy Retry only with the same idempotency key, or call `payment.confirmed()` to keep waiting.
    * @retryable no
    */
-  readonly OutcomeUnknown: ErrorData;
+  readonly OutcomeUnknown: ErrorData & { readonly isCancelRequested?: true };
   /**
    * The ledger has too few outputs to fill a transaction's rings with mixins (decoys).
    * @remedy Wait until the ledger has more outputs. This happens only on new networks, or if the ledger is behind.

@@ -30,6 +30,19 @@ export function listLegacyLocks(privateKey: Scalar, spendKeys: Iterable<Uint8Arr
   return Point.encodeBatch([...spendKeys].map((spendKey) => Point.decode(spendKey).multiply(privateKey)));
 }
 
+/** The number of subaddresses whose legacy locks a wallet looks up if it has not scanned every block. */
+const PROBED_SUBADDRESSES = 20;
+
+/** Returns a key's legacy locks for the first subaddresses, given the private key of generation 0. */
+export function listLikelyLegacyLocks(account: AccountKeys, privateKey: Scalar): readonly Uint8Array[] {
+  const viewKey = viewKeyOf(account);
+  return Point.encodeBatch(
+    Array.from({ length: PROBED_SUBADDRESSES }, (_, i) =>
+      viewKey.subaddressSpendPublicKey(BigInt(i)).multiply(privateKey),
+    ),
+  );
+}
+
 /**
  * Returns whether a lock of this amount is itself the proceeds of a claim or a cancellation. Release 0.2 created only
  * that output, always sent it to the change subaddress, and did not record the fee.

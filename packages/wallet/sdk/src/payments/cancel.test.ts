@@ -76,7 +76,7 @@ test("a failed payment is marked as cancelled after a restart, so that a copy of
   expect(await wallet.payment("order-1")).toMatchObject(cancelled);
 });
 
-test("a wallet that is killed after it stores a cancellation never sends the cancelled payment again", async () => {
+test("a wallet that is killed at any point of a cancellation never sends the cancelled payment again", async () => {
   ledger.fate = "forgotten";
   const store = memoryStore();
   const copies: Store[] = [];
@@ -98,18 +98,22 @@ test("a wallet that is killed after it stores a cancellation never sends the can
   }
 
   const [payment, cancellation] = ledger.proposed;
-  let restarts = 0;
+  let resumed = 0;
   for (const copy of copies) {
     ledger.proposed.length = 0;
     // Like a disk, this store takes longer to write than to read.
     const slowUpdate: Store["update"] = (...call) => setTimeout(20).then(() => copy.update(...call));
     await using wallet = await walletOf(shop, ledger, { ...copy, update: slowUpdate });
-    if (!wallet.openPayments.some(({ cancels }) => cancels === "order-1")) continue;
-    restarts++;
-    await expect.poll(() => ledger.proposed).toContainEqual(cancellation);
+    expect(await wallet.payment("order-1")).toMatchObject({ isCancelRequested: true });
+    await wallet.sync();
+    if (wallet.openPayments.some(({ cancels }) => cancels === "order-1")) {
+      resumed++;
+      await expect.poll(() => ledger.proposed).toContainEqual(cancellation);
+    }
     expect(ledger.proposed).not.toContainEqual(payment);
   }
-  expect(restarts).toBeGreaterThan(1);
+  expect(resumed).toBeGreaterThan(0);
+  expect(copies.length).toBeGreaterThan(resumed);
 });
 
 test("a copy of a cancellation's lock is not reported as a cancellation, because a view-only wallet would skip it", async () => {
@@ -151,7 +155,10 @@ test("a cancellation that is not approved or reaches no node reports the payment
     code: "FeeTooHigh",
     data,
   });
-  expect((await wallet.payment("order-1"))?.status.state).toBe("underWay");
+  expect(await wallet.payment("order-1")).toMatchObject({
+    status: { state: "abandoned" },
+    isCancelRequested: true,
+  });
   vi.spyOn(ledger, "propose").mockRejectedValue(
     new SdkError("NodeUnavailable", "down", { data: { taken: "no" } }),
   );
@@ -162,6 +169,8 @@ test("an unsent payment and a transaction without a lock cannot be cancelled", a
   await using wallet = await walletOf(shop, ledger);
   await wallet.prepare(invoice, key);
   await expect(wallet.cancel("order-1")).rejects.toThrow("discard it instead");
+  await expect(wallet.submit("order-1")).rejects.toMatchObject({ data: { isCancelRequested: true } });
+  await wallet.prepare(invoice, key);
   const built = await wallet.transaction("order-1");
   if (built === undefined || !("tx" in built)) throw new Error("the payment must be signed");
   await wallet.adopt("copy", built.tx, { isSent: false });

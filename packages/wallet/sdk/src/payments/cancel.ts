@@ -1,18 +1,23 @@
 /**
+ * Cancelling first stores a stop in the journal, and then sends a cancellation.
+ *
  * A cancellation is an ordinary payment of 0 to the account itself that has another payment's lock. The ledger accepts a
  * lock once, so at most one of the two lands, and the idempotency key never pays afterwards. The cancellation has its own
  * record, but only the evidence for the cancelled payment's key decides the result. See "Cancelling" in docs/adr/0009.
  */
+import { abortable } from "@mobilecoin-ts/runtime";
+import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { withChangeIndex } from "../sync/change-index.ts";
 import { readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
-import { keyContested, outcomeUnknown, sweepKeyReused, sweepNotBuilt } from "./errors.ts";
+import { keyContested, markStopped, outcomeUnknown, sweepKeyReused } from "./errors.ts";
+import { KeyEvidence, type KeyState } from "./evidence/key-evidence.ts";
 import { historyMemos, type Intent } from "./intent.ts";
-import { isCancelled, isOpen, liveAttempts, type PaymentRecord } from "./journal/state.ts";
-import { findOutcome } from "./outcome.ts";
+import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
 import type { PayOptions } from "./payee.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
+import { isAboutKey } from "./running-requests.ts";
 import { blockIndexOf } from "./submit/result.ts";
 import { cancellationIdOf, cancellationTermsOf, dependsOnKey } from "./terms.ts";
 
@@ -21,39 +26,135 @@ export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">,
   readonly untilAccepted?: boolean;
 }
 
+export interface CancelKeyOptions extends CancelOptions {
+  /** The token that pays the fee. Defaults to the token of the key's stored payment, and otherwise to 0. */
+  readonly tokenId?: bigint | undefined;
+  /** The subaddress that pays the fee and receives the change, if the store has no payment for the key. */
+  readonly from?: bigint | undefined;
+}
+
 /** Implements `OpenWallet.cancel`. */
 export async function cancelPayment(
   core: PaymentContext,
   id: string,
-  { maxFee, authorize, untilAccepted, ...options }: CancelOptions,
+  options: CancelOptions,
 ): Promise<PaymentRecord> {
+  const { found, stopped } = await stopIfCancellable(core, id, false);
+  if (stopped.state.kind === "new") {
+    // Another device may have paid the key.
+    throw new SdkError(
+      "UnknownPayment",
+      "no payment is stored under this id, so no cancellation was sent; any running call with this idempotency key was stopped",
+      { data: markStopped({ outcome: "unknown" }) },
+    );
+  }
+  const findResult = () => findDecided(core, id, options.signal);
+  const decided = await findResult();
+  if (decided !== undefined) return decided;
+  requireSent(found, stopped);
+  const result = await sendCancellation(core, stopped, stopped.terms.tokenId, options, findResult);
+  return result ?? core.pipeline.journal.read(id);
+}
+
+/** Implements `OpenWallet.cancelKey`. */
+export async function cancelKey(
+  core: PaymentContext,
+  key: string,
+  { tokenId, from, ...options }: CancelKeyOptions,
+): Promise<KeyState> {
+  const { stopped } = await stopIfCancellable(core, key, true);
+  const findResult = async () => {
+    const state = await readKey(core, key, options.signal);
+    return state === "open" ? undefined : state;
+  };
+  const decided = await findResult();
+  if (decided !== undefined) return decided;
+  const network = await abortable(core.network.networkState(), options.signal);
+  if (!supports(blockVersion(network.blockVersion), "encryptedMemos")) {
+    throw new SdkError(
+      "InvalidPayment",
+      "block version 0 has no memos, so the ledger cannot show that a key was cancelled; the key is barred only in this store",
+    );
+  }
+  const terms = stopped.state.kind === "new" ? { ...stopped.terms, changeSubaddress: from } : stopped.terms;
+  const result = await sendCancellation(
+    core,
+    { ...stopped, terms },
+    tokenId ?? terms.tokenId,
+    options,
+    findResult,
+  );
+  return result ?? "open";
+}
+
+/** Implements `OpenWallet.readKey`. */
+export async function readKey(
+  { account, pipeline }: PaymentContext,
+  key: string,
+  signal: AbortSignal | undefined,
+): Promise<KeyState> {
+  const { journal, settler, ledger } = pipeline;
+  if ((await journal.findSummary(key))?.state.kind === "paid") return "paid";
+  await pipeline.sync(signal && { signal });
+  const state = await abortable(KeyEvidence.readState(account, ledger, key), signal);
+  const stored = await journal.find(key);
+  if (stored !== undefined) {
+    const settling = settler.settle(stored, { canRebuild: true, isThorough: true, probes: true });
+    const { record, verdict } = await abortable(settling, signal);
+    if (record.state.kind === "paid") return "paid";
+    // The stored terms can reveal a copied lock, or a legacy lock on any subaddress.
+    if (verdict.key === "contested" || (state === "cancelled" && verdict.key === "reused"))
+      throw keyContested();
+    // A transaction that was adopted, or built by release 0.2, may lack the lock and can then still land.
+    if (state === "cancelled" && !isCancelled(record)) return "open";
+  }
+  if (state === "contested") throw keyContested();
+  return state;
+}
+
+/** Stops a payment, and returns its record before and after. Throws the errors of `requireLock` without storing anything. */
+async function stopIfCancellable({ pipeline }: PaymentContext, id: string, isFinal: boolean) {
+  const found = await pipeline.journal.find(id);
+  if (found !== undefined && found.state.kind !== "paid") requireLock(found);
+  return { found, stopped: await pipeline.stop(id, isFinal) };
+}
+
+/**
+ * Sends a payment's cancellation, and returns the result of `findResult` once the ledger has decided. With
+ * `untilAccepted`, returns undefined as soon as a node has accepted the cancellation.
+ */
+async function sendCancellation<Result>(
+  core: PaymentContext,
+  record: PaymentRecord,
+  tokenId: bigint,
+  { maxFee, authorize, untilAccepted, ...options }: CancelOptions,
+  findResult: () => Promise<Result | undefined>,
+): Promise<Result | undefined> {
   const { pipeline } = core;
   const { signal, onRetry } = options;
   const waiting = { ...options, onRetry: (reason: unknown) => onRetry?.(explainRetry(reason)) };
-  const before = await examine(core, id, signal);
-  if (before.isDecided) return before.record;
-  requireSent(before.record);
   pipeline.requireSigner("cancel a payment");
   const intent = {
-    ...(await createCancellation(core, before.record)),
-    maxFee: readValue(maxFee, before.record.terms.tokenId, "maxFee"),
+    ...(await createCancellation(core, record, tokenId)),
+    maxFee: readValue(maxFee, tokenId, "maxFee"),
     authorize,
   };
   let failure: unknown = outcomeUnknown("the ledger does not show the cancellation yet");
   try {
     await pipeline.pay(intent, waiting);
-    if (untilAccepted) return await pipeline.journal.read(id);
+    if (untilAccepted) return undefined;
     blockIndexOf(await pipeline.ended(intent.id, waiting));
   } catch (error) {
     signal?.throwIfAborted();
     failure = error;
   }
   // The cancellation also fails if the payment has landed first. If this check cannot finish, the first error is the relevant one.
-  const after = await examine(core, id, signal).catch((error: unknown) => {
+  const result = await findResult().catch((error: unknown) => {
     signal?.throwIfAborted();
-    if (error instanceof SdkError && error.is("IdempotencyKeyReused")) throw error;
+    if (isAboutKey(error)) throw error;
+    return undefined;
   });
-  if (after?.isDecided) return after.record;
+  if (result !== undefined) return result;
   if (!(failure instanceof SdkError)) throw failure;
   const { code, message, retryable, cause } = failure;
   // The caller needs the outcome of the payment, and not that of its cancellation.
@@ -68,18 +169,14 @@ function explainRetry(reason: unknown): unknown {
 }
 
 /**
- * Returns a payment's current record, and whether the ledger already contains its lock.
+ * Returns a payment's current record if the ledger contains its lock.
  *
- * @throws SdkError `UnknownPayment`, `InvalidPayment`, `IdempotencyKeyContested`, `IdempotencyKeyReused` for a sweep, and
- * any error from a sync.
+ * @throws SdkError `IdempotencyKeyContested`, `IdempotencyKeyReused` for a sweep, and any error from a sync.
  */
-async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSignal | undefined) {
+async function findDecided({ pipeline }: PaymentContext, id: string, signal: AbortSignal | undefined) {
   const { journal, settler } = pipeline;
-  const found = await journal.find(id);
-  if (found === undefined && (await pipeline.hasSweep(id))) throw sweepNotBuilt();
-  const stored = found ?? (await journal.read(id));
-  if (stored.state.kind === "paid" || isCancelled(stored)) return { record: stored, isDecided: true };
-  requireLock(stored);
+  const stored = await journal.read(id);
+  if (stored.state.kind === "paid" || isCancelled(stored)) return stored;
   await pipeline.sync(signal && { signal });
   const { record, verdict } = await settler.settle(await journal.read(id), {
     canRebuild: true,
@@ -87,7 +184,7 @@ async function examine({ pipeline }: PaymentContext, id: string, signal: AbortSi
   });
   if (verdict.key === "contested") throw keyContested();
   if (verdict.key === "reused" && (await pipeline.hasSweep(id))) throw sweepKeyReused();
-  return { record, isDecided: record.state.kind === "paid" || verdict.key !== undefined };
+  return record.state.kind === "paid" || verdict.key !== undefined ? record : undefined;
 }
 
 /** Checks that a payment has a lock for a cancellation to take. @throws SdkError `InvalidPayment`. */
@@ -99,26 +196,30 @@ export function requireLock({ terms, cancels }: Pick<PaymentRecord, "terms" | "c
   );
 }
 
-/** Checks that a payment cannot simply be discarded. @throws SdkError `InvalidPayment`. */
-export function requireSent(record: PaymentRecord): void {
-  const isUnsent =
-    record.state.kind === "waiting" ? liveAttempts(record).length === 0 : findOutcome(record) === "unpaid";
-  if (isOpen(record) && isUnsent)
+/** Checks that the stop has not simply discarded a payment. @throws SdkError `InvalidPayment`. */
+export function requireSent(found: PaymentRecord | undefined, { state }: PaymentRecord): void {
+  if (found === undefined || !isOpen(found)) return;
+  if (state.kind === "void" && state.reason === "discarded")
     throw new SdkError(
       "InvalidPayment",
-      "this payment has not been sent; discard it instead, which costs no fee",
+      "this payment had not been sent, so the wallet was able to discard it instead, which costs no fee",
+      { data: markStopped() },
     );
 }
 
 /** Returns the intent that cancels a payment. */
-async function createCancellation(core: PaymentContext, record: PaymentRecord): Promise<Intent> {
+async function createCancellation(
+  core: PaymentContext,
+  record: PaymentRecord,
+  tokenId: bigint,
+): Promise<Intent> {
   const { account } = core;
-  const { id, terms } = record;
-  const from = await choosePayingSubaddress(core, record);
+  const { id } = record;
+  const from = await choosePayingSubaddress(core, record, tokenId);
   return {
     id: cancellationIdOf(id),
     cancels: id,
-    terms: { ...cancellationTermsOf(account, terms.tokenId), changeSubaddress: from },
+    terms: { ...cancellationTermsOf(account, tokenId), changeSubaddress: from },
     isSelectable: ({ subaddressIndex }) => from === undefined || subaddressIndex === from,
     memoBuilder: () => withChangeIndex(historyMemos(account), from),
   };
@@ -130,7 +231,8 @@ async function createCancellation(core: PaymentContext, record: PaymentRecord): 
  */
 async function choosePayingSubaddress(
   { source }: PaymentContext,
-  { terms: { changeSubaddress, tokenId }, allAttempts }: PaymentRecord,
+  { terms: { changeSubaddress }, allAttempts }: PaymentRecord,
+  tokenId: bigint,
 ): Promise<bigint | undefined> {
   if (changeSubaddress === undefined) return undefined;
   const { keyImages = [], inputs = [] } = allAttempts.at(-1) ?? {};

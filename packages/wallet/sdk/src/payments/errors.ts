@@ -1,3 +1,4 @@
+import type { ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 
 /**
@@ -117,15 +118,6 @@ export function sweepKeyReused(): SdkError {
   );
 }
 
-export function sweepNotBuilt(): SdkError {
-  return new SdkError(
-    "UnknownPayment",
-    "the sweep with this idempotency key has not built its payment yet, so there is nothing to cancel; to stop the " +
-      "sweep, abort its call or end its process, and do not repeat it",
-    { data: { outcome: "unknown", purpose: "sweep" } },
-  );
-}
-
 export function keyCancelled(): SdkError {
   return new SdkError(
     "IdempotencyKeyReused",
@@ -134,8 +126,34 @@ export function keyCancelled(): SdkError {
   );
 }
 
+/** Returns the data of an error that a cancel request has caused. The released type `ErrorData` has no booleans, hence the intersection. */
+export function markStopped(data: ErrorData = {}): ErrorData & { readonly isCancelRequested: true } {
+  return Object.assign({ isCancelRequested: true } as const, data);
+}
+
 export function beingCancelled(): SdkError {
-  return outcomeUnknown("a cancellation is pending and this call sent nothing");
+  return new SdkError(
+    "OutcomeUnknown",
+    "the payment is being cancelled, so the wallet no longer sends it, but its outcome is unknown until the ledger decides; " +
+      "call cancel to finish, and do not pay with a new key until then",
+    { data: markStopped({ outcome: "unknown" }) },
+  );
+}
+
+export function paymentStopped(): SdkError {
+  return new SdkError(
+    "UnknownPayment",
+    "the payment was stopped by a request to cancel it; pay again only if the user asks for it, with the same idempotency key",
+    { data: markStopped() },
+  );
+}
+
+export function keyBarred(): SdkError {
+  return new SdkError(
+    "UnknownPayment",
+    "a final cancellation was requested for this idempotency key, so this wallet never pays it; repeat the cancellation until the ledger contains it",
+    { data: markStopped() },
+  );
 }
 
 export function keyStoredWithOtherTerms(): SdkError {

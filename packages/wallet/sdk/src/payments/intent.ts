@@ -68,6 +68,7 @@ export function satisfiesIntent(
   const { fee = built.fee, maxFee = built.fee, tombstoneBlock = built.tombstoneBlock, isSelectable } = intent;
   const inputs = spentKeyImages(built, outputs).flatMap((keyImage) => outputs.findUnspent(keyImage) ?? []);
   return (
+    terms.tokenId === intent.terms.tokenId &&
     intent.inputs === undefined &&
     intent.authorize === undefined &&
     built.fee === fee &&

@@ -91,13 +91,6 @@ export interface PaymentOwner {
   readonly pipeline: Pipeline;
 }
 
-const discardCounts = new WeakMap<Payment, number>();
-
-/** Returns how often a payment had been discarded when it was read. The count is not part of the public API. */
-export function countDiscards(payment: Payment | undefined): number {
-  return (payment && discardCounts.get(payment)) ?? 0;
-}
-
 /**
  * A payment in the wallet's journal. Its fields are a snapshot of the payment's state, and `confirmed` updates them.
  */
@@ -118,6 +111,11 @@ export class Payment implements PaymentTerms {
   declare readonly status: PaymentStatus;
   /** Whether the ledger contains a cancellation of this payment. If so, it is `void`, and its key can never pay. */
   declare readonly isCancelled: boolean;
+  /**
+   * Whether `cancel` has stopped this payment, so that the wallet no longer sends it. It can still land while its outcome
+   * is `unknown`. The field is false again once the payment is paid, or a new request has reopened it.
+   */
+  declare readonly isCancelRequested: boolean;
   /** The fee in smallest units, or undefined if another device built the transaction. */
   declare readonly fee: bigint | undefined;
   /** The fee that another device's transaction paid, in smallest units, if its memo records it. */
@@ -152,7 +150,6 @@ export class Payment implements PaymentTerms {
     this.createdAt = new Date(Number(createdAt));
     this.cancels = record.cancels;
     this.#owner = owner;
-    discardCounts.set(this, record.discards);
     Object.assign(this, progressOf(record));
   }
 
@@ -239,6 +236,7 @@ function progressOf(record: PaymentSummary) {
     outcome: findOutcome(record),
     status: statusOf(record),
     isCancelled: isCancelled(record),
+    isCancelRequested: record.cancelRequest !== undefined,
     fee: newest?.fee,
     externalFee: record.state.kind === "paid" ? record.state.fee : undefined,
     txHash: newest?.isSigned ? newest.id : undefined,

@@ -20,9 +20,11 @@ import { externalAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
 import {
   isCancelled,
+  isStoppedFor,
   needsTransaction,
   type PaymentRecord,
   requireNotDiscarded,
+  requireNotStopped,
   requireSameTerms,
   requireSendable,
 } from "./journal/state.ts";
@@ -31,6 +33,7 @@ import { Drafter } from "./plan/drafter.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";
 import { Reservations } from "./plan/reservations.ts";
 import type { PreparedPayment, SubmitOptions, WaitOptions } from "./prepared-payment.ts";
+import { isAboutKey, RunningRequests } from "./running-requests.ts";
 import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
 import {
   hasFinished,
@@ -41,8 +44,14 @@ import {
 } from "./submit/result.ts";
 import type { SubmissionState, SubmissionTask } from "./submit/submission-state.ts";
 import { Tracker } from "./submit/tracker.ts";
-import { findSweep } from "./sweep-records.ts";
-import { cancellationIdOf, type RepeatOptions } from "./terms.ts";
+import { findSweep, findSweepTerms } from "./sweep-records.ts";
+import {
+  cancellationIdOf,
+  dependsOnKey,
+  type NamedTerms,
+  type RepeatOptions,
+  UNKNOWN_TERMS,
+} from "./terms.ts";
 
 /** The default number of blocks after which a transaction expires. */
 export const TOMBSTONE_DISTANCE = 50n;
@@ -74,6 +83,7 @@ export class Pipeline {
   readonly drafter: Drafter;
   readonly settler: Settler;
   readonly tracker: Tracker;
+  readonly requests: RunningRequests;
   readonly #options: PipelineOptions;
 
   constructor(options: PipelineOptions) {
@@ -93,11 +103,7 @@ export class Pipeline {
     this.planner = planner;
     this.drafter = drafter;
     this.settler = settler;
-    journal.subscribe(({ cancels, state }) => {
-      // If this write fails, the payment and its cancellation are both sent, and the ledger still accepts only one.
-      if (cancels !== undefined && state.kind === "pending")
-        journal.apply(cancels, { type: "cancelling" }).catch(() => {});
-    });
+    this.requests = new RunningRequests(journal);
   }
 
   /** Syncs the account, then updates its open payments from the ledger. */
@@ -110,6 +116,13 @@ export class Pipeline {
   /** Loads the open payments that earlier or concurrent processes have stored. */
   async reload(): Promise<void> {
     await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
+    // Release 0.5 stored a cancellation without a cancel request.
+    for (const record of [...this.journal.open.values()].filter(isBeingSent)) {
+      const payment = record.cancels === undefined ? undefined : this.journal.open.get(record.cancels);
+      // A full store must still open. Both transactions are then sent, and the ledger accepts only one.
+      if (payment !== undefined && payment.cancelRequest === undefined)
+        await this.stop(payment.id).catch(() => {});
+    }
   }
 
   /** Loads the open payments like `reload`, and then starts tracking those that are pending. */
@@ -124,7 +137,17 @@ export class Pipeline {
    */
   async prepare(intent: Intent, unsigned?: { readonly tombstoneDistance: bigint }): Promise<PaymentRecord> {
     if (unsigned === undefined) this.requireSigner();
-    const known = await this.#known(intent, undefined);
+    return this.requests.run(intent, this.tracker.closing, ({ signal, discardsAtStart }) =>
+      this.#prepare({ ...intent, discardsAtStart }, unsigned, signal),
+    );
+  }
+
+  async #prepare(
+    intent: Intent,
+    unsigned: { readonly tombstoneDistance: bigint } | undefined,
+    signal: AbortSignal,
+  ): Promise<PaymentRecord> {
+    const known = await this.#known(intent, signal);
     // A concurrent call may be using the key without having stored anything yet.
     const claimed = known.state.kind === "new" ? this.tracker.find(intent.id)?.state.intent : undefined;
     if (claimed !== undefined) requireSameTerms({ ...known, terms: claimed.terms }, intent.terms);
@@ -137,7 +160,7 @@ export class Pipeline {
     if (!needsTransaction(known, outdated)) return known;
     this.tracker.resume();
     const request = { type: "prepared", ...outdated, ...(unsigned && { unsigned }) } as const;
-    const draft = await this.drafter.draft(intent, request, this.tracker.closing);
+    const draft = await this.drafter.draft(intent, request, signal);
     if ("blocker" in draft) throw new Error("a prepared payment must not wait for another payment");
     return draft.record;
   }
@@ -148,27 +171,35 @@ export class Pipeline {
    */
   async pay(request: Intent, waiting: WaitOptions): Promise<PaymentRecord> {
     this.requireSigner();
-    return this.tracker.call(request, waiting, async (waitForTurn) => {
-      let known = await this.#known(request, waiting.signal);
-      if (known.state.kind === "paid") return known;
-      // From now on, a discard or a cancellation also stops this call.
-      const intent = { ...request, discardsAtStart: request.discardsAtStart ?? known.discards };
-      // A replacement does not wait for its turn, because the earlier calls may be stuck with the old transaction.
-      const hasReplaced = await this.#replaceIfRequested(intent, known, waiting);
-      if (await waitForTurn()) {
-        known = await this.#known(intent, waiting.signal);
-        if (!hasReplaced) await this.#replaceIfRequested(intent, known, waiting);
-      }
-      while (known.state.kind !== "paid") {
-        // A prepared transaction is reused only if no process has offered its inputs since.
-        if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
-        await this.#reloadForSending(intent.id);
-        const state = await this.#send(intent.id, { intent }, waiting);
-        if (!isStale(state)) return requireAccepted(state, intent.terms);
-        known = await this.#known(intent, waiting.signal);
-      }
-      return known;
-    });
+    return this.tracker.call(request, waiting, (waitForTurn) =>
+      this.requests.run(request, waiting.signal, ({ signal, discardsAtStart }) =>
+        this.#pay({ ...request, discardsAtStart }, { ...waiting, signal }, waitForTurn),
+      ),
+    );
+  }
+
+  async #pay(
+    intent: Intent,
+    waiting: WaitOptions,
+    waitForTurn: () => Promise<boolean>,
+  ): Promise<PaymentRecord> {
+    let known = await this.#known(intent, waiting.signal);
+    if (known.state.kind === "paid") return known;
+    // A replacement does not wait for its turn, because the earlier calls may be stuck with the old transaction.
+    const hasReplaced = await this.#replaceIfRequested(intent, known, waiting);
+    if (await waitForTurn()) {
+      known = await this.#known(intent, waiting.signal);
+      if (!hasReplaced) await this.#replaceIfRequested(intent, known, waiting);
+    }
+    while (known.state.kind !== "paid") {
+      // A prepared transaction is reused only if no process has offered its inputs since.
+      if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
+      await this.#reloadForSending(intent.id);
+      const state = await this.#send(intent.id, { intent }, waiting);
+      if (!isStale(state)) return requireAccepted(state, intent.terms);
+      known = await this.#known(intent, waiting.signal);
+    }
+    return known;
   }
 
   /**
@@ -176,19 +207,27 @@ export class Pipeline {
    * is in the ledger.
    */
   async submit(id: string, waiting: SubmitOptions & RepeatOptions): Promise<PaymentRecord> {
-    const { attempt: attemptId } = waiting;
-    return this.tracker.call({ id }, waiting, async (waitForTurn) => {
-      let stored = await this.#readSendable(id, attemptId);
-      const task = { attemptId, discardsAtStart: waiting.discardsAtStart ?? stored.discards };
-      if (stored.state.kind !== "paid" && (await waitForTurn()))
-        stored = await this.#readSendable(id, attemptId);
-      while (stored.state.kind !== "paid") {
-        const state = await this.#send(id, task, waiting);
-        if (!isWithdrawnElsewhere(state)) return requireSubmitted(await this.#recheck(state), attemptId);
-        stored = await this.#readSendable(id, attemptId);
-      }
-      return stored;
-    });
+    return this.tracker.call({ id }, waiting, (waitForTurn) =>
+      this.requests.run({ id, discardsAtStart: waiting.discardsAtStart }, waiting.signal, (scope) =>
+        this.#submit(id, { ...waiting, ...scope }, waitForTurn),
+      ),
+    );
+  }
+
+  async #submit(
+    id: string,
+    waiting: SubmitOptions & RepeatOptions,
+    waitForTurn: () => Promise<boolean>,
+  ): Promise<PaymentRecord> {
+    const { attempt: attemptId, discardsAtStart } = waiting;
+    let stored = await this.#readSendable(id, waiting);
+    if (stored.state.kind !== "paid" && (await waitForTurn())) stored = await this.#readSendable(id, waiting);
+    while (stored.state.kind !== "paid") {
+      const state = await this.#send(id, { attemptId, discardsAtStart }, waiting);
+      if (!isWithdrawnElsewhere(state)) return requireSubmitted(await this.#recheck(state), attemptId);
+      stored = await this.#readSendable(id, waiting);
+    }
+    return stored;
   }
 
   /**
@@ -210,6 +249,11 @@ export class Pipeline {
       recipients: [],
       detail: "",
     } as const;
+    // A stopped payment's transaction must not be sent under another id either.
+    for (const other of [...this.journal.open.values()]) {
+      if (other.id !== id && other.attempts.some((known) => known.id === attempt.id))
+        requireNotStopped(await this.journal.read(other.id), {});
+    }
     const record = await this.journal.apply({ id, terms }, { type: "adopted", attempt, isSent });
     if (!record.allAttempts.some((known) => known.id === attempt.id)) throw keyReused({ outcome: "unknown" });
     this.tracker.resume();
@@ -221,6 +265,52 @@ export class Pipeline {
     await this.tracker.leases.settleIfInherited(await this.journal.read(id));
     await this.drafter.distrustIfInherited(await this.journal.read(id));
     return this.journal.apply(id, { type: "discarded" });
+  }
+
+  /**
+   * Stores a cancel request and ends the key's calls, without using the network. Returns the key's record, which is `new`
+   * if the store has no payment. Throws the store's errors.
+   */
+  async stop(id: string, isFinal = false): Promise<PaymentRecord> {
+    const known = await this.journal.find(id);
+    if (known !== undefined) await this.drafter.distrustIfInherited(known);
+    const terms = known?.terms ?? (await findSweepTerms(this.#options.records, id)) ?? UNKNOWN_TERMS;
+    const record = await this.journal.apply({ id, terms }, { type: "cancelRequested", isFinal });
+    if (record.cancelRequest !== undefined) this.requests.abort(record);
+    return record;
+  }
+
+  /**
+   * Returns the record of a requested payment, unless a cancel request rejects the request. The ledger is checked first,
+   * because the key may have paid nevertheless.
+   *
+   * @throws SdkError `IdempotencyKeyReused`, `IdempotencyKeyContested`, and any error from `requireNotStopped`.
+   */
+  async admit(payment: NamedTerms & RepeatOptions, signal: AbortSignal | undefined): Promise<PaymentRecord> {
+    let record = await this.journal.findOrNew(payment);
+    if (isCancelled(record)) throw keyCancelled();
+    if (record.cancelRequest === undefined) return record;
+    if (isStoppedFor(record, payment)) {
+      requireSameTerms(record, payment.terms);
+      const interrupted = AbortSignal.any([this.tracker.closing, signal ?? this.tracker.closing]);
+      try {
+        await this.sync({ signal: interrupted });
+        // An adopted transaction has no lock, so the sync has already checked it.
+        if (dependsOnKey(payment.terms))
+          await abortable(
+            this.drafter.check(payment, { probes: record.cancelRequest === "barred" }),
+            interrupted,
+          );
+      } catch (error) {
+        signal?.throwIfAborted();
+        // Other errors are ignored, because the stop also applies offline.
+        if (isAboutKey(error)) throw error;
+      }
+      record = await this.journal.findOrNew(payment);
+      requireNotStopped(record, payment);
+    }
+    if (record.state.kind !== "paid") await this.#reloadForSending(payment.id);
+    return record;
   }
 
   /**
@@ -274,11 +364,10 @@ export class Pipeline {
   /**
    * Returns the journal's record of a payment, which may be in the state `new`.
    *
-   * @throws SdkError `IdempotencyKeyReused`, `StoredState`, or `UnknownPayment` if a discard has cancelled the call.
+   * @throws SdkError `StoredState`, `UnknownPayment` if a discard has cancelled the call, and any error from `admit`.
    */
   async #known(payment: Intent, signal: AbortSignal | undefined): Promise<PaymentRecord> {
-    const record = await this.journal.findOrNew(payment);
-    if (isCancelled(record)) throw keyCancelled();
+    const record = await this.admit(payment, signal);
     requireNotDiscarded(record, payment);
     // Check the ledger now, because the stored record may be returned without a sync.
     if (record.state.kind !== "new") await this.#options.sync.checkLedger(signal);
@@ -289,8 +378,8 @@ export class Pipeline {
   /** Loads the open payments before one is sent. @throws SdkError `OutcomeUnknown` if it is being cancelled. */
   async #reloadForSending(id: string): Promise<void> {
     await this.reload();
-    const kind = this.journal.open.get(cancellationIdOf(id))?.state.kind;
-    if (kind === "pending" || kind === "waiting") throw beingCancelled();
+    // A stop lets a new request reopen a failed payment, but that would race the cancellation.
+    if (isBeingSent(this.journal.open.get(cancellationIdOf(id)))) throw beingCancelled();
   }
 
   /** Replaces a pending transaction if the intent requests that, and returns whether it did. */
@@ -314,10 +403,13 @@ export class Pipeline {
    *
    * @throws SdkError `UnknownPayment`, `InvalidPayment`, `OutputReserved` or `OutcomeUnknown`.
    */
-  async #readSendable(id: string, attemptId: string | undefined): Promise<PaymentRecord> {
+  async #readSendable(id: string, { attempt: attemptId, signal }: SubmitOptions): Promise<PaymentRecord> {
     // A running submission reads the record itself, so that a rejection in another process does not end it.
     const tracked = attemptId === undefined && this.tracker.find(id) ? this.journal.open.get(id) : undefined;
-    const stored = tracked ?? (await this.journal.read(id));
+    let stored = tracked ?? (await this.journal.read(id));
+    // Only a call that builds a new transaction can reopen a stopped payment, so `submit` counts as an earlier call.
+    if (stored.cancelRequest !== undefined)
+      stored = await this.admit({ ...stored, discardsAtStart: 0 }, signal);
     const { kind } = stored.state;
     if (kind === "paid") return stored;
     if (kind === "waiting") throw notSendable("the payment is still waiting for change");
@@ -364,4 +456,8 @@ export class Pipeline {
   async hasSweep(id: string): Promise<boolean> {
     return (await findSweep(this.#options.records, id)) !== undefined;
   }
+}
+
+function isBeingSent(record: PaymentRecord | undefined): boolean {
+  return record?.state.kind === "pending" || record?.state.kind === "waiting";
 }

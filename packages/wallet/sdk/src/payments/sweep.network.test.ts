@@ -183,11 +183,10 @@ test("fixes its amount after earlier payments that are being built or waiting fo
   await Promise.all(earlier);
 });
 
-test("no error reports its key as unpaid while it runs, and `cancel` explains how to stop it", async () => {
+test("no error reports its key as unpaid while it runs", async () => {
   const ledger = fund();
   await using wallet = await walletOf(alice, ledger, await crashWhileMerging(ledger));
   const unknown = { data: { outcome: "unknown" } };
-  await expect(wallet.cancel("cold")).rejects.toThrow("has not built its payment yet");
   await expect(wallet.cancel("other")).rejects.toMatchObject(unknown);
   await expect(wallet.submit("other")).rejects.toMatchObject(unknown);
   const approve = async () => {
@@ -197,6 +196,35 @@ test("no error reports its key as unpaid while it runs, and `cancel` explains ho
   };
   const error = await wallet.sweep(cold, { ...key, approve }).catch((thrown: unknown) => thrown);
   expect([error, readOutcome(error)]).toMatchObject([{ message: "declined" }, { outcome: "unpaid" }]);
+});
+
+test.each(["the same", "another"])("`cancel` in %s process ends it while it merges", async (where) => {
+  const ledger = fund();
+  const store = memoryStore();
+  await using wallet = await walletOf(alice, ledger, store);
+  await using other = await walletOf(alice, ledger, store);
+  ledger.fate = "forgotten";
+  const failed = wallet.sweep(cold, key).catch((error: unknown) => error);
+  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 30_000 });
+  const cancelled = (where === "another" ? other : wallet).cancel("cold", QUICKLY);
+  await vi.waitUntil(() => other.payment("cold"), { timeout: 30_000 });
+  ledger.fate = "appended";
+  expect(await cancelled).toMatchObject({ isCancelled: true, amount: 3n * MOB - 2n * FEE });
+  expect(await failed).toMatchObject({ retryable: false });
+  await expect.poll(async () => (await wallet.sync()).balance().total).toBe(3n * MOB - 2n * FEE);
+});
+
+test("merges nothing if another process stops it during its approval, and a new call resumes it", async () => {
+  const ledger = fund();
+  const store = memoryStore();
+  await using wallet = await walletOf(alice, ledger, store);
+  await using other = await walletOf(alice, ledger, store);
+  const approve = async () => void (await other.stop("cold"));
+  await expect(wallet.sweep(cold, { ...key, approve })).rejects.toMatchObject({
+    data: { isCancelRequested: true },
+  });
+  expect(ledger.proposed).toEqual([]);
+  expect(await wallet.sweep(cold, key)).toMatchObject({ isCancelRequested: false });
 });
 
 test("reports an unknown outcome if its key pays the amount of a lost store", async () => {

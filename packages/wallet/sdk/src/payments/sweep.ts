@@ -14,7 +14,7 @@ import { type AmountLike, amountWithToken } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { insufficientFunds, isReusedInLedger, keyStoredWithOtherTerms, sweepKeyReused } from "./errors.ts";
 import type { Intent } from "./intent.ts";
-import { liveAttempts, type PaymentRecord } from "./journal/state.ts";
+import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
 import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
 import { type Payee, type PayOptions, readTarget } from "./payee.ts";
 import type { Payment } from "./payment.ts";
@@ -24,7 +24,7 @@ import { requireAcceptableFee } from "./plan/planner.ts";
 import { createQuote, type Quote } from "./plan/quote.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { findSweep, storeSweep } from "./sweep-records.ts";
-import { canonicalTerms } from "./terms.ts";
+import { canonicalTerms, type RepeatOptions } from "./terms.ts";
 
 export interface SweepOptions
   extends Pick<PayOptions, "idempotencyKey" | "maxFee" | "memos">,
@@ -65,21 +65,28 @@ export class Sweeps {
     this.#core = core;
   }
 
-  async run(to: PublicAddress | string, options: SweepOptions, id: string): Promise<Payment> {
-    const sweep = new Sweep(this.#core, to, { ...options, idempotencyKey: id });
-    const release = this.#core.pipeline.tracker.registerSweep(id);
+  async run(to: PublicAddress | string, options: SweepOptions & RepeatOptions, id: string): Promise<Payment> {
+    const { tracker, requests } = this.#core.pipeline;
+    const keyed = { ...options, idempotencyKey: id };
+    const release = tracker.registerSweep(id);
+    try {
+      return await requests.run({ id, discardsAtStart: options.discardsAtStart }, options.signal, (scope) =>
+        this.#enqueue(new Sweep(this.#core, to, { ...keyed, ...scope }), scope.signal),
+      );
+    } finally {
+      release();
+    }
+  }
+
+  async #enqueue(sweep: Sweep, signal: AbortSignal): Promise<Payment> {
     let hasStarted = false;
     const result = this.#queue.run(async () => {
       hasStarted = true;
-      try {
-        return await sweep.run();
-      } finally {
-        release();
-      }
+      return sweep.run();
     });
     try {
       // A sweep that has started observes the signal itself, because it may be storing a transaction.
-      return await abortable(result, options.signal).catch((error: unknown) =>
+      return await abortable(result, signal).catch((error: unknown) =>
         hasStarted ? result : Promise.reject(error),
       );
     } catch (error) {
@@ -127,6 +134,7 @@ class Sweep {
     let quote: Quote | undefined;
     while (quote === undefined) {
       const intent = await this.#findFixed();
+      await pipeline.admit(intent ?? this.#probe, this.#options.signal);
       if (intent === undefined) quote = await this.#fixAmount();
       else {
         await pipeline.drafter.refresh(this.#options.signal);
@@ -203,7 +211,12 @@ class Sweep {
     if ((await planner.readConditions(tokenId)).fee !== fee) return undefined;
     this.#options.signal?.throwIfAborted();
     const terms = canonicalTerms(intent.terms);
-    const stored = await storeSweep(records, intent.id, { amount, terms });
+    const stored = await storeSweep(records, intent.id, {
+      amount,
+      terms,
+      tokenId,
+      recipient: intent.terms.recipients[0],
+    });
     // Another process may have fixed a different amount first.
     return stored.terms === terms ? quote : undefined;
   }
@@ -232,12 +245,14 @@ class Sweep {
   async #merge(intent: Intent, approved: number): Promise<void> {
     const { pipeline, pay, random } = this.#core;
     const defragId = readU64le(random(8));
+    // Another process may stop the sweep, and no merge may cost a fee after that.
+    const authorize = async () => requireNotStopped(await pipeline.journal.findOrNew(intent), intent);
     for (let remaining = approved; ; ) {
       const next = await this.#findNextMerge(intent, remaining);
       this.#options.check?.();
       if (next === undefined) return;
       try {
-        const { id } = await pay(mergeIntent(this.#core, next, defragId), this.#options);
+        const { id } = await pay({ ...mergeIntent(this.#core, next, defragId), authorize }, this.#options);
         if ((await pipeline.ended(id, this.#options)).state.kind !== "void") remaining--;
       } catch (error) {
         // If another payment has taken an input, the merge is planned again.

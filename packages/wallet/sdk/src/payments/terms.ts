@@ -56,9 +56,18 @@ export interface PaymentTerms {
   readonly changeSubaddress?: bigint | undefined;
 }
 
+/** The placeholder terms of a key that is stopped before the store has its payment. */
+export const UNKNOWN_TERMS: PaymentTerms = {
+  purpose: "pay",
+  tokenId: 0n,
+  amount: 0n,
+  recipients: [],
+  detail: "",
+};
+
 /** The internal option that marks a call as an automatic repeat of an interrupted call. */
 export interface RepeatOptions {
-  /** The payment's `discards` when the original call started. The repeat never undoes a later discard. */
+  /** The payment's `discards` when the original call started. The repeat never undoes a later discard or stop. */
   readonly discardsAtStart?: number | undefined;
 }
 

@@ -106,6 +106,22 @@ export abstract class JournalMethods extends AccountMethods {
     return locks.some((lock) => outputs.has(lock));
   }
 
+  /** @internal Returns the cancel request that the store has for an idempotency key, and whether a sweep has used the key. */
+  async readStop(id: string): Promise<Readonly<Record<"isStopped" | "isBarred" | "hasSweep", boolean>>> {
+    const { pipeline } = this.#core;
+    const { cancelRequest } = (await pipeline.journal.findStopped(id)) ?? {};
+    return {
+      isStopped: cancelRequest !== undefined,
+      isBarred: cancelRequest === "barred",
+      hasSweep: await pipeline.hasSweep(id),
+    };
+  }
+
+  /** @internal Returns how often an idempotency key has been discarded or stopped. See `RepeatOptions`. */
+  countDiscards(id: string): Promise<number> {
+    return this.#core.pipeline.journal.countDiscards(id);
+  }
+
   /**
    * Reads a page of the payment journal, which lists every payment, gift, swap and merge that was made through this
    * store. A payment is appended to the list when it ends or is first read, so resuming from a saved cursor never skips

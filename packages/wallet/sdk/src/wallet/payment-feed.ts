@@ -58,10 +58,11 @@ export class PaymentFeed {
     };
   }
 
-  /** Reports a journal change, unless the status and the newest attempt are unchanged. */
+  /** Reports a journal change, unless the status, the cancel request and the newest attempt are unchanged. */
   publish(record: PaymentRecord, previous: PaymentRecord | undefined): void {
     const isSame =
       previous?.state.kind === record.state.kind &&
+      previous.cancelRequest === record.cancelRequest &&
       previous.attempts.at(-1)?.id === record.attempts.at(-1)?.id;
     if (!isSame) {
       const payment = this.#options.toPayment(record);

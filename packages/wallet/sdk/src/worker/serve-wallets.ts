@@ -1,6 +1,5 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { localNetwork } from "../network/local-network.ts";
-import { countDiscards } from "../payments/payment.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import { type OpenWalletOptions, openWalletWith } from "../wallet/open-wallet.ts";
@@ -137,7 +136,7 @@ export async function serveWallet(
       },
     },
     state: stateOf(wallet),
-    countDiscards: async (id) => countDiscards(await wallet.payment(id)),
+    countDiscards: (id) => wallet.countDiscards(id),
     reportPayments: async (ids) => {
       for (const id of new Set([...ids, ...wallet.openPayments.map((open) => open.id)])) {
         const payment = await wallet.payment(id);

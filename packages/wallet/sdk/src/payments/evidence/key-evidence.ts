@@ -14,7 +14,12 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import { readChangeIndex } from "@mobilecoin-ts/transaction/internal";
-import { isLegacyProceeds, legacyLockOf, listLegacyLocks } from "../../compat/legacy-lock.ts";
+import {
+  isLegacyProceeds,
+  legacyLockOf,
+  listLegacyLocks,
+  listLikelyLegacyLocks,
+} from "../../compat/legacy-lock.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import { coversAllBlocksThrough } from "../../sync/coverage.ts";
 import { readMemo } from "../../sync/wallet-tx-out.ts";
@@ -32,6 +37,9 @@ import type { BlockContents, LedgerView } from "./ledger-reader.ts";
 const LOOKAHEAD = 2;
 
 export type KeyVerdict = Omit<Verdict, "failures">;
+
+/** What the ledger shows for an idempotency key. `paid` applies to any terms, and `open` means that the key can still pay. */
+export type KeyState = "cancelled" | "paid" | "open";
 
 export interface KeyQuery {
   /** The number of lock generations that earlier checks found to be taken. */
@@ -55,6 +63,11 @@ interface Occupant {
   readonly amount: Amount;
   readonly memo: Memo | undefined;
   readonly stamp: Stamp | undefined;
+  readonly sharedSecret: Uint8Array;
+  readonly payload: Uint8Array;
+  readonly hasLockFormat: boolean;
+  /** Whether syncing has found this output and every earlier one, so that the wallet knows all of its spends in the block. */
+  readonly isScanned: boolean;
 }
 
 type Finding = NonNullable<Verdict["paid"]> | NonNullable<Verdict["key"]> | { readonly skipped: TxOut };
@@ -79,6 +92,64 @@ export class KeyEvidence {
     this.#ledger = ledger;
     this.#payment = payment;
     this.#keys = new PaymentKeys(account, payment);
+  }
+
+  /**
+   * Returns a key's state without knowing its payment's terms. It queries the network for locks that syncing did not find.
+   * The state is `contested` unless all locks that the account may have created agree.
+   */
+  static async readState(
+    account: AccountKeys,
+    ledger: LedgerView,
+    key: string,
+  ): Promise<KeyState | "contested"> {
+    const evidence = new KeyEvidence(account, ledger, { id: key, terms: cancellationTermsOf(account, 0n) });
+    const states = new Set<KeyState | "contested">();
+    for (const { publicKey, blockIndex } of await evidence.#locateLocks()) {
+      const { occupant } = await evidence.#open(publicKey, blockIndex);
+      if (occupant?.hasLockFormat) states.add(await evidence.#classify(occupant));
+    }
+    states.delete("open");
+    const [state = "open"] = states;
+    return states.size > 1 ? "contested" : state;
+  }
+
+  /** Returns the key's locks that are in the synced blocks. */
+  async #locateLocks() {
+    const { owned } = this.#ledger;
+    const found: Pick<Occupant, "publicKey" | "blockIndex">[] = [];
+    const add = (publicKey: Uint8Array, blockIndex: BlockIndex | undefined) => {
+      if (blockIndex !== undefined) found.push({ publicKey, blockIndex });
+    };
+    for (let generation = 0; generation === found.length; generation++) {
+      const publicKey = this.#keys.lockPublicKey(generation);
+      add(publicKey, await this.#ledger.locate(publicKey));
+    }
+    // A legacy lock does not conflict with a cancellation. It is checked last, so that a concurrent sync cannot hide it.
+    const legacyLocks = this.#otherLegacyLocks();
+    await owned.load(legacyLocks);
+    for (const publicKey of legacyLocks) add(publicKey, await this.#ledger.findOwn(publicKey));
+    if (!coversAllBlocksThrough(owned.coverage, owned.blockCount - 1n)) {
+      const likely = listLikelyLegacyLocks(this.#account, this.#keys.lockKey(0));
+      await Promise.all(
+        likely.map(async (publicKey) => add(publicKey, await this.#ledger.locate(publicKey))),
+      );
+    }
+    return found;
+  }
+
+  /** Returns the state that one lock implies for `readState`, which is `open` if the lock is forged. */
+  async #classify(occupant: Occupant): Promise<KeyState | "contested"> {
+    const { blockIndex, stamp, isScanned } = occupant;
+    const isCancellation = this.#statesCancellation(occupant);
+    if ((await this.#ledger.owned.load([blockIndex])).maySpendIn(blockIndex)) {
+      if (isCancellation) return "cancelled";
+      // Without a stamp, only a leg marks a cancellation, and a view-key holder could add it to a payment's block.
+      return stamp === undefined && (await this.#unstampedLegs(occupant)) ? "contested" : "paid";
+    }
+    // An authentic lock in a block without a spend is a copy, which only some wallets skip.
+    if (isScanned) return stamp?.isAuthentic ? "contested" : "open";
+    return stamp?.isAuthentic && !isCancellation ? "paid" : "contested";
   }
 
   async verdict({
@@ -143,26 +214,48 @@ export class KeyEvidence {
     return false;
   }
 
-  async #examine(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<Finding> {
+  /** Reads the output that has a lock's public key. `occupant` is undefined if the view key does not open it. */
+  async #open(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<{ txOut: TxOut; occupant?: Occupant }> {
     const contents = await this.#ledger.contentsOf(blockIndex);
     const txOut = await contents(publicKey);
-    const { owned, isRemote } = this.#ledger;
     const isVisible = (await this.#ledger.findOwn(publicKey)) !== undefined;
     const opened = txOut && openOutput(txOut, this.#account.viewPrivateKey);
     if (txOut === undefined || (isVisible && opened === undefined))
       throw this.#ledger.inconsistent(blockIndex);
-    const thirdParty = { skipped: txOut };
-    if (opened === undefined) return thirdParty;
-    const payload = decryptMemo(txOut.eMemo, opened.sharedSecret);
+    if (opened === undefined) return { txOut };
+    const { amount, sharedSecret } = opened;
+    const payload = decryptMemo(txOut.eMemo, sharedSecret);
     const memo = readMemo(payload, CHANGE_SUBADDRESS);
     const hasRoomForStamp = memo?.kind === "unused" || (memo !== undefined && "recipientHash" in memo);
     const stamp = hasRoomForStamp ? this.#keys.readStamp(payload) : undefined;
-    const occupant = { publicKey, blockIndex, contents, amount: opened.amount, memo, stamp };
+    const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
+    const isScanned = isVisible && coversAllBlocksThrough(this.#ledger.owned.coverage, blockIndex);
+    return {
+      txOut,
+      occupant: {
+        publicKey,
+        blockIndex,
+        contents,
+        amount,
+        memo,
+        stamp,
+        sharedSecret,
+        payload,
+        hasLockFormat,
+        isScanned,
+      },
+    };
+  }
 
+  async #examine(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<Finding> {
+    const { owned, isRemote } = this.#ledger;
+    const { txOut, occupant } = await this.#open(publicKey, blockIndex);
+    const thirdParty = { skipped: txOut };
+    if (occupant === undefined) return thirdParty;
+    const { memo, stamp, sharedSecret, payload, hasLockFormat, isScanned } = occupant;
     const outputs = await this.#paidLegs(occupant);
     const fee = memo !== undefined && "fee" in memo ? memo.fee : stamp?.fee || undefined;
     if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined, lock: publicKey, fee };
-    const hasLockFormat = hasRoomForStamp || memo?.kind === "giftCodeFunding";
     if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
 
     await owned.load([blockIndex]);
@@ -170,22 +263,22 @@ export class KeyEvidence {
     if (stamp?.hasSameTerms) {
       // A Fog operator could hide the legs and inputs of a genuine payment, which would make its lock look like a
       // replay.
-      const mayBeGenuine = stamp.isAuthentic || this.#recordsIndex(txOut, opened.sharedSecret, payload);
+      const mayBeGenuine = stamp.isAuthentic || this.#recordsIndex(txOut, sharedSecret, payload);
       return owned.maySpendIn(blockIndex) || (isRemote && mayBeGenuine) ? "contested" : thirdParty;
     }
-    if (owned.maySpendIn(blockIndex))
-      return stamp && this.#statesCancellation(payload) ? "cancelled" : "reused";
+    if (owned.maySpendIn(blockIndex)) return this.#statesCancellation(occupant) ? "cancelled" : "reused";
     // This may be a copy, which a wallet without the spend key skips. It is therefore never reported as a cancellation.
     if (stamp?.isAuthentic) return "reused";
     // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
-    return isVisible && coversAllBlocksThrough(owned.coverage, blockIndex) ? thirdParty : "contested";
+    return isScanned ? thirdParty : "contested";
   }
 
-  #statesCancellation(memoPayload: Uint8Array): boolean {
-    const terms = cancellationTermsOf(this.#account, this.#payment.terms.tokenId);
+  #statesCancellation({ stamp, amount, payload }: Occupant): boolean {
+    if (stamp === undefined) return false;
+    // A lock has the token of its transaction's fee.
+    const terms = cancellationTermsOf(this.#account, amount.tokenId);
     return (
-      new PaymentKeys(this.#account, { ...this.#payment, terms }).readStamp(memoPayload)?.hasSameTerms ===
-      true
+      new PaymentKeys(this.#account, { ...this.#payment, terms }).readStamp(payload)?.hasSameTerms === true
     );
   }
 

@@ -118,7 +118,8 @@ export class JournalIndex {
   async listOpen(): Promise<void> {
     const stored = new Set<string>();
     for (const { id, isListed } of (await this.#head()).open) {
-      if (!isListed && (await this.#records.get(PAYMENT, id)) !== undefined) stored.add(id);
+      const bytes = isListed ? undefined : await this.#records.get(PAYMENT, id);
+      if (bytes !== undefined && decodeHeader(bytes).isPayment) stored.add(id);
     }
     if (stored.size > 0) await this.#update((head) => listing(head, (id) => stored.has(id)));
   }
@@ -151,7 +152,10 @@ export class JournalIndex {
    */
   async #rebuild(): Promise<Head> {
     const payments: ReturnType<typeof decodeHeader>[] = [];
-    for await (const bytes of this.#records.each(PAYMENT)) payments.push(decodeHeader(bytes));
+    for await (const bytes of this.#records.each(PAYMENT)) {
+      const header = decodeHeader(bytes);
+      if (header.isPayment) payments.push(header);
+    }
     if (payments.length === 0) return EMPTY;
     await this.#beforeRebuild();
     payments.sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));

@@ -16,7 +16,7 @@ const NOTHING = new Uint8Array(0);
 
 interface Loaded {
   readonly bytes: Uint8Array;
-  readonly record?: PaymentRecord;
+  readonly record?: PaymentRecord | undefined;
   /** Whether the record has an older format, whose transactions are not stored separately or indexed. */
   readonly isOld?: boolean;
 }
@@ -78,10 +78,13 @@ export class JournalStore {
       const separated = isOld ? undefined : before;
       const kept = listStoredIds(after);
       for (const attemptId of listStoredIds(separated)) stored.add(attemptId);
-      if (after !== before && after.state.kind !== "new") {
-        if (before === undefined || (isOpen(after) && !isOpen(before))) {
-          await this.index.add(id, after.revision, before === undefined);
-        }
+      if (after.state.kind === "new") {
+        // A cancel request without a payment is stored, but is not indexed.
+        const hasChanged = after.cancelRequest !== undefined && after.discards !== before?.discards;
+        if (hasChanged && !(await this.#swap(id, bytes, after))) continue;
+      } else if (after !== before) {
+        const isNew = before === undefined || before.state.kind === "new";
+        if (isNew || (isOpen(after) && !isOpen(before))) await this.index.add(id, after.revision, isNew);
         for (const attempt of [...(before?.attempts ?? []), ...after.attempts]) {
           if (stored.has(attempt.id) || !kept.includes(attempt.id)) continue;
           await this.#writeTransaction(id, attempt.id, encodeTransaction(attempt.built));
@@ -117,7 +120,8 @@ export class JournalStore {
       if (attempts.length === summary.attempts.length) return loaded;
       // If the record has not changed, the transaction was damaged and not discarded. A finished payment keeps its
       // outcome. An open one cannot be tracked, so it is absent like any damaged record, and its lock protects a retry.
-      if (equalBytes(bytes, incomplete)) return isOpen(summary) ? { bytes } : loaded;
+      if (equalBytes(bytes, incomplete))
+        return isOpen(summary) ? { bytes, record: keepCancelRequest(summary) } : loaded;
       incomplete = bytes;
     }
   }
@@ -151,6 +155,11 @@ export class JournalStore {
     }
     return isSwapped;
   }
+}
+
+/** Returns a record that has only the cancel request of a damaged payment, or undefined if it has none. */
+function keepCancelRequest(summary: PaymentSummary): PaymentRecord | undefined {
+  return summary.cancelRequest && { ...summary, state: { kind: "new" }, attempts: [], allAttempts: [] };
 }
 
 /** Returns the ids of the attempts whose transactions a record refers to. */

@@ -9,11 +9,10 @@ import { JournalStore } from "./journal-store.ts";
 import { compareMatches, type KeyMatch, matchKeys } from "./payment-keys-index.ts";
 import {
   isOpen,
-  newRecord,
   type PaymentEvent,
   type PaymentRecord,
   type PaymentSummary,
-  requireNotDiscarded,
+  resolveRecord,
   transition,
 } from "./state.ts";
 
@@ -127,7 +126,18 @@ export class Journal {
 
   /** Returns the stored record or, if there is none, a record in the state `new`. */
   async findOrNew(payment: NamedTerms): Promise<PaymentRecord> {
-    return (await this.find(payment.id)) ?? newRecord(payment, now());
+    return resolveRecord(await this.#queue.run(() => this.#loadRecord(payment.id)), payment, now());
+  }
+
+  /** Returns a key's record if it has a cancel request, even if it has no payment. Subscribers are not notified. */
+  async findStopped(id: string): Promise<PaymentSummary | undefined> {
+    const record = await this.#peek(id);
+    return record?.cancelRequest && record;
+  }
+
+  /** Returns how often a key has been discarded or stopped. */
+  async countDiscards(id: string): Promise<number> {
+    return (await this.#peek(id))?.discards ?? 0;
   }
 
   /** Loads the payments that other processes have opened or changed, except those for which `skip` returns true. */
@@ -163,16 +173,16 @@ export class Journal {
    * Applies an event atomically across processes, and returns the resulting record.
    *
    * @param payment The id of a stored payment, or the id and terms of a payment that may not be stored yet.
-   * @throws SdkError `UnknownPayment`, and any error from `transition` or `requireNotDiscarded`.
+   * @throws SdkError `UnknownPayment`, and any error from `transition`.
    */
   apply(payment: string | Target, event: PaymentEvent): Promise<PaymentRecord> {
     const target: Target = typeof payment === "string" ? { id: payment } : payment;
     const { id } = target;
     const change = (current: PaymentRecord | undefined) => {
+      const known = current ?? this.#open.get(id);
       const record =
-        current ?? this.#open.get(id) ?? ("terms" in target ? newRecord(target, now()) : unknownPayment());
-      requireNotDiscarded(record, target);
-      return transition(record, event);
+        "terms" in target ? resolveRecord(known, target, now()) : (omitNew(known) ?? unknownPayment());
+      return transition(record, event, target);
     };
     return this.#queue.run(async () => {
       const previous = this.#open.get(id);
@@ -182,12 +192,13 @@ export class Journal {
           stored = current;
           return change(current);
         })) ?? change(undefined);
-      this.#remember(
-        record,
-        record.revision !== (stored ?? previous)?.revision && record.state.kind !== "new",
-      );
+      this.#remember(record, record.revision !== (stored ?? previous)?.revision);
       return record;
     });
+  }
+
+  #peek(id: string): Promise<PaymentSummary | undefined> {
+    return this.#queue.run(async () => (await this.#store?.readSummary(id)) ?? this.#open.get(id));
   }
 
   async #loadSummaries(ids: readonly string[]): Promise<readonly PaymentSummary[]> {
@@ -197,7 +208,7 @@ export class Journal {
 
   async #loadSummary(id: string): Promise<PaymentSummary | undefined> {
     if (this.#open.has(id)) return this.#load(id);
-    const summary = await this.#store?.readSummary(id);
+    const summary = omitNew(await this.#store?.readSummary(id));
     // Listeners receive a changed payment with its transactions.
     return summary !== undefined && this.#hasChanged(summary) ? this.#load(id) : summary;
   }
@@ -208,6 +219,10 @@ export class Journal {
   }
 
   async #load(id: string): Promise<PaymentRecord | undefined> {
+    return omitNew(await this.#loadRecord(id));
+  }
+
+  async #loadRecord(id: string): Promise<PaymentRecord | undefined> {
     const record = this.#store === undefined ? this.#open.get(id) : await this.#store.read(id);
     // If the stored record was damaged, the copy in memory is all that is left of an open payment.
     if (record === undefined) return this.#open.get(id);
@@ -216,6 +231,7 @@ export class Journal {
   }
 
   #remember(record: PaymentRecord, isWritten: boolean): void {
+    if (record.state.kind === "new") return;
     const previous = this.#open.get(record.id);
     if (!isWritten && !this.#hasChanged(record)) return;
     if (isOpen(record)) this.#open.set(record.id, record);
@@ -227,6 +243,11 @@ export class Journal {
     if (oldest !== undefined && this.#unpaid.size > MAX_UNPAID) this.#unpaid.delete(oldest);
     for (const listener of this.#listeners) listener(record, previous);
   }
+}
+
+/** Hides a record that holds a cancel request, but no payment. */
+function omitNew<Stored extends PaymentSummary>(record: Stored | undefined): Stored | undefined {
+  return record?.state.kind === "new" ? undefined : record;
 }
 
 function unknownPayment(): never {

@@ -79,6 +79,6 @@ test.each<[Partial<Version1>, object, boolean]>([
 });
 
 test("a record of a later release is rejected", async () => {
-  const bytes = await stored({ version: 4 });
+  const bytes = await stored({ version: 5 });
   expect(() => decodeRecord(account, bytes)).toThrow(expect.objectContaining({ code: "StoreTooNew" }));
 });

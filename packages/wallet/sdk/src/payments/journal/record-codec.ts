@@ -22,9 +22,12 @@ import { isCancelled, isOpen, type PaymentState, type PaymentSummary } from "./s
 
 /** The current record version. Older records are converted when they are read. */
 const VERSION = 3;
+/** The version of a record whose cancel request is not in the ledger. Older releases would ignore the request, so they must reject it. */
+const STOPPED_VERSION = 4;
 
 const VOID_REASONS = [...FAILURES, "discarded", "keyReused", "interrupted"] as const;
-const PLAIN_STATES = ["unsigned", "prepared", "abandoned", "undecided"] as const;
+const CANCEL_REQUESTS = ["stopped", "barred"] as const;
+const PLAIN_STATES = ["new", "unsigned", "prepared", "abandoned", "undecided"] as const;
 
 interface StoredAttempt
   extends StoredAttemptFacts,
@@ -72,6 +75,7 @@ interface StoredRecord {
   readonly isWaitDiscarded: boolean;
   readonly isCancelled: boolean;
   readonly cancels: string | undefined;
+  readonly cancelRequest: string | undefined;
 }
 
 /** Fields 4, 5, 10 and 13 belong to older formats. Older releases decode them before they check the version. */
@@ -126,13 +130,14 @@ const recordCodec = message<StoredRecord>("PaymentRecord", {
   paidFee: f.uint64(24),
   isCancelled: f.bool(25),
   cancels: f.string(26, { optional: true }),
+  cancelRequest: f.string(27, { optional: true }),
 });
 
 export function encodeRecord(record: PaymentSummary): Uint8Array {
-  const { state, attempts, generation } = record;
+  const { state, attempts, generation, cancelRequest } = record;
   return recordCodec.encode({
     ...record,
-    version: VERSION,
+    version: cancelRequest === undefined || isCancelled(record) ? VERSION : STOPPED_VERSION,
     state: state.kind,
     generation: generation === undefined ? undefined : BigInt(generation),
     sender: "sender" in state ? state.sender : undefined,
@@ -156,6 +161,7 @@ export function encodeRecord(record: PaymentSummary): Uint8Array {
     hasGeneratedId: record.hasGeneratedId ?? false,
     isCancelled: isCancelled(record),
     cancels: record.cancels,
+    cancelRequest,
   });
 }
 
@@ -186,10 +192,12 @@ export function decodeRecord(
     discards,
     isWaitDiscarded,
     cancels,
+    cancelRequest:
+      stored.cancelRequest === undefined ? undefined : requireOneOf(CANCEL_REQUESTS, stored.cancelRequest),
     createdAt,
     revision,
   };
-  if (stored.version === VERSION) return { summary };
+  if (stored.version >= VERSION) return { summary };
   const record = migrateRecord(account, summary, bytes);
   return { summary: record, embedded: record.attempts };
 }
@@ -198,7 +206,8 @@ export function decodeRecord(
 export function decodeHeader(bytes: Uint8Array) {
   const stored = decodeSupported(bytes);
   const { id, createdAt, revision } = stored;
-  return { id, createdAt, revision, isOpen: isOpen({ state: readState(stored) }) };
+  const state = readState(stored);
+  return { id, createdAt, revision, isOpen: isOpen({ state }), isPayment: state.kind !== "new" };
 }
 
 function readState(stored: StoredRecord): PaymentState {
@@ -236,9 +245,9 @@ function splitKeys(bytes: Uint8Array): readonly Uint8Array[] {
 
 function decodeSupported(bytes: Uint8Array): StoredRecord {
   const stored = decodeStored(recordCodec, bytes);
-  if (stored.version <= VERSION) return stored;
+  if (stored.version <= STOPPED_VERSION) return stored;
   throw new SdkError(
     "StoreTooNew",
-    `a payment is stored in format ${stored.version}, but this release reads formats up to ${VERSION}; update the SDK`,
+    `a payment is stored in format ${stored.version}, but this release reads formats up to ${STOPPED_VERSION}; update the SDK`,
   );
 }

@@ -332,7 +332,7 @@ test.each<[string, PaymentRecord, PaymentEvent[], string]>([
   ["a wait whose key was reused", waiting(expose(a)), [observe({ a: "outputTaken" }, { key: "reused" })], "IdempotencyKeyReused"],
   ["an exported payment that expires", prepared(expose(a)), [observe({ a: "expired" })], "TombstonePassed"],
 ])("the error after discarding %s", (_, record, events, expected) => {
-  expect(failureOf([discard, ...events].reduce(transition, record))?.code).toBe(expected);
+  expect(failureOf([discard, ...events].reduce((record, event) => transition(record, event), record))?.code).toBe(expected);
 });
 
 test.each([

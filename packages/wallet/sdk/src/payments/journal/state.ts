@@ -2,19 +2,23 @@
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import {
+  beingCancelled,
   discarded,
   discardedDuringCall,
   discardedWhileWaiting,
   expired,
   interrupted,
+  keyBarred,
   keyCancelled,
   keyContested,
   keyReused,
   keyStoredWithOtherTerms,
   notSendable,
   outputTaken,
+  paymentStopped,
   spentByAnother,
 } from "../errors.ts";
+import { findOutcome } from "../outcome.ts";
 import type { RecordedOutput } from "../outputs.ts";
 import { canonicalTerms, type NamedTerms, type PaymentTerms, type RepeatOptions } from "../terms.ts";
 import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
@@ -29,7 +33,7 @@ import { recordAttempts } from "./attempt-history.ts";
 export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused" | "interrupted";
 
 export type PaymentState =
-  /** Nothing is stored yet. */
+  /** No payment is stored yet. The store has a record in this state only to hold a `cancelRequest`. */
   | { readonly kind: "new" }
   /**
    * A call to `pay` is waiting for another payment's change. `ticket` identifies this wait, so that a build which
@@ -89,6 +93,11 @@ export interface PaymentSummary extends NamedTerms {
   readonly hasCollided: boolean;
   /** The number of times that a caller has discarded or cancelled the payment, even if it had already stopped. */
   readonly discards: number;
+  /**
+   * The caller's request to cancel the payment. While it is set, the payment is never in a state from which it is sent. A
+   * new request clears `stopped` once no transaction can land. Only a payment in the ledger clears `barred`.
+   */
+  readonly cancelRequest?: "stopped" | "barred" | undefined;
   /** Whether the payment was discarded while it was waiting for change, and has not been reopened since. */
   readonly isWaitDiscarded: boolean;
   /** Milliseconds since the Unix epoch. */
@@ -186,8 +195,8 @@ export type PaymentEvent =
       readonly rejectedId?: string | undefined;
     }
   | { readonly type: "discarded" }
-  /** A cancellation of the payment is being sent, so the wallet stops sending the payment itself. */
-  | { readonly type: "cancelling" }
+  /** A caller wants the payment cancelled, so the wallet stops sending it. `isFinal` also rejects all later requests. */
+  | { readonly type: "cancelRequested"; readonly isFinal: boolean }
   /**
    * The payment was checked against the ledger. If `canRebuild` is set, a pending payment stays open as long as a new
    * transaction could complete it.
@@ -222,26 +231,54 @@ export function newRecord(
   };
 }
 
+/** Returns a key's stored payment, or else a `new` record for `payment` that keeps the key's cancel request. */
+export function resolveRecord(
+  stored: PaymentRecord | undefined,
+  payment: NamedTerms,
+  now: bigint,
+): PaymentRecord {
+  if (stored === undefined) return newRecord(payment, now);
+  const { state, cancelRequest, discards, revision } = stored;
+  return state.kind === "new" ? { ...newRecord(payment, now), cancelRequest, discards, revision } : stored;
+}
+
 /**
  * Applies an event to a payment record and returns the new record. Returns the same object if the event changes
  * nothing.
  *
  * @throws SdkError `IdempotencyKeyReused` if the event has different terms. `InvalidPayment` if the event discards a
- * payment that was submitted, or submits an attempt that cannot be sent.
+ * payment that was submitted, or submits an attempt that cannot be sent. Any error from `requireNotStopped` or
+ * `requireNotDiscarded` for the call that causes the event.
  */
-export function transition(record: PaymentRecord, event: PaymentEvent): PaymentRecord {
+export function transition(
+  record: PaymentRecord,
+  event: PaymentEvent,
+  call: RepeatOptions = {},
+): PaymentRecord {
+  if (isRequest(record, event)) requireNotStopped(record, call);
+  requireNotDiscarded(record, call);
   if ("terms" in event) requireSameTerms(record, event.terms);
   const changes = changesOf(record, event);
   const isDiscard = event.type === "discarded";
-  const stopsCalls = isDiscard || (event.type === "cancelling" && changes !== undefined);
-  const discards = record.discards + Number(stopsCalls);
-  if (changes === undefined) return isDiscard ? { ...record, discards } : record;
+  // A repeated stop also counts, because it has to end the calls that started since the previous one.
+  const isStop =
+    event.type === "cancelRequested" && record.state.kind !== "paid" && record.cancelRequest !== "barred";
+  const discards = record.discards + Number(isDiscard || isStop);
+  if (changes === undefined) return discards === record.discards ? record : { ...record, discards };
   const { state = record.state, attempts = record.attempts } = changes;
   const isStopped = state.kind === "void" || state.kind === "abandoned" || state.kind === "undecided";
   const isWaitDiscarded = isDiscard ? record.state.kind === "waiting" : record.isWaitDiscarded && isStopped;
   const wasPending = record.state.kind === "pending";
   const allAttempts = recordAttempts(record.allAttempts, record.attempts, attempts, wasPending);
-  return { ...record, ...changes, allAttempts, discards, isWaitDiscarded, revision: record.revision + 1 };
+  const cancelRequest = changes.cancelRequest ?? (isStopped ? record.cancelRequest : undefined);
+  const revision = record.revision + 1;
+  return { ...record, ...changes, allAttempts, discards, cancelRequest, isWaitDiscarded, revision };
+}
+
+/** Returns whether an event can reopen a payment that the wallet is not sending. */
+function isRequest({ state }: PaymentRecord, { type }: PaymentEvent): boolean {
+  if (type === "adopted") return state.kind === "new";
+  return type === "queued" || type === "prepared" || type === "started" || type === "submitted";
 }
 
 type Changes = Partial<PaymentRecord> | undefined;
@@ -324,9 +361,13 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     }
     case "discarded":
       return discard(record, "discarded");
-    case "cancelling":
-      if (state.kind !== "pending" && state.kind !== "refused") return discard(record, "discarded");
-      return { state: { kind: "abandoned" }, attempts: exposed(attempts) };
+    case "cancelRequested": {
+      const cancelRequest = event.isFinal ? "barred" : (record.cancelRequest ?? "stopped");
+      // A sweep in its merges has fixed its terms, so it becomes a payment that the caller can inspect and cancel.
+      if (state.kind === "new" && record.terms.amount > 0n)
+        return { state: { kind: "void", reason: "discarded" }, cancelRequest };
+      return cancelRequest === record.cancelRequest ? undefined : { ...stopSending(record), cancelRequest };
+    }
     case "observed":
       return observe(record, event);
   }
@@ -403,9 +444,34 @@ export function requireNotDiscarded(record: PaymentSummary, call: RepeatOptions)
     throw record.isWaitDiscarded ? discardedWhileWaiting() : discardedDuringCall();
 }
 
+/** Returns whether a cancel request forbids a call to build or send the payment. */
+export function isStoppedFor(record: PaymentSummary, call: RepeatOptions): boolean {
+  if (record.cancelRequest === undefined) return false;
+  if (record.cancelRequest === "barred") return true;
+  return findOutcome(record) === "unknown" || isDiscardedSince(record, call);
+}
+
+/** Checks that a call may build or send a payment. Throws the result of `explainStop` if `isStoppedFor` is true. */
+export function requireNotStopped(record: PaymentSummary, call: RepeatOptions): void {
+  if (isStoppedFor(record, call)) throw explainStop(record);
+}
+
+/** Returns the error for a call that a cancel request rejects or ends. It is never retryable. */
+export function explainStop(record: PaymentSummary): SdkError {
+  if (isCancelled(record)) return keyCancelled();
+  if (findOutcome(record) === "unknown") return beingCancelled();
+  return record.cancelRequest === "barred" ? keyBarred() : paymentStopped();
+}
+
 /** Returns whether a payment is still in the wait that `ticket` identifies. */
 export function holdsTicket({ state }: PaymentRecord, ticket: string): boolean {
   return state.kind === "waiting" && state.ticket === ticket;
+}
+
+function stopSending(record: PaymentRecord): Changes {
+  const { state, attempts } = record;
+  if (state.kind !== "pending" && state.kind !== "refused") return discard(record, "discarded");
+  return { state: { kind: "abandoned" }, attempts: exposed(attempts) };
 }
 
 function discard(record: PaymentRecord, reason: "discarded" | "interrupted"): Changes {
@@ -428,8 +494,12 @@ function observe(
     const { blockIndex, outputs, attemptId, lock } = paid;
     const attempts = record.attempts.filter(({ id }) => id === attemptId);
     // Use the change subaddress of the transaction that landed, because a retry may have specified a different
-    // subaddress.
-    const landed = attempts[0] && { ...record.terms, changeSubaddress: attempts[0].changeSubaddress };
+    // subaddress. The same applies to the token of a cancellation.
+    const landed = attempts[0] && {
+      ...record.terms,
+      changeSubaddress: attempts[0].changeSubaddress,
+      tokenId: record.cancels === undefined ? record.terms.tokenId : attempts[0].feeTokenId,
+    };
     return {
       state: { kind: "paid", blockIndex, outputs, lock, fee: paid.fee },
       attempts,
@@ -470,12 +540,14 @@ function observe(
 
 /** Checks that a record has these terms. @throws SdkError `IdempotencyKeyReused` if its terms differ. */
 export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): void {
+  // All cancellations of a key take the same lock, so a retry may pay the fee in another token.
+  const stored = record.cancels === undefined ? record.terms : { ...record.terms, tokenId: terms.tokenId };
   // The SDK derives a swap's id from the offer's input, and a maker may offer that input again at a different price.
   const isReplaceable = record.state.kind === "void" && record.keyImage !== undefined;
   // A payment that failed before it had a transaction leaves its key unused, whether or not it had to wait first.
   const isUnused =
     record.state.kind === "void" && record.state.reason === "interrupted" && record.generation === undefined;
-  if (!isReplaceable && !isUnused && canonicalTerms(record.terms) !== canonicalTerms(terms)) {
+  if (!isReplaceable && !isUnused && canonicalTerms(stored) !== canonicalTerms(terms)) {
     throw record.state.kind === "paid" ? keyReused({ outcome: "unknown" }) : keyStoredWithOtherTerms();
   }
 }
@@ -516,11 +588,13 @@ export function outputsOf({ state, attempts }: PaymentSummary): readonly Recorde
 }
 
 /** Returns the error for a payment that ended without being paid, or undefined in any other state. */
-export function failureOf({ state, isWaitDiscarded }: PaymentRecord): SdkError | undefined {
+export function failureOf(record: PaymentRecord): SdkError | undefined {
+  const { state, isWaitDiscarded, cancelRequest } = record;
   if (state.kind === "undecided") return keyContested();
   if (state.kind !== "void") return undefined;
   if (state.isCancelled) return keyCancelled();
-  // A retryable error would make the caller send the payment that was discarded.
+  // A retryable error would make the caller send the payment that was stopped or discarded.
+  if (cancelRequest !== undefined && state.reason !== "keyReused") return explainStop(record);
   if (isWaitDiscarded && state.reason !== "keyReused") return discardedWhileWaiting();
   return { expired, inputSpent: spentByAnother, outputTaken, keyReused, discarded, interrupted }[
     state.reason

@@ -19,7 +19,7 @@ export type Effect =
   | { readonly type: "rebuild"; readonly intent: Intent; readonly hasCollided: boolean }
   /** Replace a rejected transaction if the network's rules have changed. Results in `repaired` or `repairFailed`. */
   | { readonly type: "repair"; readonly intent: Intent; readonly setback: Setback }
-  /** Results in `proposed`. `count` is the number of earlier proposals of this transaction. */
+  /** Results in `proposed`, or `aborted` if the journal has a stop. `count` is the number of earlier proposals of this transaction. */
   | { readonly type: "propose"; readonly tx: Tx; readonly count: number }
   /** Sync, and update the payment from the ledger. Results in `checked` or `checkFailed`. */
   | { readonly type: "check"; readonly setback?: Setback }
