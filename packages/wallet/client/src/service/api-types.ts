@@ -141,6 +141,12 @@ export interface Methods {
       account_id: string;
       transaction_log_id?: string;
       idempotency_key?: string;
+      final?: boolean;
+      fee_token_id?: string | number | bigint;
+      /**
+       * A public address as a printable code.
+       */
+      spend_subaddress?: string;
       max_fee_value?: string | number | bigint;
       dry_run?: boolean;
     };
@@ -149,6 +155,7 @@ export interface Methods {
        * `unknown` means that the payment may still be made. `unpaid` means that it cannot be made without a new request.
        */
       outcome: "paid" | "unknown" | "unpaid";
+      is_cancelled: boolean;
       transaction_log: TransactionLog | null;
       cancellation_log: TransactionLog | null;
       fee_amount: Amount;
@@ -256,7 +263,7 @@ export interface TransactionLog {
   tombstone_block_index: string | null;
   finalized_block_index: string | null;
   /**
-   * `failed` is final: the transaction can never enter the ledger, so it is safe to pay the amount again.
+   * `failed` means that the transaction can never enter the ledger. Its idempotency key can still pay, unless `is_cancelled` is true.
    */
   status: "built" | "pending" | "succeeded" | "failed";
   sent_time: string | null;
@@ -288,6 +295,7 @@ export interface TransactionLog {
     | "interrupted"
     | "unknown"
     | null;
+  is_cancel_requested: boolean;
   doubt?: RestoreDoubt;
   is_cancelled?: boolean;
   cancels?: string;

@@ -14,7 +14,7 @@ export interface Approval {
   readonly askedAt: number;
   readonly expiresAt: number;
   readonly status: (typeof STATUSES)[number];
-  /** The id of the API key that approved or rejected the request. */
+  /** The id of the API key that approved or rejected the request, or that cancelled its payment. */
   readonly decidedBy: string | undefined;
 }
 

@@ -1,6 +1,6 @@
 import { EventEmitter, once } from "node:events";
 import type { Approval } from "./approval.ts";
-import type { GuardEntry } from "./guard-entry.ts";
+import { CANCEL_REQUESTED, type GuardEntry } from "./guard-entry.ts";
 import { DAY_MS } from "./limit-usage.ts";
 
 /** How long after its request an approval can be granted and used, in milliseconds. */
@@ -12,6 +12,8 @@ export const MEMORY_MS = 2 * DAY_MS;
 export interface TrackedApproval extends Approval {
   /** The idempotency key of the stored payment that last used the approval. */
   readonly usedFor?: string | undefined;
+  /** Whether the approval is `refused` because its payment was cancelled. */
+  readonly isCancelled?: boolean;
 }
 
 /** An audit log entry that refers to an approval. */
@@ -99,7 +101,7 @@ export class Approvals {
 function applyEntry(
   id: number,
   known: TrackedApproval | undefined,
-  { at, by, action, payout }: GuardEntry,
+  { at, by, action, payout, refusal }: GuardEntry,
 ): TrackedApproval | undefined {
   if (action === "approval_asked" && payout !== undefined)
     return {
@@ -113,7 +115,8 @@ function applyEntry(
     };
   if (known === undefined) return undefined;
   if (action === "approval_given") return { ...known, status: "approved", decidedBy: by };
-  if (action === "approval_refused") return { ...known, status: "refused", decidedBy: by };
+  if (action === "approval_refused")
+    return { ...known, status: "refused", decidedBy: by, isCancelled: refusal === CANCEL_REQUESTED };
   if (action === "payout_void") return { ...known, status: "approved", usedFor: undefined };
   const usedFor = payout?.idempotencyKey;
   return usedFor === known.usedFor ? undefined : { ...known, status: "used", usedFor };

@@ -13,12 +13,22 @@ const ENTRIES_PER_READ = 200;
 /** How far the clock can be set back after a start without the limit usage of that time being unknown, in milliseconds. */
 const CLOCK_STEP_MS = 3_600_000;
 
+/** How long the entry of a polled call stands for its repeats, in milliseconds. */
+const REPEAT_MS = 3_600_000;
+
+/** The maximum number of entries whose repeats are recognized. */
+const MAX_POLLED = 10_000;
+
+type NewEntry = Omit<GuardEntry, "at" | "event">;
+
 /** The permanent record of the actions taken with each API key. Limit usage and approvals are views of it. */
 export class AuditLog {
   readonly usage = new LimitUsage();
   readonly requests = new Approvals();
   readonly #entries: AuditEntries;
   readonly #clock: Clock;
+  /** The time at which each entry of a polled call was last appended, oldest first. */
+  readonly #polled = new Map<string, number>();
 
   private constructor(entries: AuditEntries, clock: Clock) {
     this.#entries = entries;
@@ -54,13 +64,24 @@ export class AuditLog {
   }
 
   /** Appends an entry, and returns its position once it is durable. */
-  async add(entry: Omit<GuardEntry, "at" | "event">): Promise<number> {
+  async add(entry: NewEntry): Promise<number> {
     const event = entry.approval === undefined ? undefined : createId();
     const value = { ...entry, at: this.#clock.now(), event };
     const position = await this.#entries.append(jsonLine(guardEntry.write(value)));
     this.usage.apply(value);
     this.requests.apply(position, value);
     return position;
+  }
+
+  /** Appends the entry of a polled call, unless it repeats a recent one. An entry with `isNew` is always appended. */
+  async addPolled(entry: NewEntry, isNew = false): Promise<void> {
+    const name = jsonLine(guardEntry.write({ ...entry, at: 0 }));
+    const [last, now] = [this.#polled.get(name), this.#clock.now()];
+    if (!isNew && last !== undefined && Math.abs(now - last) < REPEAT_MS) return;
+    await this.add(entry);
+    this.#polled.delete(name);
+    const [oldest] = this.#polled.set(name, now).keys();
+    if (oldest !== undefined && this.#polled.size > MAX_POLLED) this.#polled.delete(oldest);
   }
 
   /** The number of entries. */

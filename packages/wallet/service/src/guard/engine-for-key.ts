@@ -185,13 +185,22 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
       );
     },
     async cancel(cancels, options = {}) {
-      if (options.isDryRun) return account.cancel(cancels, options);
-      await guard.recordCancellation(payer, { accountId: id, idempotencyKey: cancels });
+      const by = payer.currentKey().id;
+      const payment = { accountId: id, idempotencyKey: cancels };
       const idempotencyKey = cancellationIdOf(cancels);
       return guard.run(payer, { accountId: id, idempotencyKey, cancels }, idempotencyKey, (authorize) =>
-        account.cancel(cancels, { ...options, authorize }),
+        account.cancel(cancels, {
+          ...options,
+          authorize,
+          findRequestedToken: () => guard.findRequestedToken(payment),
+          async onStopped(stop) {
+            await guard.recordCancellation(by, payment, stop.isNew);
+            await options.onStopped?.(stop);
+          },
+        }),
       );
     },
+    unlessStopped: (idempotencyKey, read) => account.unlessStopped(idempotencyKey, read),
     mayLand: (idempotencyKey) => account.mayLand(idempotencyKey),
     syncFunds: (order) => account.syncFunds(order),
     async claimGift(code, options) {
@@ -282,7 +291,16 @@ function runStored<T>(
 function reveal<T>(context: KeyContext, log: TransactionLog, read: () => Promise<T>): Promise<T> {
   // A payment that is being cancelled is pending even if it was never submitted.
   if (log.status !== "signed" && !log.isCancelling) return read();
-  const { id, scopes } = context.payer.currentKey();
+  const key = context.payer.currentKey();
+  const { id, scopes } = key;
+  // A stopped payment cannot be authorized, and a stop must not be a way around the checks.
+  if (log.isCancelRequested && hasPayoutRules(key)) {
+    throw new WalletServiceError(
+      "Forbidden",
+      `a request to cancel has stopped this payment, so the restricted API key ${id} cannot read or submit its transaction`,
+      { data: { isCancelRequested: true } },
+    );
+  }
   if (scopes.includes("build") || scopes.includes("submit")) return runStored(context, log, read);
   throw new WalletServiceError(
     "Forbidden",

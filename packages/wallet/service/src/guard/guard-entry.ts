@@ -26,6 +26,12 @@ export const ACTIONS = [
   "webhook_resumed",
 ] as const;
 
+/**
+ * The `refusal` of an `approval_refused` entry whose payment was cancelled. A separate action would prevent release 0.5
+ * from opening the store.
+ */
+export const CANCEL_REQUESTED = "CancelRequested";
+
 /** An audit log entry for an action or a rejection. It contains no secrets. */
 export interface GuardEntry {
   /** When the entry was recorded, in milliseconds since the Unix epoch. */

@@ -43,6 +43,8 @@ export interface GuardedCall {
   /** The method name to record in the audit log. */
   readonly method: string;
   readonly scope: Scope;
+  /** Whether clients poll by repeating the call, so that the audit log omits repeats. */
+  readonly isPolled?: boolean;
 }
 
 /** The authorization layer between the service's APIs and its engine. */
@@ -166,8 +168,10 @@ export class Guard implements Disposable {
     return key;
   }
 
-  async #logCall({ id }: ApiKey, { method, scope }: GuardedCall): Promise<void> {
-    if (scope !== "read") await this.log.add({ by: id, action: "called", method });
+  async #logCall({ id }: ApiKey, { method, scope, isPolled }: GuardedCall): Promise<void> {
+    if (scope === "read") return;
+    const entry = { by: id, action: "called", method } as const;
+    await (isPolled ? this.log.addPolled(entry) : this.log.add(entry));
   }
 
   /** Returns whether a caller's key still has the call's scope. Long-lived streams check this regularly. */

@@ -1,15 +1,18 @@
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
 import { keyOfMerges } from "../engine/indexing/payment-ids.ts";
 import { hasUnknownOutcome } from "../engine/payments/error-outcome.ts";
+import { stoppedByCancellation } from "../engine/payments/spending-calls.ts";
 import type { Authorize, Outflow, TransactionStatus, WalletEngine, WalletReads } from "../model/engine.ts";
 import { WalletServiceError } from "../model/error.ts";
 import { type ApiKey, dependsOnHistory, hasPayoutRules } from "./api-key.ts";
 import { type Approval, createId } from "./approval.ts";
 import type { TrackedApproval } from "./approvals.ts";
 import type { AuditLog } from "./audit-log.ts";
+import { CANCEL_REQUESTED } from "./guard-entry.ts";
 import { namePayment, type PaymentId } from "./limit-usage.ts";
 import type { OfflineSpending } from "./offline-spending.ts";
 import {
+  amountsOf,
   isApprovedBy,
   isAtMost,
   type Payout,
@@ -40,6 +43,8 @@ interface PaymentCall {
   readonly payer: Payer;
   readonly request: PayoutRequest;
   readonly payment: PaymentId;
+  /** The id of the API key that cancelled the payment during this call. */
+  cancelledBy?: string;
   /** Set if this call was the first to count the payment. It includes the approval that the call used up, if any. */
   firstCount?: { readonly payout: Payout; readonly approval: number | undefined };
 }
@@ -62,8 +67,8 @@ export class PayoutGuard {
   readonly #options: Options;
   readonly #log: AuditLog;
   readonly #decisions = new TaskQueue();
-  /** The number of calls in progress for each payment. */
-  readonly #callsInProgress = new Map<string, number>();
+  /** The calls in progress for each payment. */
+  readonly #callsInProgress = new Map<string, Set<PaymentCall>>();
 
   constructor(options: Options) {
     this.#options = options;
@@ -86,11 +91,9 @@ export class PayoutGuard {
     step: (authorize: Authorize) => Promise<T>,
   ): Promise<T> {
     const call: PaymentCall = { payer, request, payment: { accountId: request.accountId, idempotencyKey } };
-    this.#countCalls(call.payment, 1);
     try {
-      return await step((outflow) => this.#authorize(call, outflow)).finally(() =>
-        this.#countCalls(call.payment, -1),
-      );
+      using _tracked = this.#track(call);
+      return await step((outflow) => this.#authorize(call, outflow));
     } catch (error) {
       // If the entry cannot be stored, the payment continues to count against the limits, which errs on the safe side.
       if (!hasUnknownOutcome(error)) await this.#voidIfUnbuilt(call).catch(() => {});
@@ -108,10 +111,43 @@ export class PayoutGuard {
     return request?.payout.payees.find(({ amount }) => amount.tokenId === tokenId)?.amount.value;
   }
 
-  /** Records that an API key is cancelling a payment. Throws the same errors as `Payer.currentKey`. */
-  async recordCancellation(payer: Payer, payment: PaymentId): Promise<void> {
+  /** Returns the token of a payment's latest approval request from any API key, if there is one. */
+  findRequestedToken(payment: PaymentId): bigint | undefined {
+    const latest = this.#listApprovals(payment).at(-1);
+    return latest && amountsOf(latest.payout)[0]?.tokenId;
+  }
+
+  /**
+   * Records that an API key has stopped a payment, and cancels the payment's unused approvals. Its calls in progress can no
+   * longer request or use one.
+   *
+   * @param isNew Whether the request changed anything. Otherwise, it may be a poll.
+   */
+  async recordCancellation(by: string, payment: PaymentId, isNew: boolean): Promise<void> {
+    for (const call of this.#callsInProgress.get(namePayment(payment)) ?? [])
+      if (call.request.cancels === undefined) call.cancelledBy = by;
     const payout = { ...payment, payees: [], fee: undefined };
-    await this.#log.add({ by: payer.currentKey().id, action: "cancellation_requested", payout });
+    await this.#decisions.run(async () => {
+      await this.#log.addPolled({ by, action: "cancellation_requested", payout }, isNew);
+      await this.#cancelApprovals(by, payment);
+    });
+  }
+
+  async #cancelApprovals(by: string, payment: PaymentId): Promise<void> {
+    for (const { id, status } of this.#listApprovals(payment)) {
+      if (status === "pending" || status === "approved")
+        await this.#log.add({ by, action: "approval_refused", refusal: CANCEL_REQUESTED, approval: id });
+    }
+  }
+
+  /** Returns a payment's approvals. A cancellation cannot be cancelled, so the approval of its fee is never included. */
+  #listApprovals({ accountId, idempotencyKey }: PaymentId): readonly TrackedApproval[] {
+    return this.#log.approvals.filter(
+      ({ payout }) =>
+        payout.accountId === accountId &&
+        payout.idempotencyKey === idempotencyKey &&
+        payout.cancels === undefined,
+    );
   }
 
   /** Reads the status of an API key's payments that may have failed, so that its limit usage is exact. */
@@ -170,6 +206,7 @@ export class PayoutGuard {
       if (dependsOnHistory(key)) await offlineSpending.count();
       const minimumFees = hasPayoutRules(key) ? (await engine.networkState()).minimumFees : undefined;
       await this.#decisions.run(async () => {
+        if (call.cancelledBy !== undefined) throw stoppedByCancellation();
         if (minimumFees !== undefined)
           await this.#logRejection(key.id, payout, () =>
             this.#requireRules(key, payout, minimumFees, merging),
@@ -187,8 +224,9 @@ export class PayoutGuard {
     try {
       return await check();
     } catch (error) {
-      if (error instanceof WalletServiceError)
-        await this.#log.add({ by, action: "payout_refused", refusal: error.code, payout });
+      if (!(error instanceof WalletServiceError)) throw error;
+      const entry = { by, action: "payout_refused", refusal: error.code, payout } as const;
+      await (payout.cancels === undefined ? this.#log.add(entry) : this.#log.addPolled(entry));
       throw error;
     }
   }
@@ -249,15 +287,10 @@ export class PayoutGuard {
       if ((await this.#readStatus({ ...payment, idempotencyKey })) === "failed") return approval;
     }
     const latest = matching.findLast(({ status }) => status === "pending" || status === "refused");
-    if (latest?.status === "refused") {
-      throw new WalletServiceError(
-        "ApprovalRefused",
-        `API key ${latest.decidedBy} has rejected this payment`,
-        {
-          data: { approval: latest.id },
-        },
-      );
-    }
+    if (latest?.status === "refused") throw approvalRefused(latest);
+    // A repeated sweep can have another amount, and another API key can repeat a request.
+    const cancelled = this.#listApprovals(payment).find(({ isCancelled }) => isCancelled);
+    if (cancelled !== undefined) throw approvalRefused(cancelled);
     const id = latest?.id ?? createId();
     if (latest === undefined)
       await this.#log.add({ by: payer.id, action: "approval_asked", payout: wanted, approval: id });
@@ -272,11 +305,13 @@ export class PayoutGuard {
    * Records that a call stored no transaction, which no log can show. Only the call that first counted the payment can
    * know this. For an earlier payment, a missing log proves nothing, because removing an account deletes its logs.
    */
-  async #voidIfUnbuilt({ payer, payment, firstCount }: PaymentCall): Promise<void> {
+  async #voidIfUnbuilt({ payer, payment, firstCount, cancelledBy }: PaymentCall): Promise<void> {
     if (firstCount === undefined) return;
     await this.#decisions.run(async () => {
       if ((await this.#readStatus(payment)) === undefined)
         await this.#log.add({ by: payer.id, action: "payout_void", ...firstCount });
+      // The entry has made the approval available again.
+      if (cancelledBy !== undefined) await this.#cancelApprovals(cancelledBy, payment);
     });
   }
 
@@ -287,10 +322,22 @@ export class PayoutGuard {
     return (await this.#options.engine.reads.findPaymentLog(accountId, idempotencyKey))?.status;
   }
 
-  #countCalls(payment: PaymentId, change: number): void {
-    const name = namePayment(payment);
-    const calls = (this.#callsInProgress.get(name) ?? 0) + change;
-    if (calls === 0) this.#callsInProgress.delete(name);
-    else this.#callsInProgress.set(name, calls);
+  #track(call: PaymentCall): Disposable {
+    const name = namePayment(call.payment);
+    const calls = this.#callsInProgress.get(name) ?? new Set();
+    this.#callsInProgress.set(name, calls.add(call));
+    return {
+      [Symbol.dispose]: () => {
+        calls.delete(call);
+        if (calls.size === 0) this.#callsInProgress.delete(name);
+      },
+    };
   }
+}
+
+function approvalRefused({ id, decidedBy, isCancelled }: TrackedApproval): WalletServiceError {
+  const action = isCancelled ? "requested to cancel" : "rejected";
+  return new WalletServiceError("ApprovalRefused", `API key ${decidedBy} has ${action} this payment`, {
+    data: { approval: id, ...(isCancelled && { isCancelRequested: true }) },
+  });
 }

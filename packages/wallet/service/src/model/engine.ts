@@ -350,14 +350,15 @@ export interface ServiceAccount extends AccountLists {
    */
   pay(order: ServiceOrder, options?: SubmitOptions): Promise<TransactionLog>;
   /**
-   * Cancels a payment, and resolves when a node has accepted the cancellation. The payment's log stays pending until the
-   * ledger contains one of the two. An unsent payment is discarded instead, which also stops its calls in progress.
-   * A finished payment is left unchanged.
+   * Stops a payment and its calls in progress, and resolves when a node has accepted its cancellation. The stop remains
+   * if the call fails. Without `isFinal`, an unsent payment is discarded instead, and a failed one gets no cancellation.
    *
    * @throws WalletServiceError `TransactionLogNotFound`, `ViewOnly`; SdkError `FeeTooHigh`, `InvalidPayment` if the
    * transaction has no lock, and any error from `pay`.
    */
   cancel(idempotencyKey: string, options?: CancelOptions): Promise<CancelResult>;
+  /** @internal Runs a read that precedes a payment. @throws SdkError `UnknownPayment` if `cancel` stops that payment first. */
+  unlessStopped<T>(idempotencyKey: string, read: () => Promise<T>): Promise<T>;
   /** Returns whether the payment with an idempotency key may be in the ledger, now or later, even if it has no log. */
   mayLand(idempotencyKey: string): Promise<boolean>;
   /**

@@ -19,7 +19,7 @@ export type WalletServiceErrorCode =
   | "SpendSubaddressRequired"
   /** The account is behind the network, so the result could be wrong. The call can be retried. */
   | "NotSynced"
-  /** The transaction has failed permanently. Build a new one. */
+  /** The transaction has failed permanently. Build a new one with the same idempotency key. */
   | "TransactionFailed"
   /** The transaction cannot land, but another one has made its payment or may still make it. Do not pay again. */
   | "TransactionSuperseded"

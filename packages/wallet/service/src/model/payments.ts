@@ -79,17 +79,29 @@ export interface FinishedTransaction
 }
 
 export interface CancelOptions {
-  /** The highest fee to pay, in smallest units of the payment's token. */
+  /** Whether to bar the key permanently and take its lock, even if its payment has failed or is unknown to this store. */
+  readonly isFinal?: boolean | undefined;
+  /** The token of a final cancellation's fee. Defaults to the payment's token, and otherwise to 0. */
+  readonly feeTokenId?: bigint | undefined;
+  /** The subaddress that pays a final cancellation's fee and receives its change, if the store lacks the payment. */
+  readonly spendSubaddress?: bigint | undefined;
+  /** The highest fee to pay, in smallest units of the fee's token. */
   readonly maxFee?: bigint | undefined;
   /** Whether to only return the fee, and change nothing. */
   readonly isDryRun?: boolean | undefined;
   readonly authorize?: Authorize;
+  /** @internal Returns the token of the payment's approval request, if it has one. The journal may lack such a payment. */
+  readonly findRequestedToken?: () => bigint | undefined;
+  /** @internal Runs after the stop is stored and before any network call. `isNew` is false if nothing had to be stored. */
+  readonly onStopped?: (stop: { readonly isNew: boolean }) => Promise<void> | void;
 }
 
 export interface CancelResult {
   /** The payment's log. A payment that has never had a transaction has none. */
   readonly log: TransactionLog | undefined;
   readonly outcome: PaymentOutcome;
+  /** Whether the ledger contains a cancellation of the key, which can then never pay. Only this permits a refund. */
+  readonly isCancelled: boolean;
   /** The log of the transaction that cancels the payment, if there is one. */
   readonly cancellation: TransactionLog | undefined;
   /** The fee of the cancellation, or 0 if none was needed. In a dry run, it is the most that the call would cost now. */
@@ -169,7 +181,9 @@ export interface TransactionLog {
   readonly isFailureHidden?: boolean;
   /** Whether the ledger contains a cancellation of this payment, so that its idempotency key can never pay. */
   readonly isCancelled?: boolean | undefined;
-  /** @internal Whether the service has stopped sending this payment in order to cancel it. */
+  /** Whether a caller has stopped this payment, and it has been neither paid nor requested again since. */
+  readonly isCancelRequested?: boolean | undefined;
+  /** @internal Whether the service has stopped sending this payment, but its transaction can still land. */
   readonly isCancelling?: boolean | undefined;
   /** The idempotency key of the payment that this transaction cancels. Such a transaction pays only its fee. */
   readonly cancels?: string | undefined;

@@ -99,6 +99,7 @@ const transactionLog = members({
   finalized_at: { either: ["null", "decimal"] },
   failure_reason: { either: ["null", "text"] },
   doubt: { either: ["absent", { members: { had_failed_in_backup: "bool", end_block_index: "decimal" } }] },
+  is_cancel_requested: "bool",
   is_cancelled: { either: ["absent", "bool"] },
   cancels: { either: ["absent", "text"] },
 });

@@ -137,10 +137,10 @@ export class JsonRpcApi {
     }
   }
 
-  async #admit(caller: Caller, { name: method, scope }: Method): Promise<WalletEngine> {
+  async #admit(caller: Caller, { name: method, scope, isPolled }: Method): Promise<WalletEngine> {
     const { guard, calls } = this.#options;
     try {
-      const engine = await guard.admit({ caller, method, scope });
+      const engine = await guard.admit({ caller, method, scope, ...(isPolled && { isPolled }) });
       calls?.inc({ method, outcome: "admitted" });
       return engine;
     } catch (error) {

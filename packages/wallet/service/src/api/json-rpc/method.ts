@@ -50,6 +50,8 @@ export interface Declaration<Fields extends Parameters> {
   readonly needsUnrestrictedKey?: boolean;
   /** Whether every unknown parameter is rejected. Set it if the method moves funds and full-service does not define it. */
   readonly isStrict?: boolean;
+  /** See `GuardedCall.isPolled`. */
+  readonly isPolled?: boolean;
   /** The camelCase names that look like restrictions, but that existing clients send and expect to be ignored. */
   readonly ignores?: readonly string[];
   /** Returns the JSON names that a caller could mistake for filters of the list that the method returns. */
@@ -61,6 +63,7 @@ export interface Method {
   readonly name: string;
   readonly scope: Scope;
   readonly needsUnrestrictedKey: boolean;
+  readonly isPolled: boolean;
   readonly spends: Spending | undefined;
   readonly summary: string;
   readonly params: readonly DescribedParameter[];
@@ -145,6 +148,7 @@ export function defineMethod<Fields extends Parameters>(
     name,
     scope,
     needsUnrestrictedKey,
+    isPolled: options.isPolled === true,
     spends,
     summary,
     params,

@@ -60,11 +60,20 @@ export function isKeyOfClaim(key: string): boolean {
   return /^claimGift [0-9a-f]{64}$/.test(key);
 }
 
+export function isKeyOfCancellation(key: string): boolean {
+  return /^cancelPayment [0-9a-f]{64}$/.test(key);
+}
+
 /** Returns the key under which the merge fees of a sweep count against limits. No payment has this key. */
 export function keyOfMerges(sweepKey: string): string {
   return `sweep-merges-${bytesToHex(blake2b256("", utf8(sweepKey)))}`;
 }
 
-export function isKeyOfMerges(key: string): boolean {
+function isKeyOfMerges(key: string): boolean {
   return /^sweep-merges-[0-9a-f]{64}$/.test(key);
+}
+
+/** Returns whether a key has a form that only the service may assign. */
+export function isReservedKey(key: string): boolean {
+  return isKeyOfClaim(key) || isKeyOfTransaction(key) || isKeyOfMerges(key);
 }

@@ -134,6 +134,7 @@ export function describePayment(
     isMerge: payment.purpose === "merge",
     isPaidByOther: status.state === "paid" && built === undefined,
     isCancelled: payment.isCancelled || undefined,
+    isCancelRequested: payment.isCancelRequested || undefined,
     isCancelling: isCancelling || undefined,
     cancels: payment.cancels,
     voidReason: status.state === "void" ? status.reason : undefined,

@@ -1,5 +1,6 @@
-import { addressesEqual, type PublicAddress } from "@mobilecoin-ts/account";
+import { addressesEqual, DEFAULT_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { abortable } from "@mobilecoin-ts/runtime";
 import {
   type OpenWallet,
   type Payment,
@@ -37,14 +38,7 @@ import type { AccountKeys } from "../../model/records/account-record.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import type { OwnTxo } from "../../model/records/own-txo.ts";
 import { txoIdOf } from "../../model/txo-id.ts";
-import {
-  generatedKey,
-  isKeyOfClaim,
-  isKeyOfMerges,
-  isKeyOfTransaction,
-  keyOfClaim,
-  keyOfTransaction,
-} from "../indexing/payment-ids.ts";
+import { generatedKey, isReservedKey, keyOfClaim, keyOfTransaction } from "../indexing/payment-ids.ts";
 import type { CallNotes } from "../indexing/payment-indexer.ts";
 import {
   builtOutputsOf,
@@ -59,12 +53,12 @@ import { logNotFound } from "../views/queries.ts";
 import { AccountListMethods, type ListSource } from "../views/sync-lists.ts";
 import { receivedTxo } from "../views/txo-views.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";
-import { cancelPayment } from "./cancellation.ts";
+import { Cancellation, type KeyState } from "./cancellation.ts";
 import { findFailedInBackup, hasPayees, requireNotFailedInBackup } from "./failed-in-backup.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { walletOrderOf } from "./order-options.ts";
 import { type LogsContext, PaymentLogs } from "./payment-logs.ts";
-import { type Call, SpendingCalls } from "./spending-calls.ts";
+import { type Call, SpendingCalls, stoppedByCancellation } from "./spending-calls.ts";
 import { findSweepQuote, requireSweepable, runSweep } from "./sweep.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
@@ -121,11 +115,14 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       requireNotFailedInBackup(
         await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees)),
       );
-      stopped.throwIfAborted();
       const notes = { comment: order.comment, isFirstRequest };
+      const prepare = (wallet: OpenWallet) => {
+        stopped.throwIfAborted();
+        return isUnsigned ? wallet.prepareUnsigned(payees, options) : wallet.prepare(payees, options);
+      };
       const building = isUnsigned
-        ? this.#logged(idempotencyKey, notes, (wallet) => wallet.prepareUnsigned(payees, options))
-        : this.#signed(idempotencyKey, notes, (wallet) => wallet.prepare(payees, options));
+        ? this.#logged(idempotencyKey, notes, prepare)
+        : this.#signed(idempotencyKey, notes, prepare);
       const { id } = await building.catch((error: unknown) => {
         // A build takes no signal, so it aborts only if the account's wallet closes.
         if (!(error instanceof Error && error.name === "AbortError")) throw error;
@@ -135,6 +132,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
           { cause: error },
         );
       });
+      stopped.throwIfAborted();
       return await this.describe(id);
     });
   }
@@ -152,7 +150,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       const failed = await this.#findFailedInBackup(idempotencyKey, (log) => hasPayees(log, order.payees));
       if (failed !== undefined) return failed;
       const amounts = order.payees.map(({ amount }) => amount);
-      if (order.inputs === undefined) await this.#context.refillPool(this.id, amounts);
+      if (order.inputs === undefined) await abortable(this.#context.refillPool(this.id, amounts), stopped);
       stopped.throwIfAborted();
       return await this.#signed(idempotencyKey, { comment, isFirstRequest }, (wallet) =>
         wallet.pay(payees, { ...options, signal: combineSignals(stopped, signal) }),
@@ -201,22 +199,38 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
 
   cancel(idempotencyKey: string, options: CancelOptions = {}): Promise<CancelResult> {
     const { finality, readMinimumFee } = this.#context;
-    const send = canSign(this) ? (payment: Payment) => this.#sendCancellation(payment, options) : undefined;
+    const send = canSign(this)
+      ? (tokenId: bigint) => this.#sendCancellation(idempotencyKey, tokenId, options)
+      : undefined;
     const context = { account: this, calls: this.#calls, logs: this.#logs, finality, readMinimumFee, send };
-    return cancelPayment(context, idempotencyKey, options);
+    return new Cancellation(context, idempotencyKey, options).run();
   }
 
   async #sendCancellation(
-    { id, changeSubaddress }: Payment,
-    { maxFee, authorize }: CancelOptions,
-  ): Promise<void> {
-    const check = this.#checkBuilds(authorize, changeSubaddress);
+    key: string,
+    tokenId: bigint,
+    { isFinal, spendSubaddress, maxFee, authorize }: CancelOptions,
+  ): Promise<KeyState | undefined> {
+    const { wallet } = this.opened;
+    const payment = await wallet.payment(key);
+    // An account that separates its subaddresses' funds must not take the fee from an arbitrary one.
+    const from = spendSubaddress ?? (this.requiresSpendSubaddress ? DEFAULT_SUBADDRESS : undefined);
+    const check = this.#checkBuilds(authorize, payment ? payment.changeSubaddress : from);
     const options = { ...check, untilAccepted: true, ...(maxFee !== undefined && { maxFee }) };
-    await this.#withSigner(cancellationIdOf(id), () =>
-      this.opened.wallet.cancel(id, options).catch((error: unknown) => {
+    return this.#withSigner(cancellationIdOf(key), async () => {
+      try {
+        if (isFinal)
+          return await wallet.cancelKey(key, { ...options, tokenId, ...(from !== undefined && { from }) });
+        await wallet.cancel(key, options);
+        return undefined;
+      } catch (error) {
         throw toNotSynced(error) ?? error;
-      }),
-    );
+      }
+    });
+  }
+
+  unlessStopped<T>(idempotencyKey: string, read: () => Promise<T>): Promise<T> {
+    return this.#calls.track({ idempotencyKey }, (stopped) => abortable(read(), stopped));
   }
 
   async mayLand(idempotencyKey: string): Promise<boolean> {
@@ -252,15 +266,12 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     return this.#calls.run({ idempotencyKey }, async (stopped) => {
       let shown = await show(log);
       if (shown.doubt?.hadFailedInBackup) return shown;
-      if (shown.status === "failed") {
-        throw new WalletServiceError(
-          "TransactionFailed",
-          "this transaction can no longer enter the ledger, and it paid nothing; build a new one with the same idempotency_key, if it had one",
-          { data: { id: logId } },
-        );
-      }
+      const isStopped = (await wallet.payment(idempotencyKey))?.isCancelRequested === true;
+      if (shown.status === "failed") throw transactionFailed(logId, isStopped);
       const attempt = found?.attempt ?? payment?.attempts.find(({ id }) => id === payment.txHash);
       if (shown.status !== "succeeded") {
+        // The wallet would also reject the call, but only after it had been authorized.
+        if (isStopped) throw stoppedByCancellation();
         if (payment?.status.state === "void" || attempt?.state === "failed") throw superseded(shown);
         if (payment === undefined || attempt === undefined) {
           throw new SdkError(
@@ -448,7 +459,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
         "this account pays from one subaddress at a time; set spend_subaddress",
       );
     }
-    if (isKeyOfClaim(idempotencyKey) || isKeyOfTransaction(idempotencyKey) || isKeyOfMerges(idempotencyKey)) {
+    if (isReservedKey(idempotencyKey)) {
       throw new WalletServiceError(
         "InvalidArgument",
         "this form of idempotency key is reserved for the service; choose another",
@@ -598,6 +609,17 @@ function identify({ idempotencyKey, isFirstRequest }: Partial<ServiceOrder>): Ca
 
 function combineSignals(stopped: AbortSignal, signal: AbortSignal | undefined): AbortSignal {
   return signal === undefined ? stopped : AbortSignal.any([stopped, signal]);
+}
+
+function transactionFailed(id: string, isCancelRequested: boolean): WalletServiceError {
+  const advice = isCancelRequested
+    ? "a request to cancel has stopped its payment"
+    : "build a new one with the same idempotency_key, if it had one";
+  return new WalletServiceError(
+    "TransactionFailed",
+    `this transaction can no longer enter the ledger, and it paid nothing; ${advice}`,
+    { data: { id, ...(isCancelRequested && { isCancelRequested }) } },
+  );
 }
 
 function superseded({ id, status }: TransactionLog): WalletServiceError {

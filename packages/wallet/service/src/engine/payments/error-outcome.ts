@@ -15,7 +15,8 @@ export interface FailedCall extends Partial<Pick<TransactionLog, "id" | "idempot
 const WARNINGS = {
   sent: "A transaction was already sent and may be in the ledger, now or later",
   exported: "A client or a signer has a transaction of this payment and can still submit it",
-  elsewhere: "Another request, which is in progress or was lost in a restore, may make this payment",
+  elsewhere:
+    "Another request, which is in progress or which this store has no record of, may make this payment",
   unrecorded:
     "This service has no transaction of the payment, but another service may have paid or cancelled it",
   unreadable: "The service cannot read whether this payment was sent",

@@ -28,18 +28,11 @@ interface RunningCall {
   readonly ended: Promise<void>;
 }
 
-/** Prevents calls from sending a payment until `lifted` resolves. */
-interface Stop {
-  readonly idempotencyKey: string;
-  readonly lifted: Promise<void>;
-}
-
 export class SpendingCalls {
   readonly #context: LogsContext;
   readonly #account: PayingAccount;
   readonly #logs: PaymentLogs;
   readonly #running = new Set<RunningCall>();
-  readonly #stops = new Set<Stop>();
 
   constructor(context: LogsContext, account: PayingAccount, logs: PaymentLogs) {
     this.#context = context;
@@ -50,32 +43,36 @@ export class SpendingCalls {
   /**
    * Runs a spending call, and adds its payment's outcome and idempotency key to any error.
    *
-   * @param task Receives a signal that aborts if `stop` is called for the payment.
+   * @param task Receives a signal that aborts if `abort` is called for the payment.
    */
   async run<T>(call: Call, task: (stopped: AbortSignal) => Promise<T>): Promise<T> {
     try {
-      return await this.#track(call, task);
+      return await this.track(call, task);
     } catch (error) {
-      // The cancellation that stopped this call is still deciding the outcome.
-      for (const { lifted } of filterByKey(this.#stops, call.idempotencyKey)) await lifted;
       throw await this.#addOutcome(error, call);
     }
   }
 
-  /** Stops a payment's calls, and resolves when they have ended. New calls are rejected until the result is disposed. */
-  async stop(idempotencyKey: string): Promise<Disposable> {
-    const { promise: lifted, resolve: lift } = Promise.withResolvers<void>();
-    const stop = { idempotencyKey, lifted };
-    this.#stops.add(stop);
-    const calls = filterByKey(this.#running, idempotencyKey);
-    for (const { controller } of calls) controller.abort(stoppedByCancellation());
-    for (const { ended } of calls) await ended;
-    return {
-      [Symbol.dispose]: () => {
-        this.#stops.delete(stop);
-        lift();
-      },
-    };
+  /**
+   * Aborts a payment's calls. The wallet ends the calls that it is running, but it would treat one that reaches it after
+   * the stop as a new request.
+   */
+  abort(idempotencyKey: string): void {
+    for (const { controller } of this.#list(idempotencyKey)) controller.abort(stoppedByCancellation());
+  }
+
+  async waitForAborted(idempotencyKey: string): Promise<void> {
+    for (const { controller, ended } of this.#list(idempotencyKey))
+      if (controller.signal.aborted) await ended;
+  }
+
+  /** Returns whether a call in progress may still send a payment. */
+  isRunning(idempotencyKey: string): boolean {
+    return this.#list(idempotencyKey).some(({ controller }) => !controller.signal.aborted);
+  }
+
+  #list(key: string): readonly RunningCall[] {
+    return [...this.#running].filter(({ idempotencyKey }) => idempotencyKey === key);
   }
 
   /** Returns the reason why a call's payment may be in the ledger, now or later, or undefined if it is unpaid. */
@@ -84,7 +81,7 @@ export class SpendingCalls {
     const { finality, horizon, queries } = this.#context;
     const { opened } = this.#account;
     // A concurrent call may send the payment after the journal has been read.
-    const isBusy = filterByKey(this.#running, idempotencyKey).length > 0;
+    const isBusy = this.isRunning(idempotencyKey);
     const payment = await opened.wallet.payment(idempotencyKey);
     if (payment === undefined && call.isCancellation) return "unrecorded";
     if (payment?.isCancelled) return undefined;
@@ -107,18 +104,18 @@ export class SpendingCalls {
     };
     if (isBusy || finality.mayHaveLostTransaction(opened, known)) return "elsewhere";
     // The horizon shows only that nothing more can land, and a sync checks only the payments that have a log.
-    const mayHaveLanded = log === undefined && !isFirstRequest && horizon.restoreCount > 0n;
+    const mayHaveLanded = log === undefined && !isFirstRequest;
     return mayHaveLanded && (await opened.wallet.hasSyncedLock(idempotencyKey)) ? "unrecorded" : undefined;
   }
 
-  async #track<T>(
+  /** Works like `run`, but leaves errors unchanged. */
+  async track<T>(
     { idempotencyKey, isCancellation }: Call,
     task: (stopped: AbortSignal) => Promise<T>,
   ): Promise<T> {
     const controller = new AbortController();
     // A cancellation never sends the payment.
     if (isCancellation) return task(controller.signal);
-    if (filterByKey(this.#stops, idempotencyKey).length > 0) throw stoppedByCancellation();
     const { promise: ended, resolve: end } = Promise.withResolvers<void>();
     const running = { idempotencyKey, controller, ended };
     this.#running.add(running);
@@ -154,10 +151,8 @@ export class SpendingCalls {
   }
 }
 
-function filterByKey<T extends Call>(entries: Iterable<T>, key: string): readonly T[] {
-  return [...entries].filter(({ idempotencyKey }) => idempotencyKey === key);
-}
-
-function stoppedByCancellation(): SdkError {
-  return new SdkError("UnknownPayment", "the call was stopped by a request to cancel its payment");
+export function stoppedByCancellation(): SdkError {
+  return new SdkError("UnknownPayment", "the call was stopped by a request to cancel its payment", {
+    data: { isCancelRequested: true },
+  });
 }

@@ -35,6 +35,7 @@ export interface LogRecord {
   readonly isPaidByOther?: boolean | undefined;
   /** See the fields of `TransactionLog` that have these names. */
   readonly isCancelled?: boolean | undefined;
+  readonly isCancelRequested?: boolean | undefined;
   readonly isCancelling?: boolean | undefined;
   readonly cancels?: string | undefined;
   /** The journal's `VoidReason`, if the payment has failed. */
@@ -103,6 +104,7 @@ export const logRecordCodec: Codec<LogRecord> = message("TransactionLog", {
   submittedAt: f.uint64(25, { optional: true }),
   finalizedAt: f.uint64(26, { optional: true }),
   retries: f.uint32(27, { optional: true }),
+  isCancelRequested: f.bool(28, { optional: true }),
 });
 
 /** Returns whether two outputs have the same public key, recipient and amount. Their memos and Fog hints may differ. */

@@ -108,9 +108,15 @@ export async function orderOf(
 ): Promise<AccountOrder> {
   const { inputTxoIds: inputs, tombstoneBlock, maxSpendableValue, idempotencyKey } = params;
   const account = settled(engine, params.accountId);
-  await requireBlockVersion(engine, params.blockVersion);
-  const spendSubaddress = await spendSubaddressOf(engine, account, params.spendSubaddress);
-  const fee = await feeOf(engine, params, payees);
+  const read = async () => {
+    await requireBlockVersion(engine, params.blockVersion);
+    const spendSubaddress = await spendSubaddressOf(engine, account, params.spendSubaddress);
+    return { spendSubaddress, fee: await feeOf(engine, params, payees) };
+  };
+  // The reads can wait for the network, and the payment may be cancelled in the meantime.
+  const { spendSubaddress, fee } = await (idempotencyKey === undefined
+    ? read()
+    : account.unlessStopped(idempotencyKey, read));
   return {
     account,
     order: {
@@ -133,7 +139,8 @@ async function requireBlockVersion(engine: WalletEngine, wanted: bigint | undefi
   );
 }
 
-async function spendSubaddressOf(
+/** Returns the index of an account's address. @throws RpcError `InvalidParams`; WalletServiceError `AddressNotFound` */
+export async function spendSubaddressOf(
   engine: WalletEngine,
   account: ServiceAccount,
   address: PublicAddress | undefined,

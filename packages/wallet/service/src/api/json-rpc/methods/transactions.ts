@@ -2,7 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { canSign } from "../../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import type { TransactionLog, WalletEngine } from "../../../model/engine.ts";
-import { decimal, named, nullable, omitIfUndefined, text } from "../../shared/values/results.ts";
+import { bool, decimal, named, nullable, omitIfUndefined, text } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { VIEW_ONLY } from "../full-service-errors.ts";
 import { method } from "../method.ts";
@@ -18,6 +18,7 @@ import {
   paymentParameters,
   readBurnOrder,
   readPaymentOrder,
+  spendSubaddressOf,
   sweepParameters,
 } from "./orders.ts";
 import { settled } from "./settled.ts";
@@ -33,6 +34,9 @@ const cancelParameters = {
   accountId: take.code,
   transactionLogId: take.optional(take.code),
   idempotencyKey: take.optional(take.code),
+  final: take.optional(take.bool),
+  feeTokenId: take.optional(take.u64),
+  spendSubaddress: paymentParameters.spendSubaddress,
   maxFeeValue: take.optional(take.u64),
   dryRun: take.optional(take.bool),
 };
@@ -145,23 +149,32 @@ export const transactionMethods = [
   method("cancel_transaction", "submit", {
     spends: "existing",
     isStrict: true,
+    isPolled: true,
     summary:
-      "Cancels a payment by its log id or idempotency_key, unless it lands first; dry_run only returns the fee.",
+      "Stops a payment and cancels it, unless it lands first; final also cancels a failed or unknown idempotency_key, and dry_run only returns the fee.",
     params: cancelParameters,
     result: {
       outcome: outcomeModel,
+      isCancelled: bool,
       transactionLog: nullable(transactionLogModel),
       cancellationLog: nullable(transactionLogModel),
       feeAmount: amountModel,
     },
     async run({ engine }, params) {
-      const account = settled(engine, params.accountId);
-      const options = { maxFee: params.maxFeeValue, isDryRun: params.dryRun };
-      const { outcome, log, cancellation, fee } = await account.cancel(
-        await findKey(engine, params),
-        options,
-      );
-      return { outcome, transactionLog: log, cancellationLog: cancellation, feeAmount: fee };
+      const { accountId, final: isFinal, dryRun: isDryRun, feeTokenId, spendSubaddress } = params;
+      if (!isFinal && (feeTokenId !== undefined || spendSubaddress !== undefined))
+        throw new RpcError("InvalidParams", "fee_token_id and spend_subaddress require final: true");
+      const account = isDryRun ? settled(engine, accountId) : engine.account(accountId);
+      const { log, cancellation, fee, ...result } = await account.cancel(await findKey(engine, params), {
+        isFinal,
+        isDryRun,
+        feeTokenId,
+        spendSubaddress: await spendSubaddressOf(engine, account, spendSubaddress),
+        maxFee: params.maxFeeValue,
+        // A rescan delays the cancellation, but not the stop.
+        onStopped: () => void settled(engine, accountId),
+      });
+      return { ...result, transactionLog: log, cancellationLog: cancellation, feeAmount: fee };
     },
   }),
 ];

@@ -62,7 +62,7 @@ export const transactionLogModel = model(
       z
         .enum(["built", "pending", "succeeded", "failed"])
         .describe(
-          "`failed` is final: the transaction can never enter the ledger, so it is safe to pay the amount again.",
+          "`failed` means that the transaction can never enter the ledger. Its idempotency key can still pay, unless `is_cancelled` is true.",
         ),
     ),
     sentTime: nullable(text),
@@ -73,6 +73,7 @@ export const transactionLogModel = model(
     submittedAt: plain(logTime),
     finalizedAt: plain(logTime),
     failureReason: nullable(plain(z.enum(FAILURE_REASONS))),
+    isCancelRequested: bool,
     ...optionalLogFields,
   },
   (log: TransactionLog) => ({
@@ -88,5 +89,6 @@ export const transactionLogModel = model(
     sentTime: undefined,
     ...formatLogTimes(log),
     failureReason: log.failureReason,
+    isCancelRequested: log.isCancelRequested === true,
   }),
 );

@@ -43,6 +43,7 @@ const logFields = {
   failureMessage: constant(nullable(text), undefined),
   outcome: omitIfUndefined(outcomeModel),
   idempotencyKey: omitIfUndefined(text),
+  isCancelRequested: omitIfUndefined(bool),
   ...optionalLogFields,
 };
 
@@ -66,6 +67,7 @@ export async function sentLog(
   return {
     ...log,
     transactionLogId: log.id,
+    isCancelRequested: log.isCancelRequested === true,
     direction: "tx_direction_sent",
     inputTxos,
     outputTxos,
