@@ -159,6 +159,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/wallet-service.md",
           "docs/reference/deposits.md",
           "docs/reference/invoices.md",
+          "docs/reference/cancellations.md",
           "docs/reference/restores.md",
           "docs/wallet-service/compatibility.md",
         ],
