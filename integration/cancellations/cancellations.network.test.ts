@@ -126,6 +126,20 @@ test("a restored store finds the keys that were paid or cancelled, and rejects a
   expect(ledger.proposed).toHaveLength(proposals);
 });
 
+test("a bar stops a lost build that a restored store is already sending", async () => {
+  const { cancel, call, order, createKey, backUp, restart, ledger, getEngine } = await openExchange();
+  await backUp();
+  const { tx_proposal } = await call("build_transaction", order("a"));
+  await restart({ fromBackup: true });
+  ledger.fate = "forgotten";
+  const { transaction_log } = await call("submit_transaction", { tx_proposal }, await createKey());
+  await cancel("a", { final }, await createKey(NO_FEES));
+  expect(await getEngine().reads.transactionLog(transaction_log.id)).toMatchObject({
+    status: "pending",
+    isCancelRequested: true,
+  });
+});
+
 test("limits and approvals apply to the fee, and polling adds no audit entries", async () => {
   const { cancel, settle, pay, createKey, http, getEngine, listApprovals } = await openExchange();
   const [broke, junior] = [await createKey(NO_FEES), await createKey({ approval_above: { 0: "0" } })];
@@ -166,6 +180,7 @@ test("a view-only account cannot make a final cancellation", async () => {
   const { cancel, accountId, getEngine } = await openExchange();
   const { viewAccountKey } = getEngine().account(accountId).secrets();
   await getEngine().removeAccount(accountId);
-  await getEngine().importAccount({ viewAccountKey });
-  for (const dry_run of [true, false]) expect((await cancel("a", { final, dry_run })).code).toBe("ViewOnly");
+  const { id: account_id } = await getEngine().importAccount({ viewAccountKey });
+  for (const dry_run of [true, false])
+    expect((await cancel("a", { account_id, final, dry_run })).code).toBe("ViewOnly");
 });

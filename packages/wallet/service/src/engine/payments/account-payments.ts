@@ -59,6 +59,7 @@ import { toNotSynced } from "./not-synced.ts";
 import { walletOrderOf } from "./order-options.ts";
 import { type LogsContext, PaymentLogs } from "./payment-logs.ts";
 import { type Call, SpendingCalls, stoppedByCancellation } from "./spending-calls.ts";
+import { requireNoStoppedLock } from "./stopped-locks.ts";
 import { findSweepQuote, requireSweepable, runSweep } from "./sweep.ts";
 
 /** The error codes that may no longer occur once the account has more key images. */
@@ -198,11 +199,10 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   cancel(idempotencyKey: string, options: CancelOptions = {}): Promise<CancelResult> {
-    const { finality, readMinimumFee } = this.#context;
     const send = canSign(this)
       ? (tokenId: bigint) => this.#sendCancellation(idempotencyKey, tokenId, options)
       : undefined;
-    const context = { account: this, calls: this.#calls, logs: this.#logs, finality, readMinimumFee, send };
+    const context = { ...this.#context, account: this, calls: this.#calls, logs: this.#logs, send };
     return new Cancellation(context, idempotencyKey, options).run();
   }
 
@@ -219,8 +219,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const options = { ...check, untilAccepted: true, ...(maxFee !== undefined && { maxFee }) };
     return this.#withSigner(cancellationIdOf(key), async () => {
       try {
-        if (isFinal)
-          return await wallet.cancelKey(key, { ...options, tokenId, ...(from !== undefined && { from }) });
+        if (isFinal) return await wallet.cancelKey(key, { ...options, tokenId, from });
         await wallet.cancel(key, options);
         return undefined;
       } catch (error) {
@@ -272,6 +271,8 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       if (shown.status !== "succeeded") {
         // The wallet would also reject the call, but only after it had been authorized.
         if (isStopped) throw stoppedByCancellation();
+        if (options.tx && payment?.purpose === "adopted")
+          await requireNoStoppedLock(this.#context.records, this.opened, options.tx);
         if (payment?.status.state === "void" || attempt?.state === "failed") throw superseded(shown);
         if (payment === undefined || attempt === undefined) {
           throw new SdkError(
@@ -366,6 +367,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const { outflow, own } = await this.#logs.read(() =>
       this.#readMovement(tx.prefix, inputs, payees, changeSubaddress),
     );
+    await requireNoStoppedLock(this.#context.records, opened, tx);
     await this.#requireNoConflict(tx, payees);
     // A new transaction can repeat the `tx_private_key` of an earlier payment.
     for (const earlier of finished.origin === "service" ? await this.#logs.findByOutputs(payees) : [])

@@ -7,11 +7,13 @@ import { type OpenWallet, type Payment, type PaymentOutcome, SdkError } from "@m
 import { cancellationIdOf, requireLock } from "@mobilecoin-ts/sdk/internal";
 import type { CancelOptions, CancelResult, TransactionLog } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import type { EngineRecords } from "../../storage/stored-value.ts";
 import { isKeyOfCancellation, isReservedKey } from "../indexing/payment-ids.ts";
 import { logNotFound } from "../views/queries.ts";
 import type { FailureFinality } from "../wallet/failure-finality.ts";
 import type { PayingAccount, PaymentLogs } from "./payment-logs.ts";
 import type { SpendingCalls } from "./spending-calls.ts";
+import { stopLocks } from "./stopped-locks.ts";
 
 /** The state of an idempotency key in the ledger. */
 export type KeyState = Awaited<ReturnType<OpenWallet["readKey"]>>;
@@ -20,6 +22,7 @@ export interface CancelContext {
   readonly account: PayingAccount;
   readonly calls: SpendingCalls;
   readonly logs: PaymentLogs;
+  readonly records: EngineRecords;
   readonly finality: FailureFinality;
   readonly readMinimumFee: (tokenId: bigint) => Promise<bigint | undefined>;
   /** Sends a cancellation, and resolves when a node has accepted it. It is undefined if the account cannot sign. */
@@ -52,6 +55,7 @@ export class Cancellation {
   }
 
   async #stop(): Promise<void> {
+    const { account, calls, records } = this.#context;
     const { isFinal = false, onStopped } = this.#options;
     const payment = await this.#wallet.payment(this.#key);
     const isKnown = isFinal || (await this.#isKnown());
@@ -61,18 +65,19 @@ export class Cancellation {
     const mustStop = isKnown && isPayout && payment?.outcome !== "paid";
     if (mustStop) {
       await this.#wallet.stop(this.#key, { isFinal });
-      this.#context.calls.abort(this.#key);
+      calls.abort(this.#key);
+      await stopLocks(records, account.opened, this.#key);
     }
     await onStopped?.({ isNew: mustStop && !(isFinal ? isBarred : isStopped) });
     if (!isKnown) logNotFound(this.#key);
   }
 
-  /** Returns whether this service has received a request with the key that may still lead to a payment, or did so. */
+  /** Returns whether the key has a call in progress, an approval, a stop, a sweep or a payment. */
   async #isKnown(): Promise<boolean> {
     if (this.#context.calls.isRunning(this.#key) || this.#options.findRequestedToken?.() !== undefined)
       return true;
-    const { isStopped, isBarred, hasSweep } = await this.#wallet.readStop(this.#key);
-    return isStopped || isBarred || hasSweep || (await this.#wallet.payment(this.#key)) !== undefined;
+    const { isStopped, hasSweep } = await this.#wallet.readStop(this.#key);
+    return isStopped || hasSweep || (await this.#wallet.payment(this.#key)) !== undefined;
   }
 
   async #cancel(): Promise<CancelResult> {
@@ -80,6 +85,7 @@ export class Cancellation {
     await this.#context.calls.waitForAborted(this.#key);
     const payment = await this.#wallet.payment(this.#key);
     if (payment === undefined) return this.#readResult();
+    // The stop has already discarded an unsent payout, but not a merge or a claim.
     if (isDiscardable(payment)) await this.#wallet.discard(payment.id);
     if (await this.#needsCancellation(payment)) await (await this.#requireSender())(payment.tokenId);
     return this.#readResult();
@@ -173,7 +179,7 @@ export class Cancellation {
     if (send !== undefined) return send;
     throw new WalletServiceError(
       "ViewOnly",
-      "a cancellation needs the spend key; wait until the payment is confirmed or expires",
+      "a cancellation needs the spend key, but this account is view-only; see docs/reference/cancellations.md",
     );
   }
 
