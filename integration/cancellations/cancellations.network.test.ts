@@ -109,6 +109,23 @@ test("a stop and a bar are stored while the service is offline, and survive a re
   expect([await listApprovals(), ledger.proposed]).toEqual([[], []]);
 });
 
+test("a bar is stored while the account is being rescanned", async () => {
+  const { cancel, pay, ledger, getEngine, accountId, sync } = await openExchange();
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const blocks = ledger.blocks.bind(ledger);
+  vi.spyOn(ledger, "blocks").mockImplementation(async function* (from, to) {
+    await promise;
+    yield* blocks(from, to);
+  });
+  await getEngine().account(accountId).resync();
+  const { code } = await cancel("a", { final });
+  resolve();
+  expect(code).toBe("Resyncing");
+  await sync();
+  expect(await pay("a")).toMatchObject(STOPPED);
+  expect(ledger.proposed).toEqual([]);
+});
+
 test("a restored store finds the keys that were paid or cancelled, and rejects a lost build of a barred key", async () => {
   const { cancel, call, order, pay, settle, createKey, backUp, restart, ledger } = await openExchange();
   const [unrestricted, broke] = [await createKey(), await createKey(NO_FEES)];

@@ -61,8 +61,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   // A payment is reported as unpaid as soon as a node has accepted its cancellation.
   mutation("pending-cancel-is-final", "wrongPayout", [
     "engine/payments/cancellation.ts",
-    "await requireSender(context, payment)(payment);",
-    'await requireSender(context, payment)(payment); return { ...(await readResult(context, payment)), outcome: "unpaid" };',
+    "await (await this.#requireSender())(payment.tokenId);",
+    '{ await (await this.#requireSender())(payment.tokenId); return { ...(await this.#readResult()), outcome: "unpaid" }; }',
   ]),
   // A sweep that is retried after a crash includes the deposits that have arrived since its first call.
   mutation(
@@ -110,8 +110,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ]),
   mutation("cancel-fee-not-counted", "limitExceeded", [
     "guard/engine-for-key.ts",
-    "account.cancel(cancels, { ...options, authorize })",
-    "account.cancel(cancels, options)",
+    "findRequestedToken: () =>",
+    "authorize: undefined, findRequestedToken: () =>",
   ]),
   mutation("no-fee-cap", "limitExceeded", [
     "guard/payout-guard.ts",

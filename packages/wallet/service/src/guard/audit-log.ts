@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { readJson } from "@mobilecoin-ts/documents";
-import type { Clock } from "@mobilecoin-ts/runtime";
+import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { AuditEntries } from "../model/engine.ts";
 import { jsonLine } from "../model/shapes.ts";
 import { createId } from "./approval.ts";
@@ -76,8 +76,8 @@ export class AuditLog {
   /** Appends the entry of a polled call, unless it repeats a recent one. An entry with `isNew` is always appended. */
   async addPolled(entry: NewEntry, isNew = false): Promise<void> {
     const name = jsonLine(guardEntry.write({ ...entry, at: 0 }));
-    const [last, now] = [this.#polled.get(name), this.#clock.now()];
-    if (!isNew && last !== undefined && Math.abs(now - last) < REPEAT_MS) return;
+    const [last, now] = [this.#polled.get(name), systemClock.now()];
+    if (!isNew && last !== undefined && now - last < REPEAT_MS) return;
     await this.add(entry);
     this.#polled.delete(name);
     const [oldest] = this.#polled.set(name, now).keys();

@@ -101,8 +101,12 @@ export class Cancellation {
     if (!(await this.#isKnown())) logNotFound(this.#key);
     const payment = await this.#wallet.payment(this.#key);
     const result = await this.#readResult();
-    if (payment === undefined) return result;
     const mayBeLost = finality.mayHaveLostTransaction(account.opened, { idempotencyKey: this.#key });
+    if (payment === undefined) {
+      // The stop turns a sweep into a failed payment, which needs a cancellation if it is in doubt.
+      const isCharged = mayBeLost && (await this.#wallet.readStop(this.#key)).hasSweep;
+      return isCharged ? this.#addQuote(result, await this.#chooseToken()) : result;
+    }
     const isFree = isDiscardable(payment) && payment.attempts.length === 0 && !mayBeLost;
     if (isFree || result.outcome === "paid" || !(await this.#needsCancellation(payment))) return result;
     // Only the discard shows whether a stored transaction also needs a cancellation.
