@@ -35,7 +35,7 @@ export function requireNotFailedInBackup(log: TransactionLog | undefined): void 
   if (!log?.doubt?.hadFailedInBackup) return;
   const { id, idempotencyKey, doubt } = log;
   const problem = `nothing was built or sent, because this payment had failed in the restored backup and is in doubt until block ${doubt.endBlockIndex}`;
-  const advice = `wait until transaction log ${id} is final, and repeat the same request only if it has failed and you still owe it`;
+  const advice = `wait until transaction log ${id} is final, and build the payment again only if it has failed and you still owe it`;
   throw toUnknownOutcome(
     new SdkError("OutcomeUnknown", problem),
     { id, idempotencyKey },

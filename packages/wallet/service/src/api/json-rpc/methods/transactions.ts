@@ -165,7 +165,7 @@ export const transactionMethods = [
       if (!isFinal && (feeTokenId !== undefined || spendSubaddress !== undefined))
         throw new RpcError("InvalidParams", "fee_token_id and spend_subaddress require final: true");
       const account = isDryRun ? settled(engine, accountId) : engine.account(accountId);
-      const { log, cancellation, fee, ...result } = await account.cancel(await findKey(engine, params), {
+      const cancelling = account.cancel(await findKey(engine, params), {
         isFinal,
         isDryRun,
         feeTokenId,
@@ -173,6 +173,10 @@ export const transactionMethods = [
         maxFee: params.maxFeeValue,
         // A rescan delays the cancellation, but not the stop.
         onStopped: () => void settled(engine, accountId),
+      });
+      const { log, cancellation, fee, ...result } = await cancelling.catch((error: unknown) => {
+        // The engine wraps the errors of other layers, but clients expect the code `Resyncing`.
+        throw error instanceof Error && error.cause instanceof RpcError ? error.cause : error;
       });
       return { ...result, transactionLog: log, cancellationLog: cancellation, feeAmount: fee };
     },
