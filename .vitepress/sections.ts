@@ -32,6 +32,7 @@ export const SECTIONS: readonly Section[] = [
     title: "Accept payments",
     entries: [
       "docs/wallet-service/accept-payments.md",
+      "docs/wallet-service/exchange.md",
       "docs/wallet-service/client.md",
       "docs/wallet-service/invoices.md",
       "docs/wallet-service/deposits.md",

@@ -142,7 +142,7 @@ export const walletAlerts: AlertGroup = {
       lasting: "0m",
       severity: "warning",
       summary: "{{ $value }} payments from {{ $labels.instance }} failed",
-      todo: "These payments are not in any block and never will be. Call `get_transaction_logs` to see which payments failed and why, and pay again only those that your own books still owe. After a restore, failures surface when the doubt ends, and you may have refunded those payments or paid them in another way already.",
+      todo: "These transactions are not in any block and never will be. Call `get_transaction_logs` to see which payments failed and why. Repeat a withdrawal that your books still owe with its idempotency key. Refund it only after a final cancellation, because its key can still pay. After a restore, failures surface when the doubt ends.",
       example: { 'wallet_service_payments_total{instance="s",outcome="failed"}': "0x5 1x25" },
     },
     {

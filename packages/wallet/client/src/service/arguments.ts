@@ -1,6 +1,7 @@
 /** JavaScript callers have no type checks. Each of their options is applied, sent to the service, or rejected. */
-import type { Deposit } from "./api-types.ts";
-import type { DepositQuery, FeedPosition } from "./client-types.ts";
+import { parseAmount } from "@mobilecoin-ts/sdk/internal/values";
+import type { Deposit, Invoice } from "./api-types.ts";
+import type { DepositQuery, FeedPosition, ServiceAmount, WithdrawalId } from "./client-types.ts";
 import { rejectOptions } from "./reject-options.ts";
 
 /** Returns the parameters for one page of a list. @throws TypeError if the caller has set the page too. */
@@ -34,7 +35,7 @@ const DETAILS =
   tombstone_block max_spendable_value block_version spend_subaddress sender_memo_credential_subaddress_index
   payment_request_id token_id reserve_value id input_txos output_txos change_txos value_map fee_amount status outcome
   submitted_block_index tombstone_block_index finalized_block_index sent_time created_at submitted_at finalized_at
-  failure_reason doubt is_cancelled cancels`.split(/\s+/);
+  failure_reason doubt is_cancelled is_cancel_requested cancels`.split(/\s+/);
 
 /** Removes the details from a withdrawal's whole request or log, so that a caller can use either to identify it. */
 export function omitDetails<Params extends object>(params: Params): Params {
@@ -44,4 +45,18 @@ export function omitDetails<Params extends object>(params: Params): Params {
   );
   if (isWhole) for (const name of DETAILS) Reflect.deleteProperty(copy, name);
   return copy;
+}
+
+/** Checks that a withdrawal has a key. The service would generate one for each attempt, so a retry would pay again. */
+export function requireKey({ idempotency_key: key }: WithdrawalId): void {
+  if (typeof key === "string" && key.trim() !== "") return;
+  throw new TypeError(
+    "a withdrawal needs an idempotency_key: store the result of createIdempotencyKey() with the withdrawal, and then pass it",
+  );
+}
+
+/** Converts an amount to the service's format. @throws SdkError if a string cannot be parsed. */
+export function toAmountJson(amount: ServiceAmount): Invoice["amount"] {
+  const parsed = typeof amount === "object" ? amount : parseAmount(String(amount));
+  return "tokenId" in parsed ? { value: String(parsed.value), token_id: String(parsed.tokenId) } : parsed;
 }

@@ -10,6 +10,7 @@ import type {
   TransactionLog,
   WithdrawalEvent,
 } from "./api-types.ts";
+import type { PollOptions } from "./polling.ts";
 import type { RequestOptions } from "./transport.ts";
 
 type Calls = Methods & Routes;
@@ -38,7 +39,15 @@ export interface DepositQuery extends FeedPosition {
   readonly token_id?: string | number | bigint;
 }
 
-interface WithdrawalId {
+export interface FeedEvents {
+  readonly deposits: Deposit;
+  readonly withdrawals: WithdrawalEvent;
+  readonly invoices: InvoiceEvent;
+}
+
+export type Feed = keyof FeedEvents;
+
+export interface WithdrawalId {
   readonly account_id: string;
   /** The key that you stored before the first call. Each key pays at most once from each account. */
   readonly idempotency_key: string;
@@ -46,6 +55,28 @@ interface WithdrawalId {
 
 type WithdrawalParams = Params<"build_and_submit_transaction", "amount" | "addresses_and_amounts"> &
   WithdrawalId & { readonly recipient_public_address: string; readonly amount: ServiceAmount };
+
+/** A withdrawal as you store it before the first call. It must never change. */
+export type WithdrawalRequest = Pick<
+  WithdrawalParams,
+  | keyof WithdrawalId
+  | "recipient_public_address"
+  | "amount"
+  | "comment"
+  | "payment_request_id"
+  | "spend_subaddress"
+  | "sender_memo_credential_subaddress_index"
+>;
+
+export interface SettleOptions extends PollOptions {
+  /** Whether to cancel the withdrawal, unless it is paid first. A cancellation costs a network fee. */
+  readonly cancel?: boolean | undefined;
+}
+
+/** The final status of a withdrawal. Only `cancelled` permits a refund, and `conflict` needs a person. */
+export type Settlement =
+  | { readonly status: "paid"; readonly log: TransactionLog }
+  | { readonly status: "cancelled" | "conflict"; readonly reason: string };
 
 export type SweepParams = Params<"build_and_submit_sweep", "dry_run">;
 export type SweepDryRun = Required<Result<"build_and_submit_sweep">>;
@@ -73,6 +104,12 @@ export interface ServiceClient {
     list(query?: DepositQuery, options?: RequestOptions): AsyncIterable<Deposit>;
   };
   readonly withdrawals: {
+    /**
+     * Pays a stored request, and returns once the ledger has decided it. It waits through outages, approvals, expiry and
+     * restores, and is safe to call again from any process. It cancels the withdrawal if any caller has requested that, or
+     * if the request can never succeed. If it throws, for example for insufficient funds, the withdrawal stays open.
+     */
+    settle(request: WithdrawalRequest, options?: SettleOptions): Promise<Settlement>;
     /** Sends a payment, and returns its log, which is usually still pending. Retries use the same idempotency key. */
     create(params: WithdrawalParams, options?: RequestOptions): Promise<TransactionLog>;
     /** Returns the `quote` of a sweep, and sends nothing. It also needs the `read` scope, to check that the service supports this. */
@@ -81,14 +118,14 @@ export interface ServiceClient {
     sweep(params: SweepParams & { dry_run?: false }, options?: RequestOptions): Promise<TransactionLog>;
     /** Returns a withdrawal's log, and never pays. `TransactionLogNotFound` does not prove that it is unpaid. */
     get(params: WithdrawalId, options?: RequestOptions): Promise<TransactionLog>;
-    /** Starts cancelling a withdrawal, which can still be paid until its outcome is `unpaid`. */
+    /** Stops a withdrawal and the client's retries of it. Its key can still pay unless the result has `is_cancelled`. */
     cancel(
       params: Params<"cancel_transaction">,
       options?: RequestOptions,
     ): Promise<Result<"cancel_transaction">>;
     /** Yields transaction logs, newest first. They include the service's own merges and cancellations. */
     list(params?: Params<"get_transaction_logs">, options?: RequestOptions): AsyncIterable<TransactionLog>;
-    /** Yields the final outcomes after a cursor, up to the current end of the feed. */
+    /** Yields the successes and failures after a cursor, up to the current end of the feed. */
     events(position?: FeedPosition, options?: RequestOptions): AsyncIterable<WithdrawalEvent>;
   };
   readonly invoices: {
@@ -108,6 +145,15 @@ export interface ServiceClient {
     /** Yields the deposits to invoices and the expiries after a cursor, up to the current end of the feed. */
     events(position?: FeedPosition, options?: RequestOptions): AsyncIterable<InvoiceEvent>;
   };
+  /**
+   * Yields a feed's events, and waits for new ones until the signal aborts. It continues through outages. After a restore it
+   * may start again at the first event, so skip each `id`, or a deposit's `public_key`, that you have processed.
+   */
+  follow<Name extends Feed>(
+    feed: Name,
+    position?: Name extends "deposits" ? DepositQuery : FeedPosition,
+    options?: PollOptions,
+  ): AsyncIterable<FeedEvents[Name]>;
   readonly statements: {
     /** Returns a statement for a range of dates or blocks. Use `csv` for one that is too large to hold in memory. */
     get(params: Params<"GET /statement", "format">, options?: RequestOptions): Promise<Statement>;

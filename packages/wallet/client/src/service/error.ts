@@ -13,7 +13,7 @@ export class ServiceClientError extends CodedError<string> {
     super("ServiceClientError", code, message, options);
   }
 
-  /** Whether a withdrawal is paid or may still be paid. Unless this is `unpaid`, never refund it or use a new key. */
+  /** Whether a withdrawal may be paid without a new request. No error permits a refund: use `withdrawals.settle`. */
   get outcome(): "unknown" | "unpaid" {
     // Earlier releases of the service report a reused key as unpaid, even if it has paid.
     if (this.code === "IdempotencyKeyReused" && this.data.by !== "cancellation") return "unknown";

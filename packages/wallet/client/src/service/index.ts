@@ -10,7 +10,14 @@ export type {
   TransactionLog,
   WithdrawalEvent,
 } from "./api-types.ts";
-export type { DepositQuery, FeedPosition, ServiceAmount, ServiceClient } from "./client-types.ts";
+export type {
+  DepositQuery,
+  FeedPosition,
+  ServiceAmount,
+  ServiceClient,
+  Settlement,
+  WithdrawalRequest,
+} from "./client-types.ts";
 export { createServiceClient } from "./create-client.ts";
 export { ServiceClientError } from "./error.ts";
 export type { RequestOptions, ServiceClientOptions } from "./transport.ts";

@@ -7,19 +7,21 @@ interface Position {
   readonly after?: string | null | undefined;
 }
 
-/** Yields the entries of a feed or a list, until its cursor is null or stops advancing. */
+export type ReadPage<T> = (page: {
+  readonly after?: string;
+  readonly limit: number;
+}) => Promise<readonly [readonly T[], cursor: string | null]>;
+
+/** Yields the entries of a feed or a list, until its cursor is null or stops advancing. Returns the last position. */
 export async function* pageByCursor<T>(
   start: Position,
-  read: (page: {
-    readonly after?: string;
-    readonly limit: number;
-  }) => Promise<readonly [readonly T[], cursor: string | null]>,
+  read: ReadPage<T>,
   options: RequestOptions | undefined,
-): AsyncGenerator<T> {
+): AsyncGenerator<T, string | undefined> {
   for (let after = start.after || undefined; ; ) {
     const [entries, cursor] = await read({ limit: PAGE_SIZE, ...(after !== undefined && { after }) });
     yield* yieldUntilAborted(entries, options);
-    if (cursor === null || cursor === after) return;
+    if (cursor === null || cursor === after) return after;
     after = cursor;
   }
 }

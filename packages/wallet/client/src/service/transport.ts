@@ -50,12 +50,13 @@ export class Transport {
     this.#options = options;
   }
 
-  /** Calls a JSON-RPC method, and returns its result, which must have `field`. */
+  /** Calls a JSON-RPC method, and returns its result, which must have `field`. `stopped` aborts only its retries. */
   method<Name extends keyof Methods>(
     method: Name,
     params: Methods[Name]["params"],
     field: keyof Methods[Name]["result"] & string,
     options: CallOptions = {},
+    stopped?: AbortSignal,
   ): Promise<Methods[Name]["result"]> {
     return this.#send(
       "POST /wallet/v2",
@@ -66,6 +67,7 @@ export class Transport {
         if (isMessage<Methods[Name]["result"]>(body.result, field)) return body.result;
         throw readError(response, body);
       },
+      stopped,
     );
   }
 
@@ -102,6 +104,7 @@ export class Transport {
     params: object,
     options: CallOptions,
     read: (response: Response) => Promise<T>,
+    stopped?: AbortSignal,
   ): Promise<T> {
     // Other members are harmless, so that a caller can pass any context that has a signal.
     rejectOptions(
@@ -114,17 +117,20 @@ export class Transport {
     const { timeoutMs = 60_000, maxRetries = 3, fetch = defaultFetch } = this.#options;
     const [url, init] = this.#encode(route, params);
     let hasLostRequest = false;
-    const attempt = async () => {
+    const attempt = async (count: number) => {
+      // The service reports the effect of a cancellation on the first attempt.
+      const ended = count > 1 && stopped ? AbortSignal.any([stopped, signal ?? stopped]) : signal;
+      ended?.throwIfAborted();
       try {
         return await withTimeLimit(
           systemClock,
           timeoutMs,
-          signal,
+          ended,
           `no response in ${timeoutMs} ms`,
           async (limited) => read(await fetch(url, { ...init, signal: limited })),
         );
       } catch (cause) {
-        signal?.throwIfAborted();
+        ended?.throwIfAborted();
         const error = cause instanceof ServiceClientError ? cause : this.#describeOutage(cause);
         hasLostRequest ||= error.code === "Unreachable" || error.code === "BadResponse";
         if (!hasLostRequest || error.outcome === "unknown") throw error;

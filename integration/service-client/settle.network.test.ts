@@ -1,0 +1,217 @@
+import { readFileSync } from "node:fs";
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import {
+  createIdempotencyKey,
+  createServiceClient,
+  type ServiceClientOptions,
+} from "@mobilecoin-ts/client/service";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { SqliteBooks } from "../../examples/exchange/books.ts";
+import { creditDeposits, payWithdrawals } from "../../examples/exchange/exchange.ts";
+import { synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { API_KEY, SHOP, TestShop } from "../../packages/wallet/service/src/testing/test-shop.ts";
+
+const MOB = 10n ** 12n;
+const POLL = { pollInterval: 20 };
+const CANCEL = { ...POLL, cancel: true };
+const PATIENT = { timeout: 30_000 };
+const payee = AccountKey.random().defaultSubaddress;
+const address = encodePrintable({ kind: "publicAddress", address: payee });
+let shop: TestShop;
+
+beforeEach(async () => {
+  shop = await TestShop.open();
+  shop.ledger.fund(payee, Array<bigint>(60).fill(1n));
+  shop.ledger.fund(SHOP.defaultSubaddress, [5n * MOB, 5n * MOB]);
+  await synced(shop.engine, shop.ledger);
+});
+afterEach(() => shop?.[Symbol.asyncDispose]());
+
+/** Sends a request to the service's current port, which changes with each restart. */
+const forward = ({ pathname, search }: URL, init: RequestInit) =>
+  fetch(shop.served.url + pathname + search, init);
+
+const connect = (options: Partial<ServiceClientOptions> = {}) =>
+  createServiceClient({ url: shop.served.url, apiKey: API_KEY, fetch: forward, ...options });
+
+async function connectWithKey(settings: object) {
+  const { body } = await shop.call("/keys", { name: "teller", scopes: ["read", "submit"], ...settings });
+  return connect({ apiKey: body.secret }).withdrawals;
+}
+
+const order = (amount = "2 MOB") => ({
+  account_id: shop.accountId,
+  idempotency_key: createIdempotencyKey(),
+  recipient_public_address: address,
+  amount,
+});
+
+/** Returns the whole MOB that have left the account, which excludes fees. */
+async function countSpent(funded = 10n): Promise<bigint> {
+  await synced(shop.engine, shop.ledger);
+  const { closing_balances } = await connect().statements.get({ account_id: shop.accountId });
+  return (funded * MOB - BigInt(closing_balances[0]?.value ?? 0)) / MOB;
+}
+
+function expire(): void {
+  for (let i = 0; i < 52; i++) shop.ledger.fund(payee, [1n]);
+}
+
+test("pays once after an expiry, with two callers", async () => {
+  const request = order();
+  shop.ledger.fate = "forgotten";
+  const calls = Promise.all([1, 2].map(() => connect().withdrawals.settle(request, POLL)));
+  await expect.poll(() => shop.ledger.proposed.length, PATIENT).toBeGreaterThan(0);
+  expire();
+  shop.ledger.fate = "appended";
+  expect(await calls).toMatchObject([{ status: "paid" }, { status: "paid" }]);
+  expect(await countSpent()).toBe(2n);
+});
+
+test("reports the ledger's decision after a restore has lost the withdrawals", async () => {
+  const { settle } = connect().withdrawals;
+  const [paid, changed, cancelled] = [order(), order(), order()];
+  const backup = await shop.backUp();
+  for (const request of [paid, changed]) await settle(request, POLL);
+  expect(await settle(cancelled, CANCEL)).toMatchObject({ status: "cancelled" });
+  await shop.restore(backup);
+  expect(await settle(paid, CANCEL)).toMatchObject({ status: "paid" });
+  expect(await settle(cancelled, POLL)).toMatchObject({ status: "cancelled" });
+  for (const options of [POLL, CANCEL])
+    for (const change of [{ amount: "1 MOB" }, { recipient_public_address: "typo" }])
+      expect(await settle({ ...changed, ...change }, options)).toMatchObject({ status: "conflict" });
+  expect(await countSpent()).toBe(4n);
+});
+
+test("cancels requests that can never succeed, so that their keys cannot pay", async () => {
+  const { settle, create } = connect().withdrawals;
+  const faults = [
+    { recipient_public_address: address.slice(1) },
+    { amount: "0 MOB" },
+    { amount: "two MOB" },
+    { amount: { value: "1", token_id: "77" } },
+  ];
+  for (const fault of faults) {
+    const request = order();
+    expect(await settle({ ...request, ...fault }, POLL)).toMatchObject({ status: "cancelled" });
+    await expect(create(request)).rejects.toMatchObject({ data: { by: "cancellation" } });
+  }
+});
+
+test("leaves a withdrawal open if funds, a limit or the cancellation's fee prevent it", async () => {
+  const [{ settle }, limited] = [connect().withdrawals, await connectWithKey({ daily_limits: { 0: "1" } })];
+  const [large, small] = [order("11 MOB"), order()];
+  const open = { retryable: true, outcome: "unknown" };
+  await expect(settle(large, POLL)).rejects.toMatchObject({ ...open, code: "InsufficientFunds" });
+  for (const options of [POLL, CANCEL])
+    await expect(limited.settle(small, options)).rejects.toMatchObject({ ...open, code: "LimitExceeded" });
+  shop.ledger.fund(SHOP.defaultSubaddress, [5n * MOB]);
+  expect(await settle(large, POLL)).toMatchObject({ status: "paid" });
+  expect(await settle(small, POLL)).toMatchObject({ status: "cancelled" });
+  expect(await countSpent(15n)).toBe(11n);
+});
+
+test.each([
+  ["approve", "paid", 2n],
+  ["refuse", "cancelled", 0n],
+  ["cancel", "cancelled", 0n],
+])("waits for an operator, whose decision to %s makes it %s", async (decision, status, spent) => {
+  const { settle } = await connectWithKey({ approval_above: { 0: `${MOB}` } });
+  const [request, asked] = [order(), Promise.withResolvers<unknown>()];
+  const settling = settle(request, {
+    ...POLL,
+    onRetry: ({ data }) => data.approval && asked.resolve(data.approval),
+  });
+  const id = Number(await asked.promise);
+  if (decision === "cancel") await connect().withdrawals.cancel(request);
+  else
+    expect(await shop.call("/approvals", { id, approve: decision === "approve" })).toMatchObject({
+      status: 200,
+    });
+  expect(await settling).toMatchObject({ status });
+  expect(await countSpent()).toBe(spent);
+});
+
+test("a programming error neither pays nor cancels", async () => {
+  const { settle } = connect({ fetch: () => expect.unreachable(), maxRetries: 0 }).withdrawals;
+  const faults: object[] = [
+    { idempotency_key: "" },
+    { amount: 2 },
+    { recipient_public_address: null },
+    { tombstone_block: 9 },
+    { cancel: true },
+  ];
+  for (const fault of faults) await expect(settle({ ...order(), ...fault })).rejects.toThrow(TypeError);
+  const mistakes: object[] = [{ cancelled: true }, { cancel: "false" }, { maxFee: 1 }, { dry_run: true }];
+  for (const options of mistakes) await expect(settle(order(), options)).rejects.toThrow(TypeError);
+});
+
+test.each([false, true])(
+  "a cancel stops the retries of its key, unless dry_run is set (%s)",
+  async (dry_run) => {
+    const [request, retrying, cancelled] = [
+      order(),
+      Promise.withResolvers<void>(),
+      Promise.withResolvers<void>(),
+    ];
+    let attempts = 0;
+    const worker = connect({
+      async fetch(url, init) {
+        if (attempts++ === 0) throw new Error("connection refused");
+        retrying.resolve();
+        await cancelled.promise;
+        return forward(url, init);
+      },
+    });
+    const creating = Promise.allSettled([worker.withdrawals.create(request)]);
+    await retrying.promise;
+    await expect(connect().withdrawals.cancel({ ...request, dry_run })).rejects.toThrow();
+    cancelled.resolve();
+    expect(await creating).toMatchObject([
+      dry_run ? { status: "fulfilled" } : { reason: { outcome: "unknown" } },
+    ]);
+    expect(await countSpent()).toBe(dry_run ? 2n : 0n);
+  },
+);
+
+test("follows a feed through a restore that invalidates its cursor", async () => {
+  const service = connect();
+  const [lost, later] = [order(), order()];
+  const backup = await shop.backUp();
+  const events = service.follow("withdrawals", {}, POLL)[Symbol.asyncIterator]();
+  const [{ value: first }] = await Promise.all([events.next(), service.withdrawals.settle(lost, POLL)]);
+  const next = events.next();
+  await shop.restore(backup);
+  await service.withdrawals.settle(later, POLL);
+  expect([first, (await next).value]).toMatchObject(
+    [lost, later].map(({ idempotency_key }) => ({ idempotency_key })),
+  );
+  const strict = service.follow("withdrawals", { after: first.cursor, redeliver: false }, POLL);
+  await expect(Array.fromAsync(strict)).rejects.toMatchObject({ code: "UnknownCursor" });
+});
+
+test("the guide's program credits, pays and refunds", async () => {
+  const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+  expect(read("docs/wallet-service/exchange.md")).toContain(read("examples/exchange/exchange.ts"));
+
+  const [service, books, stop] = [connect(), new SqliteBooks(":memory:"), new AbortController()];
+  const options = { ...POLL, signal: stop.signal, onRetry() {} };
+  const running = Promise.allSettled([
+    creditDeposits(service, books, shop.accountId, options),
+    payWithdrawals(service, books, options),
+  ]);
+  onTestFinished(() => stop.abort());
+  await service.addresses.assign({ account_id: shop.accountId, subaddress_index: 7 });
+  shop.ledger.fund(SHOP.subaddress(7n), [6n * MOB]);
+  await expect.poll(() => books.report().balances, PATIENT).toContainEqual({ customer: 7n, value: 6n * MOB });
+  const withdraw = (to: string) => books.withdraw(shop.accountId, 7, to, 2n * MOB);
+  withdraw(address);
+  withdraw("typo");
+  books.requestCancel(withdraw(address));
+  expect(() => withdraw(address)).toThrow("within the balance");
+  await expect.poll(() => books.listOpen(), PATIENT).toEqual([]);
+  expect(books.report().balances).toContainEqual({ customer: 7n, value: 4n * MOB });
+  expect(await countSpent(16n)).toBe(2n);
+  stop.abort();
+  expect(await running).toMatchObject(Array(2).fill({ reason: { name: "AbortError" } }));
+});

@@ -1,0 +1,197 @@
+/**
+ * Drives a withdrawal until the ledger decides it. The ledger accepts a key's lock once, from either the payment or its
+ * cancellation, so every request here is safe to repeat, from any process and against any copy of the service's store.
+ * `paid` comes only from a repeat of the whole request, which compares its terms, and `cancelled` only from `is_cancelled`.
+ */
+import { CodedError } from "@mobilecoin-ts/runtime";
+import type { TransactionLog } from "./api-types.ts";
+import { requireKey, toAmountJson } from "./arguments.ts";
+import type { ServiceClient, Settlement, SettleOptions, WithdrawalRequest } from "./client-types.ts";
+import { ServiceClientError } from "./error.ts";
+import { isTransient, waitToPoll } from "./polling.ts";
+import { rejectOptions } from "./reject-options.ts";
+
+type Calls = Pick<ServiceClient["withdrawals"], "create" | "get" | "cancel">;
+
+/** The errors of a request that can never succeed. */
+const UNPAYABLE = [
+  "AmountFormat",
+  "AmountTooLarge",
+  "ApprovalRefused",
+  "InvalidPayment",
+  "InvalidRequest",
+  "UnknownToken",
+];
+
+/** The errors that pass when an operator adds funds or changes a limit. */
+const BLOCKED = [
+  "FeeTooHigh",
+  "InsufficientFunds",
+  "LimitExceeded",
+  "PayeeNotAllowed",
+  "WouldNeedDefragmentation",
+];
+
+const CONFLICTS = ["IdempotencyKeyContested", "IdempotencyKeyReused"];
+
+const REQUESTED = "a cancellation was requested";
+
+/** Implements `withdrawals.settle`. `stopped` aborts if this process cancels the withdrawal with another call. */
+export async function settle(
+  calls: Calls,
+  request: WithdrawalRequest,
+  options: SettleOptions,
+  stopped: AbortSignal,
+): Promise<Settlement> {
+  requireSettleable(request, options);
+  const withdrawal = new Withdrawal(calls, request, options, stopped);
+  for (let round = 1; ; round++) {
+    let obstacle: ServiceClientError | undefined;
+    try {
+      const settlement = await withdrawal.advance();
+      if (settlement !== undefined) return settlement;
+    } catch (error) {
+      if (hasCode(error, CONFLICTS)) return { status: "conflict", reason: error.message };
+      if (!isTransient(error)) throw toOpenError(error);
+      obstacle = error;
+    }
+    await waitToPoll(round, options, obstacle);
+  }
+}
+
+class Withdrawal {
+  readonly #calls: Calls;
+  readonly #request: WithdrawalRequest;
+  readonly #options: SettleOptions;
+  readonly #stopped: AbortSignal;
+  #cancelReason: string | undefined;
+
+  constructor(calls: Calls, request: WithdrawalRequest, options: SettleOptions, stopped: AbortSignal) {
+    this.#calls = calls;
+    this.#request = { ...request };
+    this.#options = options;
+    this.#stopped = stopped;
+    this.#cancelReason = options.cancel ? REQUESTED : undefined;
+  }
+
+  /** Sends the next requests, and returns the final status if there is one. */
+  async advance(): Promise<Settlement | undefined> {
+    this.#cancelReason ??= (await this.#isCancelRequested()) ? REQUESTED : undefined;
+    if (this.#cancelReason === undefined) {
+      try {
+        return await this.#pay();
+      } catch (error) {
+        if (wasStopped(error)) this.#cancelReason = REQUESTED;
+        else if (hasCode(error, UNPAYABLE)) this.#cancelReason = error.message;
+        else throw error;
+      }
+    }
+    return this.#cancel(this.#cancelReason);
+  }
+
+  /** Returns whether any caller has cancelled the withdrawal. A new request would reopen one that was only discarded. */
+  async #isCancelRequested(): Promise<boolean> {
+    let log: TransactionLog | undefined;
+    try {
+      log = await this.#calls.get(this.#request, this.#options);
+    } catch (error) {
+      if (!hasCode(error, ["TransactionLogNotFound"])) throw error;
+    }
+    return this.#stopped.aborted || log?.is_cancel_requested === true || log?.is_cancelled === true;
+  }
+
+  async #pay(): Promise<Settlement | undefined> {
+    const log = await this.#calls.create(this.#request, this.#options);
+    if (log.outcome === "paid") return { status: "paid", log };
+    return log.failure_reason === "key_reused" ? PAID_OTHER_TERMS : undefined;
+  }
+
+  async #cancel(reason: string): Promise<Settlement | undefined> {
+    const { is_cancelled, outcome } = await this.#takeLock(findToken(this.#request));
+    if (is_cancelled === undefined)
+      throw new ServiceClientError(
+        "InvalidParams",
+        "this wallet service does not support final cancellations: upgrade it to 0.6 or later",
+      );
+    if (is_cancelled) return { status: "cancelled", reason };
+    if (outcome !== "paid") return undefined;
+    try {
+      return await this.#pay();
+    } catch (error) {
+      // A service that was restored since the last request may not have found the payment yet.
+      if (wasStopped(error)) return undefined;
+      if (hasCode(error, UNPAYABLE)) return PAID_OTHER_TERMS;
+      throw error;
+    }
+  }
+
+  /** Requests the cancellation, with its fee in MOB if it cannot be paid in the withdrawal's token. */
+  async #takeLock(fee_token_id: string): ReturnType<Calls["cancel"]> {
+    const { account_id, idempotency_key } = this.#request;
+    try {
+      return await this.#calls.cancel(
+        { account_id, idempotency_key, fee_token_id, final: true },
+        this.#options,
+      );
+    } catch (error) {
+      if (fee_token_id === "0" || !hasCode(error, [...BLOCKED, "InvalidRequest", "UnknownToken"]))
+        throw error;
+      return this.#takeLock("0");
+    }
+  }
+}
+
+const PAID_OTHER_TERMS: Settlement = {
+  status: "conflict",
+  reason: "the idempotency key has paid another recipient or amount: check the account's statement",
+};
+
+/** Rejects a programming error, which must not cancel the withdrawal. @throws TypeError */
+function requireSettleable(request: WithdrawalRequest, options: SettleOptions): void {
+  requireKey(request);
+  for (const name of ["account_id", "recipient_public_address"] as const)
+    if (typeof request[name] !== "string")
+      throw new TypeError(`expected ${name} to be a string: pass the withdrawal's whole stored request`);
+  if (!["string", "object"].includes(typeof request.amount) || request.amount === null)
+    throw new TypeError('expected amount to be a string such as "12.5 MOB", or a value with its token');
+  rejectOptions(
+    request,
+    /^(?!(account_id|idempotency_key|recipient_public_address|amount|comment|payment_request_id|spend_subaddress|sender_memo_credential_subaddress_index)$)/,
+    "remove it from the request, because settle chooses the fee, inputs and expiry of each attempt",
+  );
+  rejectOptions(
+    options,
+    /^(?!cancel$).*(cancel|final|fee)/i,
+    "its options are cancel, signal, onRetry and pollInterval",
+  );
+  if (typeof (options.cancel ?? false) !== "boolean")
+    throw new TypeError(`expected cancel to be true or false, got a ${typeof options.cancel}`);
+}
+
+function findToken({ amount }: WithdrawalRequest): string {
+  try {
+    return String(toAmountJson(amount).token_id);
+  } catch {
+    // A malformed amount has no token, and is the reason for the cancellation.
+    return "0";
+  }
+}
+
+function hasCode(error: unknown, codes: readonly string[]): error is CodedError<string> {
+  return error instanceof CodedError && codes.includes(error.code);
+}
+
+function wasStopped(error: unknown): boolean {
+  if (!(error instanceof ServiceClientError)) return false;
+  return error.data.is_cancel_requested === "true" || error.data.by === "cancellation";
+}
+
+/** Returns the error for a withdrawal that stays open. It is never `unpaid`, because the next call may pay. */
+function toOpenError(error: unknown): unknown {
+  if (!(error instanceof ServiceClientError)) return error;
+  const { code, message, data } = error;
+  return new ServiceClientError(code, message, {
+    data: { ...data, outcome: "unknown" },
+    retryable: BLOCKED.includes(code),
+  });
+}
