@@ -97,6 +97,22 @@ test("never reports a height below the one that a quorum has reported", async ()
   expect(await connect([5n, "down", 9n], { quorumBlockCount: () => 9n }).height()).toBe(9n);
 });
 
+test.each<[Behavior[], bigint | undefined, bigint | undefined]>([
+  [[5n, 9n, 1000n], undefined, 9n],
+  [[5n, "down", 9n], undefined, 9n],
+  [[5n, "down", "hung"], undefined, undefined],
+  [[5n, "down", 9n], 5n, 9n],
+  [[5n, "down", "down"], 9n, 9n],
+  [[5n, 5n, 5n], 0n, undefined],
+])("with the nodes %s and the sync's height %s, the quorum's is %s", async (nodes, agreed, expected) => {
+  const { connection, height } = connect(
+    nodes,
+    agreed === undefined ? {} : { quorumBlockCount: () => agreed },
+  );
+  await height();
+  expect(connection.findQuorumBlockCount?.()).toBe(expected);
+});
+
 test.each<Behavior>(["hung", 5n])("stops proposing to a node that fails or lags (%s)", async (behavior) => {
   const nodes: Behavior[] = [9n, 9n, 9n];
   const { connection, proposedTo, height } = connect(nodes);

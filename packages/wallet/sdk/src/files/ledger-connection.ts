@@ -12,6 +12,7 @@ import {
 import { MAX_RESPONSE_BYTES } from "../network/connect/http-transport.ts";
 import { NetworkServices } from "../network/connect/network-services.ts";
 import type {
+  LedgerAccess,
   LedgerHeights,
   NetworkState,
   ProposeOptions,
@@ -81,6 +82,8 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   reportedBlockCount: bigint | undefined;
   /** @internal */
   readonly revertibleBlockCount: NetworkConnection["revertibleBlockCount"];
+  /** @internal */
+  readonly findQuorumBlockCount: LedgerAccess["findQuorumBlockCount"];
   readonly #nodes: NetworkConnection;
   readonly #headers: NetworkServices;
   readonly #chain: ChainCheck;
@@ -94,20 +97,28 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     headers: NetworkServices,
     ownsStore: boolean,
     scanThreads?: ScanThreads,
-    quorumBlockCount: () => bigint = () => 0n,
+    quorumBlockCount?: () => bigint,
   ) {
     super(scanThreads);
     this.store = store;
     this.#nodes = nodes;
     this.revertibleBlockCount = nodes.revertibleBlockCount;
     this.#ownsStore = ownsStore;
-    this.#quorumBlockCount = quorumBlockCount;
+    this.#quorumBlockCount = quorumBlockCount ?? (() => 0n);
+    const findWithQuorumSet = () => {
+      const agreed = this.#quorumBlockCount();
+      if (agreed === 0n) return undefined;
+      // The agreed height is that of the quorum's slowest member, which may lag.
+      const reported: bigint = nodes.findQuorumBlockCount?.(true) ?? agreed;
+      return reported > agreed ? reported : agreed;
+    };
+    this.findQuorumBlockCount = quorumBlockCount ? findWithQuorumSet : nodes.findQuorumBlockCount;
     this.#headers = headers;
     const compared = openComparedNodes(headers);
     const ledger = {
       blockCount: () => store.blockCount(),
       block: (index: bigint) => store.block(index),
-      isCatchingUp: () => store.blockCount() < quorumBlockCount(),
+      isCatchingUp: () => store.blockCount() < this.#quorumBlockCount(),
     };
     this.#chain = new ChainCheck(ledger, compared);
     this.networkId = [nodes.network.chainId, ...compared.map(({ name }) => name).sort()].join(" ");

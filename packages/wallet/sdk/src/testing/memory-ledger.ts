@@ -50,6 +50,8 @@ export class MemoryLedger implements LedgerAccess {
   validates = false;
   /** Returns the timestamp of a new block, in Unix seconds. By default, blocks have no timestamp. */
   readTime: () => bigint | undefined = () => undefined;
+  /** @internal This ledger is the whole network, so its own height is the quorum's. */
+  findQuorumBlockCount = (): bigint | undefined => BigInt(this.#blocks.length);
 
   /** Appends a block and returns its index. */
   append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = []): bigint {

@@ -184,6 +184,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       openWallet: (wallet) =>
         options.openWallet({ ...wallet, store: walletStore, knownBlockCount: () => this.heights.network }),
       heights: () => this.heights,
+      confirmedBlockCount: () => this.#follower.confirmedBlockCount,
       onLog: (log) => {
         if (log.status === "succeeded" || log.status === "failed") this.withdrawals.notify();
         this.#emit({ type: "transactionLog", log: queries.describeLog(log) });
@@ -207,6 +208,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
         ["starting", "unreachable"].includes(this.syncStatus.state) ? undefined : this.heights.network,
       isReady: () => this.syncStatus.isReady,
       hasBacklog: (account) => feed.hasBacklog([account]),
+      hasHeldPayment: ({ opened }, index) => feed.isHeld(opened, index),
       findChainProblem: () => this.#follower.chainProblem,
     });
     this.#feed = feed;

@@ -36,9 +36,9 @@ export interface InvoiceRecord extends InvoiceTerms {
 
 export interface Invoice extends InvoiceRecord {
   /**
-   * Whether `deposits` is complete up to the synced block. It is `searching` while the service looks for earlier payments,
-   * and `untracked` if the service does not receive the invoice's payments, for example because its account was removed
-   * or Fog has lost one of the account's records.
+   * Whether `deposits` is complete up to the synced block. It is `searching` while the service looks for earlier payments
+   * or waits for a payment's timestamp, and `untracked` if the service does not receive the invoice's payments, for example
+   * because its account was removed or Fog has lost one of the account's records.
    */
   readonly coverage: "complete" | "searching" | "untracked";
   /** Whether `deposits` is complete only up to the time at which the invoice was retired. */

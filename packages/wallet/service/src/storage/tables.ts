@@ -107,9 +107,17 @@ export interface Totals {
   readonly hasLogs: boolean;
   /** Whether another store may have spent from the account since its failed payments were last compared with the ledger. */
   readonly hasExternalSpend: boolean;
+  /** Whether the account's scan has reached the network's confirmed height since the scan started. */
+  readonly hasCaughtUp: boolean;
 }
 
-export const NO_TOTALS: Totals = { tokens: [], outputSource: "", hasLogs: false, hasExternalSpend: true };
+export const NO_TOTALS: Totals = {
+  tokens: [],
+  outputSource: "",
+  hasLogs: false,
+  hasExternalSpend: true,
+  hasCaughtUp: false,
+};
 
 /** Each sum is stored as two 64-bit words. It counts change again at every payment, so it can exceed any balance. */
 const tokenTotalsCodec: Codec<Totals["tokens"][number]> = mapped(
@@ -139,6 +147,7 @@ export const totalsCodec: Codec<Totals> = message("Totals", {
   outputSource: f.string(2),
   hasLogs: f.bool(3),
   hasExternalSpend: f.bool(4),
+  hasCaughtUp: f.bool(5),
 });
 
 const textCodec = {

@@ -85,6 +85,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly #services: NetworkServices;
   /** @internal */
   readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
+  /** @internal */
+  readonly findQuorumBlockCount: NodeComparison["findQuorumBlockCount"] | undefined;
   readonly #nodes: Service<ConsensusConnection>;
   readonly #comparison: NodeComparison | undefined;
   readonly #reports: ReportSource;
@@ -101,6 +103,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     this.#services = new NetworkServices(network, options);
     this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));
     this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;
+    this.findQuorumBlockCount = this.#comparison?.findQuorumBlockCount.bind(this.#comparison);
     this.revertibleBlockCount =
       detectReverts && isDevnet(network) ? (call) => this.#readHighestBlockCount(call) : undefined;
     this.#reports = this.#services.openReports();

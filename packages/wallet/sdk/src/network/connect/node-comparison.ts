@@ -59,9 +59,7 @@ export class NodeComparison {
       ({ node }) => node,
       () => undefined,
     );
-    const reports = [...this.#reports.values()]
-      .filter(({ at }) => this.#clock.now() - at <= MAX_AGE_MS)
-      .sort((a, b) => Number(b.info.blockIndex - a.info.blockIndex));
+    const reports = this.#listReports();
     const [highest = first, confirmed = highest] = reports;
     const { blockIndex } = confirmed.info;
     const votes = ({ info }: Report) => reports.filter((other) => hasSameRules(info, other.info)).length;
@@ -75,6 +73,27 @@ export class NodeComparison {
     );
     if (best.node !== current) this.#nodes.prefer(best.node);
     return { ...best.info, blockIndex };
+  }
+
+  /**
+   * Returns the highest block count that a majority of the nodes may have, according to their recent responses. At least
+   * half of the nodes must have responded, so that every majority includes one of them. Otherwise, returns undefined.
+   *
+   * @param hasQuorum Whether a quorum is known to be reachable, in which case any number of responses is enough.
+   */
+  findQuorumBlockCount(hasQuorum = false): bigint | undefined {
+    const reports = this.#listReports().reverse();
+    const half = this.#nodes.endpoints.length / 2;
+    if (reports.length < half && !hasQuorum) return undefined;
+    const report = reports[Math.floor(half)] ?? reports.at(-1);
+    return report && report.info.blockIndex + 1n;
+  }
+
+  /** Returns the recent responses, with the highest block first. */
+  #listReports(): Report[] {
+    return [...this.#reports.values()]
+      .filter(({ at }) => this.#clock.now() - at <= MAX_AGE_MS)
+      .sort((a, b) => Number(b.info.blockIndex - a.info.blockIndex));
   }
 
   /** Returns the node's pending query, or starts one. A hung node therefore delays callers only once per timeout. */

@@ -40,6 +40,8 @@ export class DepositFeed {
   readonly #times: DepositTimes;
   /** The outputs that are held back because a synced account or the watcher has not scanned their block yet. */
   #waiting: readonly Arrival[] = [];
+  /** The payments in `#waiting` whose time decides whether they missed an invoice's expiry. Other outputs pass them. */
+  readonly #held = new Set<Arrival>();
   /** Outputs from blocks that the feed has already passed, for example after an import. The next one is at the end. */
   #late: Arrival[] = [];
   #lastCursor: DepositCursor | undefined;
@@ -68,12 +70,19 @@ export class DepositFeed {
     return this.#late.length;
   }
 
-  /** Returns whether any received output has yet to be classified and stored. */
+  /** Returns whether any received output has yet to be classified and stored, other than a held invoice payment. */
   hasBacklog(accounts: readonly OpenedAccount[]): boolean {
     return (
       this.lateCount > 0 ||
-      this.#waiting.length > 0 ||
+      this.#waiting.length > this.#held.size ||
       accounts.some(({ opened }) => opened.deposits.hasArrivals)
+    );
+  }
+
+  /** Returns whether a payment to an invoice's subaddress is missing from the feed until the watcher has dated it. */
+  isHeld(wallet: AccountWallet, subaddressIndex: bigint): boolean {
+    return [...this.#held].some(
+      ({ opened, txo }) => opened === wallet && txo.subaddressIndex === subaddressIndex,
     );
   }
 
@@ -100,7 +109,7 @@ export class DepositFeed {
   collect(readProgress: () => ScanProgress, passed: BlockCount): Promise<readonly StoredDeposit[]> {
     return this.#context.writer.afterFlush(async () => {
       const { active, blockCount: end } = readProgress();
-      if (!this.hasBacklog(active)) return [];
+      if (!this.hasBacklog(active) && this.#held.size === 0) return [];
       const arrivals = active.flatMap(({ opened }) =>
         opened.deposits.takeArrivals().map((txo) => ({ opened, txo })),
       );
@@ -111,6 +120,7 @@ export class DepositFeed {
       if (late.length > 0)
         this.#late = [...this.#late, ...late].filter(isCurrent).sort(inLedgerOrder).reverse();
       this.#waiting = [...this.#waiting, ...waiting].filter(isCurrent).sort(inLedgerOrder);
+      for (const arrival of this.#held) if (!isCurrent(arrival)) this.#held.delete(arrival);
 
       const isDue = ({ opened, txo }: Arrival) => txo.blockIndex < end && txo.blockIndex < opened.blockCount;
       const next = this.#late.slice(-BATCH_SIZE);
@@ -127,6 +137,7 @@ export class DepositFeed {
         }
       } finally {
         this.#waiting = this.#waiting.filter((arrival) => !done.has(arrival));
+        for (const arrival of done) this.#held.delete(arrival);
       }
       return added;
     });
@@ -141,21 +152,25 @@ export class DepositFeed {
     return isInvoiceIndex(txo.subaddressIndex) && this.#times.isPending(txo);
   }
 
-  /** Returns the leading arrivals that can be published without waiting for the watcher. */
+  /** Returns the arrivals that can be published without waiting for the watcher, and holds those that may be late. */
   async #takeReady(arrivals: readonly Arrival[]): Promise<readonly Arrival[]> {
-    const { connection, tables } = this.#context;
-    const ready = this.#times.takeReady(arrivals);
-    for (const [i, arrival] of ready.entries()) {
-      if (!this.#isUndatedInvoicePayment(arrival)) continue;
-      const { opened, txo } = arrival;
-      const owner = hashInvoiceOwner(tables, opened.owner.keys);
-      const [row] = await read(
-        connection,
-        new InvoiceIndex(tables).findByIndices(owner, [txo.subaddressIndex]),
-      );
-      if (row !== undefined && this.#times.mustWait(txo, row.value.expiresAt)) return ready.slice(0, i);
+    const candidates = arrivals.filter((one) => !this.#held.has(one) || !this.#times.isPending(one.txo));
+    const ready: Arrival[] = [];
+    for (const arrival of this.#times.takeReady(candidates)) {
+      if (this.#isUndatedInvoicePayment(arrival) && (await this.#mayBeLate(arrival))) this.#held.add(arrival);
+      else ready.push(arrival);
     }
     return ready;
+  }
+
+  async #mayBeLate({ opened, txo }: Arrival): Promise<boolean> {
+    const { connection, tables } = this.#context;
+    const owner = hashInvoiceOwner(tables, opened.owner.keys);
+    const [row] = await read(
+      connection,
+      new InvoiceIndex(tables).findByIndices(owner, [txo.subaddressIndex]),
+    );
+    return row !== undefined && this.#times.mustWait(txo, row.value.expiresAt);
   }
 
   async #publish(arrivals: readonly Arrival[]): Promise<readonly StoredDeposit[]> {

@@ -1,7 +1,7 @@
 /**
  * Dates deposits with the watcher, because a ledger that is synced from archives has no timestamps. A published deposit never
  * changes, and its time decides whether it paid an invoice late, so the feed waits for a watcher that is making progress. A
- * deposit that may be late waits for as long as it takes.
+ * deposit that may be late waits for as long as it takes, and other deposits pass it.
  */
 import { type Clock, wallClock } from "@mobilecoin-ts/runtime";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
@@ -46,7 +46,7 @@ export class DepositTimes {
     if (this.#loggedBlock !== blockIndex) {
       this.#logger.warn(
         { blockIndex },
-        "deposits are paused until the watcher reaches this block, whose time decides whether an invoice was paid late: check that the watcher is running",
+        "an invoice payment is not listed until the watcher reaches its block, whose time decides whether it is late: check that the watcher is running",
       );
     }
     this.#loggedBlock = blockIndex;

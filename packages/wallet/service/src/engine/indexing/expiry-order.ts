@@ -18,6 +18,9 @@ import { InvoiceIndex, type InvoiceRow } from "./invoice-index.ts";
 /** A row's sequence number is its logical time times this number, plus its position among the rows with that time. */
 const POSITIONS_PER_SECOND = 1_000_000;
 
+/** The number of seconds after which a postponed invoice is due again. */
+const POSTPONEMENT = 5;
+
 type UnplacedRow = Omit<InvoiceRow, "seq">;
 
 /** The order of the stored invoices. Calls must not overlap. Each `now` is the service's clock, in Unix seconds. */
@@ -78,6 +81,11 @@ export class ExpiryOrder {
     );
     await this.#raiseHorizon(Math.floor((rows.at(-1)?.seq ?? after) / POSITIONS_PER_SECOND));
     return rows.map((row) => ({ row, position: { seq: row.seq, offset, branch } }));
+  }
+
+  /** Moves rows that `take` has just returned ahead of every reader, so that readers can continue with the next ones. */
+  postpone(rows: readonly UnplacedRow[], now: number): Promise<void> {
+    return this.#save(this.#clock, rows, now + POSTPONEMENT - 1);
   }
 
   async #raiseHorizon(horizon: number): Promise<void> {

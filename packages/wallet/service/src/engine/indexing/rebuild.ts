@@ -28,7 +28,7 @@ export async function removeStaleRows(
   const stored = await read(connection, readTotals(tables, account));
   if (stored.hasLogs && stored.outputSource === outputSource) return stored;
   const tokens = stored.tokens.map((token) => ({ ...token, spent: 0n }));
-  const totals = stored.hasLogs ? { ...stored, tokens, outputSource: "" } : NO_TOTALS;
+  const totals = stored.hasLogs ? { ...stored, tokens, outputSource: "", hasCaughtUp: false } : NO_TOTALS;
   const save = () => connection.transact(() => writeTotals(tables, account, totals));
   await save();
   const logTables = stored.hasLogs ? [] : [tables.logs, tables.logNames];

@@ -33,6 +33,8 @@ interface InvoiceContext {
   readonly isReady: () => boolean;
   /** Returns whether any of an account's outputs may be waiting to be appended to the deposit feed. */
   readonly hasBacklog: (account: ManagedAccount) => boolean;
+  /** Returns whether a payment to an invoice's subaddress is waiting for the watcher. It is not part of the backlog. */
+  readonly hasHeldPayment: (account: ManagedAccount, subaddressIndex: bigint) => boolean;
   /** Returns the network's block count, or undefined if the network is not responding. */
   readonly readNetworkHeight: () => bigint | undefined;
   /** Returns the reason why the store may belong to another chain. The deposit feed then lists nothing. */
@@ -141,7 +143,17 @@ export class StoredInvoices implements InvoiceBook {
     const { connection, findChainProblem } = this.#context;
     if (findChainProblem() !== undefined) return [];
     const where = this.#index.selectFunding(funding);
-    const due = await this.#queue.run(() => this.#order.take(after, now, limit, where));
+    const due = await this.#queue.run(async () => {
+      for (;;) {
+        const page = await this.#order.take(after, now, limit, where);
+        // An invoice that waits for the watcher must not delay the expiry events of other invoices.
+        const held = page
+          .map(({ row }) => row)
+          .filter((row) => this.#isHeld(this.#findAccount(row), row.value));
+        if (held.length === 0) return page;
+        await this.#order.postpone(held, now);
+      }
+    });
     const rows = due.map(({ row }) => row);
     const invoices = await read(connection, this.#joinAll(rows));
     return due.map(({ position }, i) => ({ position, invoice: invoices[i]! }));
@@ -254,11 +266,16 @@ export class StoredInvoices implements InvoiceBook {
     return searches;
   }
 
+  #isHeld(account: ManagedAccount | undefined, { subaddressIndex }: InvoiceRecord): boolean {
+    return account !== undefined && this.#context.hasHeldPayment(account, subaddressIndex);
+  }
+
   #findCoverage(account: ManagedAccount | undefined, invoice: InvoiceRecord): Invoice["coverage"] {
     if (this.#creating === invoice.id) return "searching";
     if (account === undefined || !account.findsPaymentsTo(invoice)) return "untracked";
     // The missing record may be a payment to any invoice, and only the operator can start the scan that finds it.
     if (account.opened.hasMissingRecords) return "untracked";
+    if (this.#isHeld(account, invoice)) return "searching";
     const { published, pending } = this.#updateSearches(account);
     return published === undefined || pending.has(invoice.subaddressIndex) ? "searching" : "complete";
   }

@@ -59,6 +59,8 @@ export interface AccountContext extends RebuildContext {
   readonly hardwareWallet: HardwareWallet;
   readonly clock: Clock;
   readonly heights: () => EngineHeights;
+  /** Returns the network's block count, or undefined until a quorum has responded. */
+  readonly confirmedBlockCount: () => BlockCount | undefined;
   /** Resolves once an account's scan may report more outputs. */
   readonly throttle: (accountId: string) => Promise<void>;
   /** Called whenever an account may have stopped being idle. */
@@ -115,6 +117,8 @@ export class AccountWallet {
   #needsSync = true;
   /** The wallet's block count when the last `sync` finished, or undefined until one has reached the network's. */
   #settledCount: BlockCount | undefined;
+  /** The lowest confirmed block count since the wallet was opened. A later one could stay ahead of Fog forever. */
+  #catchUpTarget: BlockCount | undefined;
   /** The number of `lookAt` calls so far, by which a sync detects calls that were made while it was running. */
   #lookups = 0;
   #finishedLookups: number | undefined;
@@ -229,6 +233,7 @@ export class AccountWallet {
 
   /** Whether there are new subaddresses to look up through Fog, unindexed changes or unsettled payments. */
   get needsSync(): boolean {
+    if (!this.index.totals.hasCaughtUp && this.hasCaughtUp) return true;
     // Sending a payment also syncs the wallet, but settles only that payment.
     return this.#needsSync || this.payments.hasBacklog || this.#settledCount !== this.wallet.blockCount;
   }
@@ -240,7 +245,7 @@ export class AccountWallet {
   /** Whether only a new block can create work for the account. After that, `onActivity` reports any other work. */
   get isIdle(): boolean {
     const hasWork = this.needsSync || this.deposits.hasArrivals || this.index.totals.hasExternalSpend;
-    return !hasWork && !this.isClosed && this.index.isCommitted;
+    return !hasWork && !this.isClosed && this.index.isCommitted && this.index.totals.hasCaughtUp;
   }
 
   /** Makes the next sync look up all unverified outputs among the migrated key images. */
@@ -250,6 +255,19 @@ export class AccountWallet {
 
   get settledCount(): BlockCount | undefined {
     return this.#settledCount;
+  }
+
+  /**
+   * Whether the wallet has scanned the blocks that the network had when the account was added or rescanned. Until then,
+   * the rest of the ledger may contain a payment with any idempotency key, even if the local ledger is fully scanned.
+   */
+  get hasCaughtUp(): boolean {
+    return this.index.totals.hasCaughtUp || this.#reachesNetwork(this.wallet.blockCount);
+  }
+
+  /** Whether the logs have been checked against those blocks, and against the ledger since the service started. */
+  get hasSettled(): boolean {
+    return this.#settledCount !== undefined && this.index.totals.hasCaughtUp;
   }
 
   /** The number of `lookAt` calls so far, and how many of them a sync has covered, once one has reached the network. */
@@ -308,6 +326,10 @@ export class AccountWallet {
       const hidesArrivals = this.#context.ledger.isOverFog && !(this.owner.keys instanceof AccountKey);
       if (this.index.totals.hasExternalSpend || (hidesArrivals && blockCount !== this.#settledCount))
         await this.#reconcileFailures();
+      if (!this.index.totals.hasCaughtUp && this.#reachesNetwork(blockCount)) {
+        this.index.add({ totals: { hasCaughtUp: true } });
+        await this.#context.writer.flush();
+      }
       if (this.#settledCount === undefined) {
         if (blockCount < target) return;
         await this.#context.horizon.set(blockCount, await Array.fromAsync(this.#listOvertaken()));
@@ -374,6 +396,13 @@ export class AccountWallet {
     await this.#recoveries.run(async () => {});
     await this.wallet.close();
     await this.payments.flush();
+  }
+
+  #reachesNetwork(blockCount: BlockCount): boolean {
+    const confirmed = this.#context.confirmedBlockCount();
+    if (confirmed !== undefined && confirmed <= (this.#catchUpTarget ?? confirmed))
+      this.#catchUpTarget = confirmed;
+    return this.#catchUpTarget !== undefined && blockCount >= this.#catchUpTarget;
   }
 
   /** Stores the wallet's changes, and then reports the recovery scan's coverage to the deposit classifier. */

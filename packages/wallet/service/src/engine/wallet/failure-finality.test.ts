@@ -1,5 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { expect, onTestFinished, test } from "vitest";
 import { transactionLogModel } from "../../api/json-rpc/models/transaction-log.ts";
@@ -13,9 +14,9 @@ const owner = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
 const readTime = () => BigInt(Date.now()) / 1000n;
 
-async function openRestored(transactionLifetime: bigint) {
+async function openRestored(transactionLifetime: bigint, behavior: Partial<MemoryLedger> = {}) {
   const [network, store] = [ledgerOfStrangers(), memoryStore()];
-  network.readTime = readTime;
+  Object.assign(network, { readTime }, behavior);
   network.fund(owner.defaultSubaddress, [5n * MOB]);
   await (await testEngine({ network, store })).close();
   const { name, bytes } = createMark({ transactionLifetime });
@@ -28,7 +29,7 @@ async function openRestored(transactionLifetime: bigint) {
     return synced(engine, network);
   };
   await advance(0);
-  return { network, engine, account, advance };
+  return { network, store, engine, account, advance };
 }
 
 test("a view-only account finds the lost retry of a failed payment without key images", async () => {
@@ -60,18 +61,88 @@ test("an unlogged receipt fails only after the horizon, and only if no output ha
   expect(await readStatus(outputs[0]!.publicKey)).toBe(TxStatus.Unknown);
 });
 
-test.each([1n, undefined])("late blocks with the timestamp %s do not shorten the wait", async (signedAt) => {
-  const { network, engine, advance } = await openRestored(3n);
+test.each([
+  [1n, 3n],
+  [undefined, 20_155n],
+])("without a quorum, late blocks with the timestamp %s leave a wait of %s", async (signedAt, remaining) => {
+  const { network, engine, advance } = await openRestored(3n, { findQuorumBlockCount: () => undefined });
   network.readTime = () => signedAt;
   await advance(5);
-  await eventually(() => expect(engine.syncStatus.restoreBlocksRemaining).toBe(3n));
+  await eventually(() => expect(engine.syncStatus.restoreBlocksRemaining).toBe(remaining));
   network.readTime = readTime;
   await advance(3);
   expect(engine.syncStatus.restoreBlocksRemaining).toBeUndefined();
 });
 
+const UNDATED = { readTime: () => undefined };
+
+test("blocks that were signed before the restore do not count, even if the quorum lacked them", async () => {
+  const { engine, advance } = await openRestored(3n, { readTime: () => 1n });
+  await advance(5);
+  expect(engine.syncStatus.restoreBlocksRemaining).toBe(3n);
+});
+
+test.each([0, 5])("without timestamps, the wait starts at a quorum that is %i blocks ahead", async (lag) => {
+  const findQuorumBlockCount = () => BigInt(2 + lag);
+  const { engine, account, advance } = await openRestored(3n, { ...UNDATED, findQuorumBlockCount });
+  for (let remaining = 3 + lag; remaining > 0; remaining--) {
+    expect([engine.syncStatus.restoreBlocksRemaining, await account.mayLand("a")]).toEqual([
+      BigInt(remaining),
+      true,
+    ]);
+    await advance(1);
+  }
+  expect([engine.syncStatus.restoreBlocksRemaining, await account.mayLand("a")]).toEqual([undefined, false]);
+});
+
+test("a quorum that responds late, or first overstates its height, shortens the wait", async () => {
+  const { network, engine, advance } = await openRestored(3n, {
+    ...UNDATED,
+    findQuorumBlockCount: () => undefined,
+  });
+  expect(engine.syncStatus.restoreBlocksRemaining).toBe(20_160n);
+  network.findQuorumBlockCount = () => 1_000n;
+  await advance(5);
+  network.findQuorumBlockCount = () => 7n;
+  expect(engine.syncStatus.restoreBlocksRemaining).toBe(3n);
+  await advance(3);
+  expect(engine.syncStatus.restoreBlocksRemaining).toBeUndefined();
+});
+
+test("a restart does not restart the wait", async () => {
+  const { network, store, engine } = await openRestored(3n, UNDATED);
+  await engine.close();
+  network.append([]);
+  await using restarted = await testEngine({ network, store });
+  await synced(restarted, network);
+  expect(restarted.syncStatus.restoreBlocksRemaining).toBe(2n);
+});
+
+test.each([3n, undefined])(
+  "no key is unpaid until an import has reached the quorum's height (%s)",
+  async (height) => {
+    const [network, store] = [ledgerOfStrangers(), memoryStore()];
+    network.findQuorumBlockCount = () => height;
+    let engine = await testEngine({ network, store });
+    onTestFinished(() => engine.close());
+    const { id } = await engine.importAccount({ accountKey: owner });
+    const expectAfterRestart = async (outcome: string, key: { idempotencyKey?: string }) => {
+      await synced(engine, network);
+      await engine.close();
+      network.findQuorumBlockCount = () => height;
+      engine = await testEngine({ network, store });
+      await synced(engine, network);
+      await expect(engine.account(id).pay({ payees, ...key })).rejects.toMatchObject({ data: { outcome } });
+    };
+    await expectAfterRestart("unknown", { idempotencyKey: "a" });
+    await expectAfterRestart("unpaid", {});
+    network.findQuorumBlockCount = () => 1n;
+    await expectAfterRestart("unpaid", { idempotencyKey: "a" });
+  },
+);
+
 test("the default wait also ends on a ledger without timestamps", async () => {
-  const { network, engine, advance } = await openRestored(20_160n);
+  const { network, engine, advance } = await openRestored(20_160n, { findQuorumBlockCount: () => undefined });
   network.readTime = () => undefined;
   await advance(5);
   expect(engine.syncStatus.restoreBlocksRemaining).toBe(20_155n);

@@ -1,7 +1,7 @@
 /**
  * The journal's outcome `unpaid` is final only if the payment can have no transaction that the journal lacks. Such a
- * transaction comes from a call in progress, which holds the payment, or from the service whose store was restored. Until
- * then, the outcome is `unknown`, and a failure is shown as pending.
+ * transaction comes from a call in progress, which holds the payment, or from the service whose store was restored or whose
+ * account was imported. Until then, the outcome is `unknown`, and a failure is shown as pending.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
@@ -14,6 +14,10 @@ interface Account {
   readonly blockCount: BlockCount;
   /** The number of blocks against which the logs have been checked, or undefined before the first complete sync. */
   readonly settledCount: BlockCount | undefined;
+  /** Whether the account has scanned the blocks that the network had when it was added. */
+  readonly hasCaughtUp: boolean;
+  /** Whether the logs have been checked against those blocks, and `settledCount` is defined. */
+  readonly hasSettled: boolean;
   readonly payments: PaymentIndexer;
 }
 
@@ -69,7 +73,10 @@ export class FailureFinality {
   mayHaveLostTransaction(account: Account, payment: KnownPayment): boolean {
     if (payment.isCancelled) return false;
     // The first sync shows whether another store has retried a failed payment.
-    if (payment.status === "failed" && account.settledCount === undefined) return true;
+    if (payment.status === "failed" && !account.hasSettled) return true;
+    // No other store can have used a key that this one generated.
+    const isOwnKey = payment.restoresWhenGenerated === this.#horizon.restoreCount;
+    if (!isOwnKey && !account.hasCaughtUp) return true;
     return this.#findDoubtEnd(account, payment) !== undefined;
   }
 
@@ -78,7 +85,7 @@ export class FailureFinality {
     const payments = [...this.#holds];
     for (const accountId of accountIds) {
       const account = this.#findAccount(accountId);
-      if (account?.settledCount === undefined) return undefined;
+      if (account?.settledCount === undefined || !account.hasSettled) return undefined;
       if (this.#horizon.findEnd(account.settledCount) !== undefined) return undefined;
       const open = this.#horizon.keys.filter((idempotencyKey) =>
         this.mayHaveLostTransaction(account, { idempotencyKey }),

@@ -2,6 +2,9 @@
  * A restored store lacks the transactions that the lost service built after the backup. That service may have retried any
  * payment that it knew until the moment of the restore, so those transactions have all expired only at the block count of
  * the restore plus the longest transaction lifetime. That block count is called the horizon.
+ *
+ * A node or a ledger may lag, so a block counts as later than the restore only if its timestamp shows that or, if it has
+ * none, if a quorum has reported a height below it.
  */
 import { record } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
@@ -67,9 +70,13 @@ export class RestoreHorizon {
   /** Block counts by idempotency key. */
   readonly #horizons: StoredNumbers<string>;
   /** The values with which the horizon was set. They are removed once a later block has been seen. */
-  readonly #start: StoredNumbers<"time" | "height" | "lifetime">;
+  readonly #start: StoredNumbers<"time" | "height" | "lifetime" | "quorum">;
   /** The fields are described in docs/stored-data.md. */
   readonly #restores: StoredNumbers<"count" | "longest" | "assumed" | "marked">;
+  /** The lowest block count that a quorum has reported to this process, and the time of that report in Unix seconds. */
+  #quorum: { readonly height: BlockCount; readonly time: bigint } | undefined;
+  /** Whether the newest block has no timestamp, so that the next ones will probably have none either. */
+  #isUndated = false;
 
   constructor({ store, records }: { readonly store: Store; readonly records: EngineRecords }, chain: Chain) {
     this.#store = store;
@@ -127,15 +134,22 @@ export class RestoreHorizon {
   ): BlockCount | undefined {
     const isNewer = payment?.restoresWhenGenerated === this.restoreCount;
     const own = payment && this.#horizons.get(payment.idempotencyKey);
-    const marked = isNewer ? undefined : this.#restores.get("marked");
-    const end = max(own, isNewer ? undefined : this.#horizons.get(ALL));
-    if (marked !== undefined) return max(end, max(blockCount, this.#chain.knownBlockCount()) + marked);
-    return blockCount < end ? end : undefined;
+    const end = max(own, isNewer ? undefined : this.#predictHorizon(blockCount));
+    const isUnset = !isNewer && this.#restores.get("marked") !== undefined;
+    return isUnset || blockCount < end ? end : undefined;
   }
 
   /** Returns the number of blocks until the horizon of a restore, or undefined if there is no wait. */
   countRemaining(blockCount: BlockCount): bigint | undefined {
-    return max(this.#restores.get("marked"), (this.#horizons.get(ALL) ?? 0n) - blockCount) || undefined;
+    if (this.#restores.get("marked") === 0n) return undefined;
+    // The ledger's size is 0 until it has been read.
+    return max(this.#predictHorizon(blockCount) - (blockCount || this.#chain.knownBlockCount())) || undefined;
+  }
+
+  /** Records the block count that a quorum reports. Every report follows the restore, so the lowest one applies. */
+  noteQuorum(height: BlockCount): void {
+    if (this.#quorum === undefined || height < this.#quorum.height)
+      this.#quorum = { height, time: readTime() };
   }
 
   /**
@@ -149,7 +163,7 @@ export class RestoreHorizon {
     hasOutput: () => Promise<boolean>,
   ): Promise<boolean> {
     await this.correct(blockCount);
-    if (this.countRemaining(blockCount) !== undefined) return true;
+    if (this.#restores.get("marked") || this.countRemaining(blockCount) !== undefined) return true;
     return tombstone <= (this.#horizons.get(ALL) ?? 0n) && hasOutput();
   }
 
@@ -167,20 +181,21 @@ export class RestoreHorizon {
     await this.#raiseLifetime(isValid ? measure() : MAX_TOMBSTONE_BLOCKS);
   }
 
-  /**
-   * Postpones the horizon by the blocks that may have existed when it was set, but that the node did not have. A block
-   * without a timestamp is one of them, until the wait is as long as the network's longest lifetime.
-   */
+  /** Postpones the horizon by the blocks that may have existed when it was set, but that the node did not have. */
   async correct(blockCount: BlockCount): Promise<void> {
     if (!this.isProvisional) return;
     await this.#updates.run(async () => {
       const [time, lifetime] = [this.#start.get("time"), this.#start.get("lifetime")];
-      const [height = 0n, horizon] = [this.#start.get("height"), this.#horizons.get(ALL)];
+      const horizon = this.#horizons.get(ALL);
       if (time === undefined || lifetime === undefined || horizon === undefined) return;
+      const quorum = this.#quorumHeight;
+      if (quorum !== this.#start.get("quorum")) await this.#start.update({ quorum });
+      if (quorum === undefined && blockCount > 0n)
+        this.#isUndated = !(await this.#chain.readTimestamp(blockCount - 1n));
       let next = max(horizon - lifetime);
       for (; next < blockCount; next++) {
         const signedAt = await this.#chain.readTimestamp(next);
-        if (signedAt ? signedAt >= time : next + lifetime >= height + MAX_TOMBSTONE_BLOCKS) break;
+        if (signedAt ? signedAt >= time : next + lifetime >= this.#undatedHorizon) break;
       }
       if (next + lifetime > horizon) await this.#horizons.update({ [ALL]: next + lifetime });
       if (next < blockCount) await this.#start.update(NO_START);
@@ -205,15 +220,38 @@ export class RestoreHorizon {
       const marked = this.#restores.get("marked");
       if (marked === undefined) return;
       // An account can catch up with an outdated local ledger before the node has responded.
-      const height = max(blockCount, marked > 0n ? await this.#chain.readBlockCount() : 0n);
+      const known = max(blockCount, marked > 0n ? await this.#chain.readBlockCount() : 0n);
+      const quorum = this.#quorum;
+      // The blocks that arrived during the first sync count as part of the wait.
+      const { height, time } = quorum && quorum.height < known ? quorum : { height: known, time: readTime() };
       // The backup may have been taken during the wait after an earlier restore.
       const lifetime = max(marked, (this.#horizons.get(ALL) ?? 0n) - height);
-      await this.#start.update(
-        lifetime > 0n ? { height, lifetime, time: BigInt(Date.now()) / 1000n } : NO_START,
-      );
+      await this.#start.update(lifetime > 0n ? { height, lifetime, time, quorum: quorum?.height } : NO_START);
       await this.#horizons.update({ [ALL]: height + lifetime });
       await this.#restores.update({ marked: undefined });
     });
+  }
+
+  /** The lowest block count that a quorum has reported since the restore, while the horizon is provisional. */
+  get #quorumHeight(): BlockCount | undefined {
+    const [stored, reported] = [this.#start.get("quorum"), this.#quorum?.height];
+    return stored !== undefined && stored <= (reported ?? stored) ? stored : reported;
+  }
+
+  /** The horizon if no block has a timestamp. Without a quorum, the wait is the network's longest lifetime. */
+  get #undatedHorizon(): BlockCount {
+    const quorum = this.#quorumHeight;
+    if (quorum === undefined) return max(this.#start.get("height")) + MAX_TOMBSTONE_BLOCKS;
+    return quorum + max(this.#start.get("lifetime"));
+  }
+
+  /** Returns the horizon of all payments, including the corrections that `set` and `correct` are expected to make. */
+  #predictHorizon(blockCount: BlockCount): BlockCount {
+    const [stored, marked] = [this.#horizons.get(ALL), this.#restores.get("marked")];
+    if (marked !== undefined)
+      return max(stored, (this.#quorum?.height ?? max(blockCount, this.#chain.knownBlockCount())) + marked);
+    const isPredictable = this.isProvisional && (this.#isUndated || this.#quorumHeight !== undefined);
+    return max(stored, isPredictable ? this.#undatedHorizon : undefined);
   }
 
   async #applyMark({ lifetime, isMinimum }: RestoreMark): Promise<void> {
@@ -242,7 +280,12 @@ export class RestoreHorizon {
   }
 }
 
-const NO_START = { time: undefined, height: undefined, lifetime: undefined };
+const NO_START = { time: undefined, height: undefined, lifetime: undefined, quorum: undefined };
+
+/** Returns the current time in Unix seconds. */
+function readTime(): bigint {
+  return BigInt(Date.now()) / 1000n;
+}
 
 /** Returns the largest value, or 0 if none is positive. */
 function max(...values: readonly (bigint | undefined)[]): bigint {

@@ -285,6 +285,43 @@ test.for([
   },
 );
 
+test.for([
+  { value: 100n, state: "paid", causes: ["deposit"] },
+  { value: 1n, state: "expired", causes: ["deposit", "expiry"] },
+])("only its own invoice waits for a payment's timestamp ($state)", async ({ value, state, causes }) => {
+  await using shop = await TestShop.open();
+  const watcher = await useLaggingWatcher(shop);
+  const waiting = await shop.create("a", { expires_at: "1000" });
+  const unpaid = await shop.create("b", { expires_at: "1001" });
+  const skipWait = () =>
+    expect
+      .poll(() => {
+        shop.skippedMs += shop.engine.syncStatus.state === "scanning" ? 5_000 : 0;
+        return shop.engine.networkState().then(() => shop.engine.syncStatus);
+      })
+      .toMatchObject({ isSynced: true, isReady: true });
+  const read = async (path: string, after?: string) =>
+    (await shop.call(after ? `${path}?after=${after}` : path)).body;
+  shop.ledger.fund(SHOP.subaddress(BigInt(waiting.subaddress_index)), [value]);
+  shop.ledger.fund(SHOP.defaultSubaddress, [7n]);
+  await skipWait();
+  shop.now++;
+  const [{ deposits }, { invoice_events: events }] = [await read("/deposits"), await read("/invoices/events")];
+  expect(deposits).toMatchObject([{ amount: { value: "7" } }]);
+  expect(events).toMatchObject([{ cause: "expiry", invoice: { id: unpaid.id } }]);
+
+  await shop.restart();
+  await skipWait();
+  expect(await shop.get(waiting.id)).toMatchObject({ state: "unknown", deposits: [] });
+  watcher.signedAt = 999n;
+  shop.now += 5;
+  await expect.poll(() => shop.get(waiting.id)).toMatchObject({ state });
+  expect((await read("/deposits", deposits[0].cursor)).deposits).toMatchObject([{ received_at: "999" }]);
+  await expect
+    .poll(async () => (await read("/invoices/events", events[0].cursor)).invoice_events)
+    .toMatchObject(causes.map((cause) => ({ cause, invoice: { id: waiting.id, state } })));
+});
+
 test("a payment that is found before the expiry does not need the watcher", async () => {
   await using shop = await TestShop.open();
   const watcher = await useLaggingWatcher(shop);
