@@ -3,6 +3,7 @@ export { openStatement, type Statement } from "./history/statement.ts";
 export { formatStatement, type toMovementJson } from "./history/statement-format.ts";
 export type { StatementRange } from "./history/statement-range.ts";
 export { requireLock } from "./payments/cancel.ts";
+export { markStopped } from "./payments/errors.ts";
 export { listLocks } from "./payments/lock.ts";
 export {
   type Conditions,

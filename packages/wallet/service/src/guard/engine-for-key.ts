@@ -3,7 +3,7 @@
  * engine and its accounts are listed explicitly, so adding a member causes a compile error until it is handled here.
  */
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
-import { cancellationIdOf } from "@mobilecoin-ts/sdk/internal";
+import { cancellationIdOf, markStopped } from "@mobilecoin-ts/sdk/internal";
 import { generatedKey, keyOfTransaction } from "../engine/indexing/payment-ids.ts";
 import { forwardAccountLists, forwardEngineLists } from "../engine/views/sync-lists.ts";
 import type { ServiceAccount, ServiceOrder, TransactionLog, WalletEngine } from "../model/engine.ts";
@@ -298,7 +298,7 @@ function reveal<T>(context: KeyContext, log: TransactionLog, read: () => Promise
     throw new WalletServiceError(
       "Forbidden",
       `a request to cancel has stopped this payment, so the restricted API key ${id} cannot read or submit its transaction`,
-      { data: { isCancelRequested: true } },
+      { data: markStopped() },
     );
   }
   if (scopes.includes("build") || scopes.includes("submit")) return runStored(context, log, read);

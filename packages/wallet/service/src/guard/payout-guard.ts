@@ -1,4 +1,5 @@
 import { type Clock, TaskQueue } from "@mobilecoin-ts/runtime";
+import { markStopped } from "@mobilecoin-ts/sdk/internal";
 import { keyOfMerges } from "../engine/indexing/payment-ids.ts";
 import { hasUnknownOutcome } from "../engine/payments/error-outcome.ts";
 import { stoppedByCancellation } from "../engine/payments/spending-calls.ts";
@@ -338,6 +339,6 @@ export class PayoutGuard {
 function approvalRefused({ id, decidedBy, isCancelled }: TrackedApproval): WalletServiceError {
   const action = isCancelled ? "requested to cancel" : "rejected";
   return new WalletServiceError("ApprovalRefused", `API key ${decidedBy} has ${action} this payment`, {
-    data: { approval: id, ...(isCancelled && { isCancelRequested: true }) },
+    data: isCancelled ? markStopped({ approval: id }) : { approval: id },
   });
 }

@@ -9,7 +9,7 @@ import {
   SdkError,
   type UnsignedPayment,
 } from "@mobilecoin-ts/sdk";
-import { cancellationIdOf } from "@mobilecoin-ts/sdk/internal";
+import { cancellationIdOf, markStopped } from "@mobilecoin-ts/sdk/internal";
 import {
   type Amount,
   keyImagesOf,
@@ -620,7 +620,7 @@ function transactionFailed(id: string, isCancelRequested: boolean): WalletServic
   return new WalletServiceError(
     "TransactionFailed",
     `this transaction can no longer enter the ledger, and it paid nothing; ${advice}`,
-    { data: { id, ...(isCancelRequested && { isCancelRequested }) } },
+    { data: isCancelRequested ? markStopped({ id }) : { id } },
   );
 }
 

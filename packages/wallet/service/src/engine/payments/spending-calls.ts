@@ -4,6 +4,7 @@
  */
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { markStopped } from "@mobilecoin-ts/sdk/internal";
 import {
   hasUnknownOutcome,
   isUnsent,
@@ -153,6 +154,6 @@ export class SpendingCalls {
 
 export function stoppedByCancellation(): SdkError {
   return new SdkError("UnknownPayment", "the call was stopped by a request to cancel its payment", {
-    data: { isCancelRequested: true },
+    data: markStopped(),
   });
 }
