@@ -111,8 +111,9 @@ export interface SdkErrorData {
   readonly IdempotencyKeyContested: ErrorData;
   /**
    * The store has no payment with this id, or the payment was discarded or was interrupted while waiting for change.
+   * `isCancelRequested` is set if `cancel` has stopped it.
    * @remedy Check that the wallet was opened with the store that contains the payment.
-   * @retryable if the payment was discarded or interrupted and can be sent again, except for a waiting call to `pay` that `discard` cancelled
+   * @retryable if the payment was discarded or interrupted and can be sent again, except for a waiting call to `pay` that `discard` cancelled, and never after `cancel`
    */
   readonly UnknownPayment: ErrorData & { readonly isCancelRequested?: true };
   /**
@@ -135,7 +136,7 @@ export interface SdkErrorData {
   readonly TombstonePassed: ErrorData;
   /**
    * The payment may or may not have been made, because the ledger was unreachable for too long or the wallet was
-   * closed.
+   * closed. `isCancelRequested` is set if `cancel` has stopped a payment that can still land.
    * @remedy Retry only with the same idempotency key, or call `payment.confirmed()` to keep waiting.
    * @retryable no
    */

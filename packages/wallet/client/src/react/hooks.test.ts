@@ -237,6 +237,18 @@ test.each(["pay", "retry", "reload"])("an unknown outcome keeps its key: %s", as
   expect(await countPayments()).toBe(1n);
 });
 
+test("retry does not request a payment that was stopped", async () => {
+  const app = await mountApp("order-1");
+  ledger.fate = "forgotten";
+  app.now.send.pay(invoice);
+  await poll(() => ledger.proposed.length).toBeGreaterThan(0);
+  await app.now.wallet!.stop("order-1");
+  await poll(() => app.now.send).toMatchObject({ status: "unknown", payment: { isCancelRequested: true } });
+  const pay = vi.spyOn(app.now.wallet!, "pay");
+  app.now.send.retry();
+  expect(pay).not.toHaveBeenCalled();
+});
+
 test.each([false, true])("a reload resumes a pending payment (stored key: %s)", async (hasKey) => {
   const key = hasKey ? createIdempotencyKey() : undefined;
   const before = await mountApp(key);

@@ -119,9 +119,11 @@ export class Pipeline {
     // Release 0.5 stored a cancellation without a cancel request.
     for (const record of [...this.journal.open.values()].filter(isBeingSent)) {
       const payment = record.cancels === undefined ? undefined : this.journal.open.get(record.cancels);
+      if (payment === undefined || payment.cancelRequest !== undefined) continue;
+      // Another process may have seen the cancellation expire, and reopened the payment.
+      if (!isBeingSent(await this.journal.find(record.id))) continue;
       // A full store must still open. Both transactions are then sent, and the ledger accepts only one.
-      if (payment !== undefined && payment.cancelRequest === undefined)
-        await this.stop(payment.id).catch(() => {});
+      await this.stop(payment.id).catch(() => {});
     }
   }
 
@@ -233,7 +235,8 @@ export class Pipeline {
   /**
    * Stores a transaction that was built elsewhere.
    *
-   * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction.
+   * @throws SdkError `IdempotencyKeyReused` if the id belongs to a different transaction, and any error from
+   * `requireNotStopped`.
    */
   async adopt(
     id: string,

@@ -5,7 +5,9 @@ import { expect, test } from "vitest";
 import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
 import { Wallet } from "../../wallet/wallet.ts";
 import type { PreparedPayment } from "../prepared-payment.ts";
+import { UNKNOWN_TERMS } from "../terms.ts";
 import { decodeHeader, decodeRecord, encodeRecord } from "./record-codec.ts";
+import { newRecord, transition } from "./state.ts";
 
 const account = AccountKey.random();
 const to = AccountKey.random().defaultSubaddress;
@@ -81,4 +83,18 @@ test.each<[Partial<Version1>, object, boolean]>([
 test("a record of a later release is rejected", async () => {
   const bytes = await stored({ version: 5 });
   expect(() => decodeRecord(account, bytes)).toThrow(expect.objectContaining({ code: "StoreTooNew" }));
+});
+
+test("a cancel request has a version that release 0.5 rejects, until the ledger contains the cancellation", () => {
+  const barred = transition(newRecord({ id: "key", terms: UNKNOWN_TERMS }, 0n), {
+    type: "cancelRequested",
+    isFinal: true,
+  });
+  const cancelled = { ...barred, state: { kind: "void", reason: "keyReused", isCancelled: true } } as const;
+  const header = message<{ version: number }>("Header", { version: f.uint32(1) });
+  expect([barred, cancelled].map((record) => header.decode(encodeRecord(record)).version)).toEqual([4, 3]);
+  expect(decodeRecord(account, encodeRecord(barred)).summary).toMatchObject({
+    cancelRequest: "barred",
+    discards: 1,
+  });
 });
