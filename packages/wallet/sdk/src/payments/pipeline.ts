@@ -103,7 +103,7 @@ export class Pipeline {
     this.planner = planner;
     this.drafter = drafter;
     this.settler = settler;
-    this.requests = new RunningRequests(journal);
+    this.requests = new RunningRequests(journal, this.tracker.closing);
   }
 
   /** Syncs the account, then updates its open payments from the ledger. */

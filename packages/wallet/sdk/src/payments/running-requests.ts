@@ -19,9 +19,11 @@ interface RequestScope {
  */
 export class RunningRequests {
   readonly #journal: Journal;
+  readonly #closing: AbortSignal;
   readonly #running = new Map<AbortController, string>();
 
-  constructor(journal: Journal) {
+  constructor(journal: Journal, closing: AbortSignal) {
+    this.#closing = closing;
     this.#journal = journal;
   }
 
@@ -40,7 +42,8 @@ export class RunningRequests {
         discardsAtStart,
       });
     } catch (error) {
-      if (signal?.aborted || isAboutKey(error)) throw error;
+      // A closing wallet must not wait for the store, because a worker stops delivering errors once it has closed.
+      if (signal?.aborted || this.#closing.aborted || isAboutKey(error)) throw error;
       // A retryable error would make the caller request the payment again. If the store is unreadable, the first error stands.
       const stopped = await this.#journal.findStopped(id).catch(() => undefined);
       throw stopped !== undefined && stopped.discards > (discardsAtStart ?? 0) ? explainStop(stopped) : error;

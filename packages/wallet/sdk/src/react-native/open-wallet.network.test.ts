@@ -364,6 +364,17 @@ describe("if no WebView keeps running", () => {
   });
 });
 
+test("a stop ends a call that has stored nothing", async () => {
+  const wallet = await open();
+  const authorize = async () => void (await wallet.stop("order-1"));
+  await expect(wallet.pay(invoice, { idempotencyKey: "order-1", authorize })).rejects.toMatchObject({
+    retryable: false,
+    data: { isCancelRequested: true },
+  });
+  expect(ledger.proposed).toEqual([]);
+  await wallet.close();
+});
+
 test("a payment that is interrupted by closing the wallet reports its generated key", async () => {
   const wallet = await open();
   ledger.propose = () => {
