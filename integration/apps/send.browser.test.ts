@@ -98,9 +98,11 @@ test.skipIf(chromiumPath === undefined)(
     rings.resolve();
     await wallet.waitForStatus("pending", "delayed");
     await button("Cancel payment").click();
+    await button("Stop payment").click();
+    await button("Finish canceling").click();
     const sheet = page.getByRole("dialog");
     await sheet.getByText("0.0004").first().waitFor();
-    await sheet.getByRole("button", { name: "Cancel payment" }).click();
+    await sheet.getByRole("button", { name: "Pay fee and cancel" }).click();
     await wallet.waitForStatus("canceling");
     await page.reload();
     await wallet.unlock();

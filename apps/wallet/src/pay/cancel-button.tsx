@@ -11,16 +11,14 @@ export interface CancelButtonProps {
   readonly spend: Spend;
   /** The amount that returns to the balance, before the fee. */
   readonly receives?: Amount;
-  /** Whether the button fills its row. The default is true. */
-  readonly full?: boolean;
 }
 
-/** Renders a button that cancels a payment, a gift or a swap offer after a review. */
-export function CancelButton({ text, spend, receives, full = true }: CancelButtonProps) {
+/** Renders a button that cancels a gift or a swap offer after a review. */
+export function CancelButton({ text, spend, receives }: CancelButtonProps) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button full={full} onClick={() => setOpen(true)}>
+      <Button full onClick={() => setOpen(true)}>
         {text.label}
       </Button>
       {isOpen && (

@@ -112,7 +112,7 @@ export const messages = defineMessages("pay", {
     notEnough: "Your balance doesn’t cover the amount and the network fee.",
     signerSyncNeeded: "Your confirmed balance is too low. Sync with your signing device first.",
     feeOutdated:
-      "The network fee went up after this payment was prepared, so the network would reject it. Cancel it and create a new payment, or try again later.",
+      "The network fee went up after this payment was prepared, so the network would reject it. Try again later, or cancel it and create a new payment once it shows as canceled.",
     nothingAfterFee: "The network fee would use up the whole amount you receive.",
     feeChanged:
       "The network fee went up after your review, so this transaction wasn’t sent. Review the new fee to continue.",

@@ -249,6 +249,37 @@ test.each([
   },
 );
 
+test.each([
+  ["expires", "canceled"],
+  ["lands", "tooLate"],
+] as const)(
+  "a payment that is stopped offline is not sent again, and if it %s, is %s",
+  async (end, result) => {
+    const [tab, other] = [await openTab(), await openTab()];
+    ledger.fate = "forgotten";
+    const id = await confirm(await tab.review());
+    await expect.poll(() => tab.payments.attempts.value.get(id)?.isRunning).toBe(false);
+    const staleResend = await open(resendSpend(tab, tab.view.value.payments.get(id)!));
+    const outage = vi
+      .spyOn(ledger, "networkState")
+      .mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
+    await other.payments.stop(id);
+    await expect.poll(() => [tab.status(id), other.status(id)]).toEqual(["stopped", "stopped"]);
+
+    const proposals = ledger.proposed.length;
+    outage.mockRestore();
+    ledger.fate = "appended";
+    await confirm(staleResend);
+    await tab.session.lock();
+    const reloaded = await openTab();
+    expect([reloaded.status(id), ledger.proposed.length]).toEqual(["stopped", proposals]);
+    if (end === "lands") await ledger.propose(ledger.proposed[0]!);
+    else for (let block = 0; block < 60; block++) ledger.append([]);
+    await expect.poll(() => reloaded.refresh().then(() => reloaded.status(id))).toBe(result);
+    expect(reloaded.view.value.outbox).toMatchObject([{ id }]);
+  },
+);
+
 test("a cancellation that finds its payment in the ledger is too late", async () => {
   const tab = await openTab();
   const id = await confirm(await tab.review());

@@ -57,6 +57,8 @@ export const messages = defineMessages("payments", {
       "The payment was confirmed before it could be canceled, so the recipient was paid. You weren’t charged for the cancellation.",
     exported:
       "Sign this payment on your offline device. Once it’s signed, anyone who has the signed file can send it.",
+    stoppedByUser:
+      "You stopped this payment, and the wallet won’t send it again. It may already have reached the network, so don’t pay again until it shows as canceled.",
     stopped:
       "The wallet won’t send this payment. If an earlier attempt reached the network, it could still be confirmed, and would then appear in your activity.",
     unknown:
@@ -88,6 +90,13 @@ export const messages = defineMessages("payments", {
   holdToSend: "Hold to send",
   cancel: "Cancel payment",
   cancelTitle: "Cancel this payment?",
+  stop: "Stop payment",
+  stopDetails:
+    "The wallet will stop sending this payment right away. This is free and works offline. If the payment already reached the network, it could still go through.",
+  stopNextStep: "You can then finish canceling it for a network fee, or wait for it to expire.",
+  finishCancel: "Finish canceling",
+  payCancelFee: "Pay fee and cancel",
+  staysStopped: "If you close this, the payment stays stopped, and you can finish canceling later.",
   cancelDetails:
     "This payment may already be on its way. If the network confirms the cancellation first, you pay only this fee. Otherwise, the recipient is paid and the cancellation costs nothing.",
   cancellationFailed: "The cancellation hasn’t gone through.",

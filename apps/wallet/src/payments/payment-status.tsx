@@ -1,18 +1,18 @@
 import { Button, Icon, type IconName, LinkButton, number, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { CancelButton } from "../pay/cancel-button.tsx";
 import { failureReasonOf } from "../pay/failure.ts";
 import { messages as payMessages } from "../pay/messages.ts";
-import { cancelPaymentSpend, resendSpend } from "../pay/spend/payment-spend.ts";
+import { resendSpend } from "../pay/spend/payment-spend.ts";
 import { ConfirmButton, ReviewFacts } from "../pay/spend/review-parts.tsx";
-import { useSpender, useSpendReview } from "../pay/spend/use-spend-review.ts";
+import { useSpendReview } from "../pay/spend/use-spend-review.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "./amounts.ts";
 import { estimateDuration } from "./block-time.ts";
+import { CancelPayment } from "./cancel-payment.tsx";
 import { messages } from "./messages.ts";
 import { LINK_PREFIX, type SpendIntent } from "./spend-intents.ts";
-import { type Status, statusOf, statusPath } from "./status.ts";
+import { isStoppedByUser, type Status, statusOf, statusPath } from "./status.ts";
 import { useIntents } from "./use-intents.ts";
 import "./payment-status.css";
 
@@ -34,7 +34,7 @@ const ICONS: Readonly<Record<Status, IconName>> = {
   canceled: "close",
 };
 
-/** The statuses in which canceling takes a transaction. */
+/** The statuses in which a payment may still be confirmed after it is stopped. */
 const CANCELABLE: readonly Status[] = ["pending", "delayed", "rejected", "stopped"];
 
 export interface PaymentStatusProps {
@@ -133,6 +133,8 @@ function detailOf(payment: PagePayment, status: Status): string | undefined {
       return journal.state === "void" ? messages.failures[journal.reason] : undefined;
     case "canceled":
       return isCancelled || cancellation ? messages.details.canceled : messages.failures.discarded;
+    case "stopped":
+      return isStoppedByUser(payment) ? messages.details.stoppedByUser : messages.details.stopped;
     case "unsigned":
       return outcome === "unpaid" ? messages.details.unsigned : messages.details.exported;
     default:
@@ -156,11 +158,12 @@ function Actions({
   const isPrepared = status === "notSent" || status === "ready";
   const canResend = isPrepared || status === "rejected";
   const canDiscard = isPrepared || status === "waiting";
-  // Only payments and new gifts have a key that a cancellation can take, and the wallet has to sign it.
-  const canCancel =
-    CANCELABLE.includes(status) &&
-    (purpose === "pay" || purpose === "fundGift") &&
-    (isLedgerDevice || !isWatched);
+  // Only payments and new gifts have a key that a cancellation can take.
+  const hasKey = purpose === "pay" || purpose === "fundGift";
+  const canSign = isLedgerDevice || !isWatched;
+  const canCancel = CANCELABLE.includes(status) && hasKey && (canSign || !isStoppedByUser(payment));
+  // Unlike `discard`, `stop` also takes effect if the payment was sent just before the click.
+  const discard = () => (hasKey ? payments.stop(id) : payments.discard(id));
   const canDismiss =
     !isReviewed && status !== "sending" && isDismissible(payment) && view.value.outbox.includes(payment);
   if (!canResend && !canDiscard && !canCancel && !canDismiss) return null;
@@ -171,33 +174,18 @@ function Actions({
         <Button
           kind="quiet"
           full={isReviewed}
-          onClick={() => void payments.discard(id).catch(() => toast(messages.cancelFailed))}
+          onClick={() => void discard().catch(() => toast(messages.cancelFailed))}
         >
           {messages.cancel}
         </Button>
       )}
-      {canCancel && <CancelPayment payment={payment} isReviewed={isReviewed} />}
+      {canCancel && <CancelPayment payment={payment} canSign={canSign} full={isReviewed} />}
       {canDismiss && (
         <Button onClick={() => void payments.dismiss(id).catch(() => toast(messages.dismissFailed))}>
           {messages.dismiss}
         </Button>
       )}
     </div>
-  );
-}
-
-function CancelPayment({ payment, isReviewed }: Required<PaymentStatusProps>) {
-  return (
-    <CancelButton
-      spend={cancelPaymentSpend(useSpender(), payment)}
-      full={isReviewed}
-      text={{
-        label: messages.cancel,
-        title: messages.cancelTitle,
-        details: messages.cancelDetails,
-        failed: messages.cancelFailed,
-      }}
-    />
   );
 }
 

@@ -47,12 +47,18 @@ export function statusOf(
     return isSlow || syncStatus.state === "offline" ? "delayed" : "pending";
   }
   if (status.state === "waiting") return "waiting";
-  if (attempt?.isRunning) return "sending";
+  // The call that was sending a stopped payment can take a while to end, especially in another tab.
+  if (attempt?.isRunning && !isCancelRequested) return "sending";
   if (status.state === "unsigned") return "unsigned";
   if (status.state === "prepared") return outcome === "unpaid" ? "notSent" : "ready";
   if (outcome === "unpaid") return isCancelRequested || isDiscarded(payment) ? "canceled" : "failed";
   if (status.state === "refused") return "rejected";
   return status.state === "abandoned" ? "stopped" : "unknown";
+}
+
+/** Returns whether the user has stopped a payment that may still be confirmed. */
+export function isStoppedByUser({ status, isCancelRequested }: PagePayment): boolean {
+  return status.state === "abandoned" && isCancelRequested;
 }
 
 /** Returns the route of a payment's status page. */

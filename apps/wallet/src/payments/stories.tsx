@@ -63,9 +63,9 @@ const page =
     });
   };
 
-const cancelReview = () => (
+const cancelSheet = (sample: Sample) => () => (
   <div ref={(element) => element?.querySelector<HTMLElement>(".payment-status button")?.click()}>
-    {page(pending)()}
+    {page(sample)()}
   </div>
 );
 
@@ -116,7 +116,8 @@ export const stories = {
   "payments/delayed": page(pending, { startedAt: 0 }),
   "payments/rejected": page(rejected),
   "payments/stopped": page(stopped),
-  "payments/cancel-review": cancelReview,
+  "payments/cancel-stop": cancelSheet(pending),
+  "payments/cancel-review": cancelSheet(stopped),
   "payments/cancel-failed": page({ ...stopped, cancellation: rejected.status }),
   "payments/canceling": page(canceling),
   "payments/canceled": page(canceled),

@@ -23,7 +23,7 @@ const SAVE_INTERVAL = 3;
 
 type JournalWallet = Pick<
   PageWallet,
-  "payment" | "payments" | "openPayments" | "discard" | "cancel" | "catchUp"
+  "payment" | "payments" | "openPayments" | "discard" | "stop" | "cancel" | "catchUp"
 >;
 
 /** Mirrors the SDK's payment journal as signals. The journal is the only source of a payment's status. */
@@ -56,7 +56,9 @@ export class PaymentJournal implements Payments {
     );
     const markRequested = (id: string, cancellation?: PagePayment["status"]) => {
       const payment = payments.get(id);
-      if (payment !== undefined) payments.set(id, { ...payment, isCancelRequested: true, cancellation });
+      if (payment === undefined) return;
+      const wasDiscarded = !payment.isCancelRequested && cancellation === undefined;
+      payments.set(id, { ...payment, isCancelRequested: true, wasDiscarded, cancellation });
     };
     for (const id of this.#record.value.value.canceled) markRequested(id);
     for (const { cancels, status } of records) if (cancels !== undefined) markRequested(cancels, status);
@@ -195,7 +197,9 @@ export class PaymentJournal implements Payments {
     try {
       // A retried claim or swap has the same id as before, and its next failure must be shown again.
       for (const list of ["dismissed", "canceled"] as const) {
-        if (this.#record.value.value[list].includes(id)) await this.#setListed(list, id, false);
+        if (!this.#record.value.value[list].includes(id)) continue;
+        // A tab that has not seen a stop yet can still offer to send the payment, which the SDK then rejects.
+        if (!(await this.#wallet.payment(id))?.isCancelRequested) await this.#setListed(list, id, false);
       }
       return await send();
     } catch (cause) {
@@ -232,6 +236,17 @@ export class PaymentJournal implements Payments {
       if (outcome !== "unpaid") await this.#setListed("canceled", id, true);
     } finally {
       await this.read(id);
+    }
+  }
+
+  async stop(id: string): Promise<void> {
+    await this.#wallet.stop(id);
+    this.#channel?.postMessage(null);
+    try {
+      await this.read(id);
+      if (this.#all.value.get(id)?.outcome !== "unpaid") await this.#setListed("canceled", id, true);
+    } catch {
+      // The stop is stored, and a later sync shows it. The vault's list only marks a confirmed payment as too late.
     }
   }
 
@@ -297,14 +312,14 @@ export function isCanceling({ outcome, isCancelled, cancellation }: PagePayment)
 /** Returns whether the wallet has finished with a listed payment, so that the user can remove it from the outbox. */
 export function isDismissible(payment: PagePayment): boolean {
   const { state } = payment.status;
-  if (state === "paid") return payment.isCancelRequested === true;
+  if (state === "paid") return payment.isCancelRequested;
   return !isCanceling(payment) && (state === "void" || state === "abandoned" || state === "undecided");
 }
 
-/** Returns whether the user canceled a payment without a fee, and it cannot be confirmed anymore. */
-export function isDiscarded({ status, isCancelled, isCancelRequested, cancellation }: PagePayment): boolean {
+/** Returns whether the user discarded an unsent payment, and it cannot be confirmed anymore. */
+export function isDiscarded({ status, isCancelled, wasDiscarded, cancellation }: PagePayment): boolean {
   if (status.state !== "void" || isCancelled || cancellation !== undefined) return false;
-  return status.reason === "discarded" || isCancelRequested === true;
+  return status.reason === "discarded" || wasDiscarded === true;
 }
 
 function canChange(payment: PagePayment): boolean {

@@ -73,6 +73,8 @@ export interface Payments {
   hold(id: string): Promise<() => Promise<void>>;
   /** Cancels a payment that has not been sent, without a fee. Throws the same errors as `wallet.discard`. */
   discard(id: string): Promise<void>;
+  /** Stops every tab from sending a payment, without the network, a signer or a fee. Throws if the stop was not stored. */
+  stop(id: string): Promise<void>;
   /**
    * Sends the cancellation of a payment that may still be confirmed, and resolves once a node has accepted it or the ledger
    * has decided. Throws the same errors as `wallet.cancel`, and the vault's errors.
@@ -128,8 +130,10 @@ export interface AccountView {
 
 /** A wallet payment as seen from the page. */
 export type PagePayment = FromWorker<Payment> & {
-  /** Whether the user asked to cancel the payment after its transaction may have left the wallet. */
-  readonly isCancelRequested?: boolean;
+  /** Whether the user asked to cancel the payment. Unlike the SDK's field, it stays true if the payment is then paid. */
+  readonly isCancelRequested: boolean;
+  /** Whether that request was a discard. Unlike a stopped payment, a discarded one leaves the outbox when it expires. */
+  readonly wasDiscarded?: boolean;
   /** The status of the transaction that cancels the payment. It may be missing once that is confirmed. */
   readonly cancellation?: Payment["status"] | undefined;
 };

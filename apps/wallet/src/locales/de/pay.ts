@@ -125,7 +125,7 @@ export const pay: Pick<
       signerSyncNeeded:
         "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
       feeOutdated:
-        "Die Netzwerkgebühr ist seit der Vorbereitung dieser Zahlung gestiegen, daher würde das Netzwerk sie ablehnen. Brich sie ab und erstelle eine neue Zahlung, oder versuche es später erneut.",
+        "Die Netzwerkgebühr ist seit der Vorbereitung dieser Zahlung gestiegen, daher würde das Netzwerk sie ablehnen. Versuche es später erneut, oder storniere sie und erstelle eine neue Zahlung, sobald sie als storniert angezeigt wird.",
       nothingAfterFee: "Die Netzwerkgebühr würde den gesamten Betrag aufbrauchen, den du erhältst.",
       feeChanged:
         "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
@@ -475,6 +475,8 @@ export const pay: Pick<
         "Die Zahlung wurde bestätigt, bevor sie storniert werden konnte. Der Empfänger hat sie also erhalten. Für die Stornierung wurde nichts berechnet.",
       exported:
         "Signiere diese Zahlung auf deinem Offline-Gerät. Danach kann sie jeder senden, der die signierte Datei hat.",
+      stoppedByUser:
+        "Du hast diese Zahlung gestoppt, und die Wallet sendet sie nicht mehr. Sie könnte das Netzwerk schon erreicht haben. Zahle deshalb erst erneut, wenn sie als storniert angezeigt wird.",
       stopped:
         "Die Wallet wird diese Zahlung nicht senden. Falls ein früherer Versuch das Netzwerk erreicht hat, könnte sie trotzdem noch bestätigt werden und würde dann in deinen Aktivitäten erscheinen.",
       unknown:
@@ -511,6 +513,15 @@ export const pay: Pick<
     holdToSend: "Zum Senden halten",
     cancel: "Zahlung stornieren",
     cancelTitle: "Diese Zahlung stornieren?",
+    stop: "Zahlung stoppen",
+    stopDetails:
+      "Die Wallet hört sofort auf, diese Zahlung zu senden. Das ist kostenlos und funktioniert auch offline. Hat die Zahlung das Netzwerk schon erreicht, kann sie trotzdem noch ausgeführt werden.",
+    stopNextStep:
+      "Danach kannst du die Stornierung gegen eine Netzwerkgebühr abschließen oder warten, bis die Zahlung abläuft.",
+    finishCancel: "Stornierung abschließen",
+    payCancelFee: "Gebühr zahlen und stornieren",
+    staysStopped:
+      "Wenn du dieses Fenster schließt, bleibt die Zahlung gestoppt. Du kannst die Stornierung später abschließen.",
     cancelDetails:
       "Diese Zahlung ist möglicherweise schon unterwegs. Bestätigt das Netzwerk zuerst die Stornierung, zahlst du nur diese Gebühr. Andernfalls erhält der Empfänger die Zahlung, und die Stornierung kostet nichts.",
     cancellationFailed: "Die Stornierung wurde bisher nicht ausgeführt.",

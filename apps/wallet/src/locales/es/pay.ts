@@ -125,7 +125,7 @@ export const pay: Pick<
       signerSyncNeeded:
         "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
       feeOutdated:
-        "La comisión de red subió después de preparar este pago, por lo que la red lo rechazaría. Cancélalo y crea otro pago, o inténtalo más tarde.",
+        "La comisión de red subió después de preparar este pago, por lo que la red lo rechazaría. Inténtalo más tarde, o cancélalo y crea otro pago cuando aparezca como cancelado.",
       nothingAfterFee: "La comisión de red consumiría todo el importe que recibes.",
       feeChanged:
         "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
@@ -469,6 +469,8 @@ export const pay: Pick<
         "El pago se confirmó antes de que pudiera cancelarse, así que el destinatario lo recibió. No se te cobró la cancelación.",
       exported:
         "Firma este pago en tu dispositivo sin conexión. Una vez firmado, cualquiera que tenga el archivo firmado puede enviarlo.",
+      stoppedByUser:
+        "Detuviste este pago y la billetera no volverá a enviarlo. Puede que ya haya llegado a la red, así que no vuelvas a pagar hasta que aparezca como cancelado.",
       stopped:
         "La billetera no enviará este pago. Si un intento anterior llegó a la red, todavía podría confirmarse y, en ese caso, aparecería en tu actividad.",
       unknown:
@@ -499,6 +501,15 @@ export const pay: Pick<
     holdToSend: "Mantén para enviar",
     cancel: "Cancelar pago",
     cancelTitle: "¿Cancelar este pago?",
+    stop: "Detener pago",
+    stopDetails:
+      "La billetera dejará de enviar este pago de inmediato. Es gratis y funciona sin conexión. Si el pago ya llegó a la red, aún podría completarse.",
+    stopNextStep:
+      "Después puedes completar la cancelación pagando una comisión de red, o esperar a que el pago venza.",
+    finishCancel: "Completar cancelación",
+    payCancelFee: "Pagar comisión y cancelar",
+    staysStopped:
+      "Si cierras esta ventana, el pago seguirá detenido y podrás completar la cancelación más tarde.",
     cancelDetails:
       "Es posible que este pago ya esté en camino. Si la red confirma primero la cancelación, solo pagas esta comisión. De lo contrario, el destinatario recibe el pago y la cancelación no cuesta nada.",
     cancellationFailed: "La cancelación no se ha completado.",

@@ -129,7 +129,7 @@ export const pay: Pick<
       signerSyncNeeded:
         "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
       feeOutdated:
-        "Les frais de réseau ont augmenté depuis la préparation de ce paiement. Le réseau le rejetterait donc. Annulez-le et créez un nouveau paiement, ou réessayez plus tard.",
+        "Les frais de réseau ont augmenté depuis la préparation de ce paiement. Le réseau le rejetterait donc. Réessayez plus tard, ou annulez-le et créez un nouveau paiement une fois qu’il apparaît comme annulé.",
       nothingAfterFee: "Les frais de réseau absorberaient la totalité du montant que vous recevez.",
       feeChanged:
         "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
@@ -478,6 +478,8 @@ export const pay: Pick<
         "Le paiement a été confirmé avant de pouvoir être annulé. Le destinataire a donc été payé. L’annulation ne vous a rien coûté.",
       exported:
         "Signez ce paiement sur votre appareil hors ligne. Une fois qu’il est signé, toute personne qui possède le fichier signé peut l’envoyer.",
+      stoppedByUser:
+        "Vous avez arrêté ce paiement et le portefeuille ne l’enverra plus. Il a peut-être déjà atteint le réseau. Ne payez pas à nouveau tant qu’il n’apparaît pas comme annulé.",
       stopped:
         "Le portefeuille n’enverra pas ce paiement. Si une tentative précédente a atteint le réseau, il pourrait encore être confirmé et apparaîtrait alors dans votre historique.",
       unknown:
@@ -511,6 +513,15 @@ export const pay: Pick<
     holdToSend: "Maintenir pour envoyer",
     cancel: "Annuler le paiement",
     cancelTitle: "Annuler ce paiement ?",
+    stop: "Arrêter le paiement",
+    stopDetails:
+      "Le portefeuille cessera immédiatement d’envoyer ce paiement. C’est gratuit et cela fonctionne hors ligne. Si le paiement a déjà atteint le réseau, il peut encore aboutir.",
+    stopNextStep:
+      "Vous pourrez ensuite finaliser l’annulation en payant des frais de réseau, ou attendre que le paiement expire.",
+    finishCancel: "Finaliser l’annulation",
+    payCancelFee: "Payer les frais et annuler",
+    staysStopped:
+      "Si vous fermez cette fenêtre, le paiement reste arrêté et vous pourrez finaliser l’annulation plus tard.",
     cancelDetails:
       "Ce paiement est peut-être déjà en route. Si le réseau confirme d’abord l’annulation, vous ne payez que ces frais. Sinon, le destinataire est payé et l’annulation ne coûte rien.",
     cancellationFailed: "L’annulation n’a pas abouti.",

@@ -115,7 +115,7 @@ export const pay: Pick<
       signerSyncNeeded:
         "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
       feeOutdated:
-        "A taxa de rede aumentou depois que este pagamento foi preparado, por isso a rede o rejeitaria. Cancele-o e crie outro pagamento, ou tente mais tarde.",
+        "A taxa de rede aumentou depois que este pagamento foi preparado, por isso a rede o rejeitaria. Tente mais tarde, ou cancele-o e crie outro pagamento quando ele aparecer como cancelado.",
       nothingAfterFee: "A taxa de rede consumiria todo o valor que você recebe.",
       feeChanged:
         "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
@@ -447,6 +447,8 @@ export const pay: Pick<
         "O pagamento foi confirmado antes de ser cancelado, então o destinatário recebeu o valor. O cancelamento não foi cobrado.",
       exported:
         "Assine este pagamento no seu dispositivo offline. Depois de assinado, qualquer pessoa com o arquivo assinado pode enviá-lo.",
+      stoppedByUser:
+        "Você interrompeu este pagamento, e a carteira não vai mais enviá-lo. Ele pode já ter chegado à rede, então não pague de novo até que apareça como cancelado.",
       stopped:
         "A carteira não vai enviar este pagamento. Se uma tentativa anterior chegou à rede, ele ainda pode ser confirmado e, nesse caso, vai aparecer no seu extrato.",
       unknown:
@@ -479,6 +481,15 @@ export const pay: Pick<
     holdToSend: "Segure para enviar",
     cancel: "Cancelar pagamento",
     cancelTitle: "Cancelar este pagamento?",
+    stop: "Interromper pagamento",
+    stopDetails:
+      "A carteira vai parar de enviar este pagamento imediatamente. É grátis e funciona sem conexão. Se o pagamento já chegou à rede, ele ainda pode ser concluído.",
+    stopNextStep:
+      "Depois, você pode concluir o cancelamento pagando uma taxa de rede, ou esperar o pagamento expirar.",
+    finishCancel: "Concluir cancelamento",
+    payCancelFee: "Pagar taxa e cancelar",
+    staysStopped:
+      "Se você fechar esta janela, o pagamento continua interrompido, e você pode concluir o cancelamento mais tarde.",
     cancelDetails:
       "Este pagamento pode já estar a caminho. Se a rede confirmar o cancelamento primeiro, você paga só esta taxa. Caso contrário, o destinatário recebe o valor e o cancelamento não custa nada.",
     cancellationFailed: "O cancelamento não foi concluído.",
