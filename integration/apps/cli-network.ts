@@ -52,6 +52,7 @@ export async function startCliNetwork(host = "127.0.0.1") {
     file,
     ann: addAccount("ann", 1, true),
     bob: addAccount("bob", 2, false),
+    stopServer: () => server.close(),
     async [Symbol.asyncDispose]() {
       await server.close();
       rmSync(dataDir, { recursive: true });

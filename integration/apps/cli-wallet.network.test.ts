@@ -12,6 +12,7 @@ import { runWords } from "../../apps/cli/src/program.ts";
 import { removeWalletStores } from "../../apps/cli/src/wallet/wallet-stores.ts";
 import { DEFAULT_TOPOLOGY } from "../../packages/devnet/src/choose-plan.ts";
 import { makeNetworkPlan, withServices } from "../../packages/devnet/src/network-plan.ts";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { MOB, startCliNetwork } from "./cli-network.ts";
 
 let network: Awaited<ReturnType<typeof startCliNetwork>>;
@@ -97,6 +98,51 @@ test("send --all merges outputs for the fees that it showed", async () => {
   expect(err).toMatch(/Fee +0.0008 MOB \(2 transactions.*\nTotal +14 MOB/);
   expect([await balance("ann"), await balance("bob")]).toEqual(["0 MOB", "23.9992 MOB"]);
 });
+
+test("cancel stores the stop after its first prompt, and pays a fee only after its second", async () => {
+  const { memory } = network;
+  const send = "send --from ann --to bob --amount 1 --idempotency-key rent --no-wait";
+  const cancel = (...answers: string[]) =>
+    run("cancel --from ann --idempotency-key rent", { answer: () => answers.shift() ?? "" });
+  memory.fate = "forgotten";
+  await run(`${send} --yes`);
+  memory.fate = "appended";
+  const proposals = memory.proposed.length;
+  await expect(run("cancel --from ann --idempotency-key rent")).rejects.toMatchObject({ exitCode: 2 });
+  await expect(cancel("n")).rejects.toMatchObject({ exitCode: 4, message: "the payment is not cancelled" });
+  expect((await run("account balance ann")).err).toContain("is pending");
+  await expect(cancel("y", "n")).rejects.toMatchObject({
+    exitCode: 4,
+    message: "the payment is stopped, but not cancelled",
+  });
+  const answer = vi.fn(() => "y");
+  await expect(run(send, { answer })).rejects.toThrow('stopped by "mobilecoin cancel"');
+  expect([answer.mock.calls, memory.proposed.length]).toEqual([[], proposals]);
+  expect((await cancel("y")).out).toMatch(/^Cancelled/);
+  expect(await balance("ann")).toBe("9.9996 MOB");
+});
+
+test.each(["ann", "bob"])(
+  "cancel stops %s's payment while the network and its description are down",
+  async (from) => {
+    await using server = createServer((_, response) =>
+      response.writeHead(isDown ? 503 : 200).end(readFileSync(network.file)),
+    );
+    let isDown = false;
+    const [port] = await freePorts(1);
+    await once(server.listen(port, "127.0.0.1"), "listening");
+    const file = `http://127.0.0.1:${port}/network.json`;
+    const payment = `--from ${from} --idempotency-key rent --yes`;
+    network.memory.fate = "forgotten";
+    await run(`send ${payment} --to ann --amount 1 --no-wait`, { file });
+    isDown = true;
+    await network.stopServer();
+    await expect(run(`cancel ${payment} --since all`, { file })).rejects.toMatchObject({
+      exitCode: 4,
+      message: "the payment is stopped, but not cancelled",
+    });
+  },
+);
 
 test("new keys are encrypted and bound to their network", async () => {
   await expect(run("account new cat")).rejects.toThrow("needs a passphrase");

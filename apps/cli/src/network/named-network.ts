@@ -14,7 +14,12 @@ export async function networkNamed(name: string, dataDir?: string): Promise<Netw
   if (name === "local") return findDevnet(dataDir);
   if (name === "testnet" || name === "test") return testnet;
   if (name === "mainnet" || name === "main") return mainnet;
-  return /^https?:/.test(name) ? localNetwork({ url: name }) : readNetworkFile(userPath(name)).network;
+  return isDownloaded(name) ? localNetwork({ url: name }) : readNetworkFile(userPath(name)).network;
+}
+
+/** Returns whether `networkNamed` downloads the description of a network. */
+export function isDownloaded(name: string): boolean {
+  return name === "local" || /^https?:/.test(name);
 }
 
 /** Returns the devnet of the data directory. If the directory has none, returns the devnet on the default port. */

@@ -23,6 +23,8 @@ export function ask(
   prompt: string,
   signal?: AbortSignal,
 ): Promise<string> {
+  // An earlier prompt may have read the input to its end, which readline would wait for forever.
+  if (!input.readable) return Promise.resolve("");
   const lines = createInterface({ input, output: err, signal });
   return new Promise<string>((resolve, reject) => {
     const onUnanswered = () => {

@@ -1,8 +1,16 @@
 /** Adds a payment's outcome to the errors of a command, whichever step has failed. */
-import { type OpenWallet, type PaymentOutcome, readOutcome, SdkError } from "@mobilecoin-ts/sdk";
+import {
+  type OpenWallet,
+  type Payment,
+  type PaymentOutcome,
+  readOutcome,
+  SdkError,
+} from "@mobilecoin-ts/sdk";
 import { CliError } from "../core/cli-error.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
+
+export const MAY_COMPLETE = "the payment may still complete, so do not pay it under another key";
 
 /** Returns the outcome of a key's payment in the wallet's store. It is `unknown` if the store cannot be read. */
 export function readStoredOutcome(wallet: OpenWallet, key: string): Promise<PaymentOutcome> {
@@ -23,6 +31,42 @@ export function isKeyCancelled(error: unknown): boolean {
   return (
     error instanceof SdkError && error.code === "IdempotencyKeyReused" && error.data.by === "cancellation"
   );
+}
+
+/** Returns whether the SDK rejected or ended a call because its payment was stopped, but is not cancelled in the ledger. */
+export function isCancelRequested(error: unknown): boolean {
+  return error instanceof SdkError && Boolean(error.data.isCancelRequested) && !isKeyCancelled(error);
+}
+
+/** Returns whether a stop ended a command, or would reject its repetition, so that no error may advise one. */
+export async function isEndedByCancel(error: unknown, wallet: OpenWallet, key: string): Promise<boolean> {
+  if (isCancelRequested(error instanceof CliError ? error.cause : error)) return true;
+  // If the store cannot be read, the command reports its own error with an unknown outcome.
+  return wallet.payment(key).then(isStoppedInFlight, () => false);
+}
+
+/** Returns whether a payment was stopped, but may still land. */
+export function isStoppedInFlight(payment: Payment | undefined): boolean {
+  return payment?.isCancelRequested === true && payment.outcome === "unknown";
+}
+
+/** Returns the error for a command whose payment `mobilecoin cancel` has stopped. It keeps the exit status of `error`. */
+export function explainCancelRequest(
+  error: unknown,
+  outcome: PaymentOutcome,
+  account: string,
+  key: string,
+  options: WalletOptions,
+): CliError {
+  const advice = {
+    paid: "the stop came too late, and the recipient was paid",
+    unpaid: "the recipient was not paid; repeating this command would make the payment after all",
+    unknown: `${MAY_COMPLETE}; to finish cancelling it, run: ${formatCancelCommand(account, key, options)}`,
+  }[outcome];
+  return new CliError(`the payment with the idempotency key "${key}" was stopped by "mobilecoin cancel"`, {
+    advice,
+    exitCode: error instanceof CliError ? error.exitCode : 1,
+  });
 }
 
 /** Returns the advice for a payment that may still land. */

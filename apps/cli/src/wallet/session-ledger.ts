@@ -1,12 +1,11 @@
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
-import type { Tx } from "@mobilecoin-ts/transaction";
 
 /** Restricts the calls of an open wallet, which resubmits pending payments in the background. */
 export interface CommandPermissions {
   /** Whether the command may build payments. A read-only command must not start a stopped devnet. */
   readonly canSubmit: boolean;
-  /** Returns whether the command has passed its checks and the user's confirmation, and may submit `tx`. */
-  readonly isApproved: (tx: Tx) => boolean;
+  /** Returns whether the command has passed its checks and the user's confirmation, and may submit a transaction. */
+  readonly isApproved: () => boolean;
 }
 
 /**
@@ -33,7 +32,7 @@ export function sessionLedger(
     networkState: (options) => ledger.networkState(options),
     blocks: (from, to) => ledger.blocks(from, to),
     provenTxOuts: (indices, options) => ledger.provenTxOuts(indices, options),
-    propose: (tx, options) => submit(isApproved(tx), () => ledger.propose(tx, options)),
+    propose: (tx, options) => submit(isApproved(), () => ledger.propose(tx, options)),
     ...(fogResolver && { fogResolver: (...args) => submit(canSubmit, () => fogResolver(...args)) }),
     ...(ledger.heights && { heights: ledger.heights.bind(ledger) }),
     ...(ledger.spentIn && { spentIn: ledger.spentIn.bind(ledger) }),

@@ -37,8 +37,8 @@ interface WalletAccess {
   readonly downloadsBlocks?: boolean;
   /** The ledger to scan if the devnet's Fog is not running. */
   readonly fallback?: LedgerAccess | undefined;
-  /** The directory of the wallet's store, or undefined if the ledger is empty. */
-  readonly storeDirectory: string | undefined;
+  /** Returns the directory of the wallet's store, or undefined if the ledger is empty. On a devnet, it reads the ledger. */
+  readonly findStore: () => Promise<string | undefined>;
 }
 
 interface AccessRequest extends CommandPermissions {
@@ -66,12 +66,13 @@ export async function openAccess(request: AccessRequest): Promise<WalletAccess> 
     downloadsBlocks && key instanceof AccountKey
       ? { account: key.viewAccountKey(), signer: createSigner(key) }
       : undefined;
-  const [first] = scope.isDevnet ? await access.provenTxOuts([0n], { signal }) : [];
-  const storeDirectory =
-    first === undefined
+  const findStore = async () => {
+    const [first] = scope.isDevnet ? await access.provenTxOuts([0n], { signal }) : [];
+    return first === undefined
       ? networkStoreDirectory(scope.dataDir, scope.chainId, key)
       : devnetStoreDirectory(scope.dataDir, first.txOut, key);
-  return { access, keys, downloadsBlocks, storeDirectory };
+  };
+  return { access, keys, downloadsBlocks, findStore };
 }
 
 function createSigner(key: AccountKey): TransactionSigner {
@@ -104,18 +105,20 @@ async function openDevnetFiles(request: AccessRequest): Promise<WalletAccess> {
   const { running, dataDir } = scope;
   const devnet = running?.dataDir === dataDir ? running : cleanup.use(await connectDevnet(dataDir));
   const ledger = cleanup.use(sessionLedger(devnet.ledger, request));
-  const first = (await Array.fromAsync(ledger.blocks(0n, 1n)))[0]?.outputs[0];
-  const storeDirectory = first && devnetStoreDirectory(dataDir, first, account.key);
+  const findStore = async () => {
+    const first = (await Array.fromAsync(ledger.blocks(0n, 1n)))[0]?.outputs[0];
+    return first && devnetStoreDirectory(dataDir, first, account.key);
+  };
   const uris =
     findFog(request) && hasNetworkPlan(dataDir)
       ? fogUrisOf(options, readNetworkPlan(dataDir).services)
       : undefined;
-  if (uris === undefined) return { access: ledger, storeDirectory };
+  if (uris === undefined) return { access: ledger, findStore };
   const fog = cleanup.use(openFog(uris, await readFogTrust(dataDir), DEVNET_CHAIN_ID));
   return {
     access: fogAccessOf(fog, ledger, reportFogProblem(scope)),
     fallback: options.fogView === undefined ? ledger : undefined,
-    storeDirectory,
+    findStore,
   };
 }
 
@@ -151,6 +154,6 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
     connectNetwork(network, { fallbackTransport: grpcTransport, onProblem: reportFogProblem(scope) }),
   );
   const propose = connection.propose.bind(connection);
-  connection.propose = (tx, call) => (request.isApproved(tx) ? propose(tx, call) : rejectSubmission());
+  connection.propose = (tx, call) => (request.isApproved() ? propose(tx, call) : rejectSubmission());
   return connection;
 }

@@ -14,7 +14,6 @@ import {
   type SyncOptions,
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
-import type { Tx } from "@mobilecoin-ts/transaction";
 import { CliError } from "../core/cli-error.ts";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
 import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
@@ -28,15 +27,22 @@ import {
   reportStaleLedger,
   reportUnknownSubaddresses,
 } from "./coverage.ts";
-import { describeOpenPayment } from "./open-payments.ts";
-import { findReportedOutcome, readStoredOutcome, warnOfEarlierPayment } from "./payment-failure.ts";
+import { saveNetworkCopy } from "./network-copy.ts";
+import { describeOpenPayment, listUnfinished } from "./open-payments.ts";
+import {
+  explainCancelRequest,
+  findReportedOutcome,
+  isEndedByCancel,
+  readStoredOutcome,
+  warnOfEarlierPayment,
+} from "./payment-failure.ts";
 import { isReverted } from "./reverted.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
 import { searchSubaddresses } from "./subaddress-search.ts";
 import { idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
-import { prepareStoreDirectory } from "./wallet-stores.ts";
+import { findLatestDevnetStore, prepareStoreDirectory } from "./wallet-stores.ts";
 
 /**
  * The default gap limit of wallets that scan the full ledger. Fog wallets use the same limit, so that both kinds of
@@ -54,8 +60,8 @@ export interface WalletSession {
   readonly access: LedgerAccess | FogAccess;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;
-  /** Lets the wallet submit transactions, including the pending ones of earlier commands, or only those that `filter` accepts. */
-  readonly approve: (filter?: (tx: Tx) => boolean) => void;
+  /** Lets the wallet submit transactions, including the pending ones of earlier commands. */
+  readonly approve: () => void;
   /** Describes an open payment of an earlier command, and how to finish it. */
   readonly describe: (payment: Payment) => string;
 }
@@ -73,6 +79,11 @@ interface WalletSessionOptions extends WalletOptions {
     readonly cancels?: string;
     readonly interruptAdvice: string;
   };
+  /**
+   * Runs before the command waits for the network, with a wallet that has no Ledger device and submits nothing. On a
+   * devnet, it gets the most recently used store, and runs again if the ledger turns out to have another store.
+   */
+  readonly beforeSync?: (wallet: OpenWallet, signal: AbortSignal) => Promise<void>;
 }
 
 /**
@@ -85,13 +96,13 @@ export async function withWallet<T>(
   use: (session: WalletSession) => Promise<T>,
 ): Promise<T> {
   const { terminal, accounts } = scope;
-  const { sending } = options;
+  const { sending, beforeSync } = options;
   const canSubmit = sending !== undefined;
   const key = sending?.idempotencyKey;
-  let isApproved: (tx: Tx) => boolean = () => false;
+  let isApproved = false;
   let hasSubmitted = false;
-  const approve: WalletSession["approve"] = (filter = () => true) => {
-    if (canSubmit) isApproved = filter;
+  const approve = () => {
+    isApproved = canSubmit;
   };
   const describe = (payment: Payment) => describeOpenPayment(payment, options.account, options);
   accounts.requireOnNetwork(options.account);
@@ -101,28 +112,51 @@ export async function withWallet<T>(
     sending?.interruptAdvice ?? "run the command again to continue",
     async (signal) => {
       await using cleanup = new AsyncDisposableStack();
-      const { access, keys, downloadsBlocks, fallback, storeDirectory } = await openAccess({
+      const { access, keys, downloadsBlocks, fallback, findStore } = await openAccess({
         scope,
         account,
         options,
         canSubmit,
-        isApproved: (tx) => {
-          if (!isApproved(tx)) return false;
+        isApproved: () => {
+          if (!isApproved) return false;
           hasSubmitted = true;
           return true;
         },
         cleanup,
         signal,
       });
-      const signer = cleanup.use(await deviceSignerOf(account, terminal, options));
-      const store = storeIn(storeDirectory, canSubmit);
-      cleanup.defer(() => store.close());
       // If the scan results cannot be saved, print a warning instead of failing, so that a completed payment is not
       // reported as an error. This is safe because payments are stored before they are sent.
       const close = (wallet: OpenWallet) =>
         wallet.close().catch((error: unknown) => {
           terminal.err.write(`warning: the wallet state was not saved: ${reasonOf(error)}\n`);
         });
+      const readWalletOptions = () => ({
+        account: account.key,
+        subaddresses: accounts.subaddressesOf(account.name).indices(),
+        gapLimit: GAP_LIMIT,
+        // The start is always explicit. Otherwise, the wallet would keep a later start that another command has stored.
+        firstBlock: accounts.findScanStart(account.name),
+        ...keys,
+      });
+      const runBeforeSync = async (directory: string | undefined) => {
+        if (beforeSync === undefined || directory === undefined) return;
+        await using opened = new AsyncDisposableStack();
+        const store = opened.adopt(storeIn(directory, canSubmit), (store) => store.close());
+        const wallet = await openWallet({ ...readWalletOptions(), network: access, store });
+        await beforeSync(opened.adopt(wallet, close), signal);
+      };
+      const likelyStore =
+        beforeSync && scope.isDevnet ? findLatestDevnetStore(scope.dataDir, account.key) : undefined;
+      await runBeforeSync(likelyStore);
+      const storeDirectory = await findStore();
+      if (storeDirectory !== likelyStore) await runBeforeSync(storeDirectory);
+
+      const signer = cleanup.use(await deviceSignerOf(account, terminal, options));
+      const store = storeIn(storeDirectory, canSubmit);
+      cleanup.defer(() => store.close());
+      if (canSubmit && scope.network !== undefined)
+        saveNetworkCopy(scope.dataDir, options.network ?? "local", scope.network);
       const explainStop = async (wallet: OpenWallet, error: unknown) => {
         if (key === undefined || !signal.aborted || error !== signal.reason) return error;
         const advice = hasSubmitted
@@ -140,18 +174,12 @@ export async function withWallet<T>(
         const plan =
           usesFogView || since === undefined ? undefined : await resolveScan({ network, since, signal });
         if (plan !== undefined) accounts.lowerScanStart(account.name, plan.firstBlock);
-        // The start is always explicit. Otherwise, the wallet would keep a later start that another command has stored.
-        const firstBlock = plan?.firstBlock ?? accounts.findScanStart(account.name);
-        const subaddresses = accounts.subaddressesOf(account.name).indices();
         const wallet = await openWallet({
-          account: account.key,
+          ...readWalletOptions(),
           network,
           store,
-          subaddresses,
-          gapLimit: GAP_LIMIT,
           ...(signer && { signer }),
-          ...keys,
-          firstBlock,
+          ...(plan && { firstBlock: plan.firstBlock }),
         });
         try {
           const start = findFirstBlock(wallet) ?? 0n;
@@ -184,7 +212,7 @@ export async function withWallet<T>(
         return open(fallback);
       });
       const { wallet } = session;
-      for (const payment of wallet.openPayments) {
+      for (const payment of listUnfinished(wallet)) {
         const isOwn = payment.id === key || (payment.cancels ?? payment.id) === sending?.cancels;
         if (!isOwn) terminal.err.write(`note: ${describe(payment)}\n`);
       }
@@ -196,6 +224,8 @@ export async function withWallet<T>(
         const stored = await readStoredOutcome(wallet, key);
         const outcome = findReportedOutcome(error, key) ?? stored;
         if (options.json) printJson(terminal, { idempotencyKey: key, outcome });
+        if (await isEndedByCancel(error, wallet, key))
+          throw explainCancelRequest(error, outcome, options.account, key, options);
         throw stored === "unknown"
           ? warnOfEarlierPayment(error, options.account, key, options)
           : await explainStop(wallet, error);

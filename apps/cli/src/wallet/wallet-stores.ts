@@ -1,6 +1,8 @@
+import { hash } from "node:crypto";
 import {
   accessSync,
   constants,
+  existsSync,
   lstatSync,
   mkdirSync,
   readdirSync,
@@ -15,6 +17,7 @@ import { readRevertId } from "@mobilecoin-ts/devnet/access";
 
 const WALLETS = "wallets";
 const DEVNET_STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
+const NETWORK_COPY_NAME = /^network-[0-9a-f]{64}\.json$/;
 
 /**
  * Returns the directory of an account's wallet store on a devnet. The name is derived from the ledger's first output and
@@ -42,9 +45,31 @@ export function networkStoreDirectory(
   return storeDirectory(dataDir, `chain-${encodeURIComponent(chainId)}`, account);
 }
 
+/** Returns the devnet store that an account has written to last, if any. It needs no access to the ledger. */
+export function findLatestDevnetStore(
+  dataDir: string,
+  account: AccountKey | ViewAccountKey,
+): string | undefined {
+  const parent = join(dataDir, WALLETS);
+  return (existsSync(parent) ? readdirSync(parent) : [])
+    .filter((name) => DEVNET_STORE_NAME.test(name) && name.endsWith(identifyAccount(account)))
+    .map((name) => join(parent, name))
+    .sort((a, b) => statSync(a).mtimeMs - statSync(b).mtimeMs)
+    .at(-1);
+}
+
+/** Returns the path of the stored description of a network. Its name is hashed, because a URL can contain credentials. */
+export function networkCopyPath(dataDir: string, name: string): string {
+  return join(dataDir, WALLETS, `network-${hash("sha256", name)}.json`);
+}
+
 /** Identifies the account by its address instead of its name, because a name can be reassigned to other keys. */
+function identifyAccount(account: AccountKey | ViewAccountKey): string {
+  return bytesToHex(shortAddressHash(account.defaultSubaddress));
+}
+
 function storeDirectory(dataDir: string, ledgerId: string, account: AccountKey | ViewAccountKey): string {
-  return join(dataDir, WALLETS, `${ledgerId}-${bytesToHex(shortAddressHash(account.defaultSubaddress))}`);
+  return join(dataDir, WALLETS, `${ledgerId}-${identifyAccount(account)}`);
 }
 
 /** Creates a store directory if necessary, and returns whether this process can write to it. */
@@ -58,12 +83,13 @@ export function prepareStoreDirectory(directory: string): boolean {
   }
 }
 
-/** Deletes the devnet wallet stores in a data directory. Any other files are left in place. */
+/** Deletes the devnet wallet stores and descriptions in a data directory. Any other files are left in place. */
 export function removeWalletStores(dataDir: string): void {
   const parent = join(dataDir, WALLETS);
   if (statSync(parent, { throwIfNoEntry: false })?.isDirectory() !== true) return;
   for (const name of readdirSync(parent)) {
-    if (DEVNET_STORE_NAME.test(name)) rmSync(join(parent, name), { recursive: true });
+    if (DEVNET_STORE_NAME.test(name) || NETWORK_COPY_NAME.test(name))
+      rmSync(join(parent, name), { recursive: true });
   }
   if (readdirSync(parent).length === 0 && !lstatSync(parent).isSymbolicLink()) rmdirSync(parent);
 }

@@ -60,6 +60,47 @@ test("cancels a pending payment without submitting it again, and its key never p
   expect(ledger.proposed).toHaveLength(2);
 });
 
+test("stops a payment offline, so that no later command sends it, and finishes when it is repeated", async () => {
+  ledger.fates.push("forgotten");
+  await send();
+  const outages = (["networkState", "blocks"] as const).map((method) =>
+    vi.spyOn(ledger, method).mockImplementation(() => {
+      throw new SdkError("NodeUnavailable", "down");
+    }),
+  );
+  const { error, out } = await cancel("--json");
+  expect([error, JSON.parse(out)]).toMatchObject([
+    { exitCode: 4, message: "the payment is stopped, but not cancelled" },
+    { outcome: "unknown", isCancelled: false, isCancelRequested: true },
+  ]);
+  for (const outage of outages) outage.mockRestore();
+  const advice = /do not pay it under another key; to finish cancelling it, run: .* order-1\n?$/;
+  expect((await send()).error).toMatchObject({ exitCode: 1, advice: expect.stringMatching(advice) });
+  expect((await run("send", "--from", "devnet-0", "--to", to, "--amount", "2")).err).toMatch(advice);
+  expect((await cancel()).out).toMatch(/^Cancelled/);
+  expect(await balance()).toEqual({ out: "7.9992 MOB\n", err: "" });
+});
+
+test("keeps a running send command from paying or advising a retry, even if the fee is not approved", async () => {
+  ledger.fate = "forgotten";
+  const sending = run("send", ...PAYMENT, "--to", to, "--amount", "1", "--json");
+  await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 30_000 });
+  await cancel("--max-fee", "0");
+  ledger.fate = "appended";
+  for (let block = 0; block < 60; block++) ledger.append([]);
+  const { error, out } = await sending;
+  expect(String(error)).toContain('stopped by "mobilecoin cancel"');
+  expect([JSON.parse(out).outcome, (await balance()).out]).toEqual(["unpaid", "10 MOB\n"]);
+});
+
+test("leaves a key that has no payment usable for a later command", async () => {
+  expect((await cancel()).error).toMatchObject({
+    exitCode: 4,
+    message: expect.stringContaining("no payment"),
+  });
+  expect((await send()).out).toMatch(/^Submitted/);
+});
+
 test("reports an unknown outcome until the ledger decides, and then that it is too late", async () => {
   ledger.fates.push("forgotten", "rejected");
   await send();
@@ -105,21 +146,39 @@ test("does not claim to have cancelled a sweep whose key has paid another amount
   expect((await cancel()).error).toMatchObject({ advice, exitCode: 4 });
 });
 
-test("describes a sweep that was stopped during a merge", async () => {
+/** Starts a sweep, and waits until the network has lost its first merge. */
+async function startMergingSweep() {
   ledger = new MemoryLedger();
   ledger.fund(payee, Array<bigint>(19).fill(1n));
   ledger.fund(devnetAccount(0).defaultSubaddress, [MOB, MOB, MOB]);
   ledger.fate = "forgotten";
-  const on = vi.spyOn(process, "on");
   const sweep = run("send", ...PAYMENT, "--to", to, "--all");
   await vi.waitUntil(() => ledger.proposed.length > 0, { timeout: 30_000 });
+  return { sweep };
+}
+
+test("stops a sweep that was interrupted during a merge", async () => {
+  const on = vi.spyOn(process, "on");
+  const { sweep } = await startMergingSweep();
   on.mock.calls.findLast(([name]) => name === "SIGINT")?.[1]("SIGINT");
   on.mockRestore();
   expect((await sweep).error).toMatchObject({ advice: expect.stringContaining("merges") });
   expect(await cancel()).toMatchObject({
-    error: { exitCode: 4, message: expect.stringContaining("has not built its payment") },
-    err: expect.stringMatching(/^note: an earlier merge .* except for one fee\n$/),
+    out: expect.stringMatching(/^Discarded the payment of 2.9992 MOB/),
+    err: expect.stringMatching(/\nnote: an earlier merge .* except for one fee\n$/),
   });
+});
+
+test("stops a running sweep during a merge", async () => {
+  const { sweep } = await startMergingSweep();
+  expect(JSON.parse((await cancel("--json")).out)).toMatchObject({
+    outcome: "unpaid",
+    isCancelRequested: true,
+  });
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  expect(String((await sweep).error)).toContain('stopped by "mobilecoin cancel"');
+  expect((await balance()).out).toBe("2.9996 MOB\n");
 });
 
 test("says that the key of a discarded payment stays usable", async () => {

@@ -1,5 +1,3 @@
-import { encodePrintable } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import {
   formatAmount,
   formatTokenAmount,
@@ -8,19 +6,19 @@ import {
   parseTokenAmount,
   SdkError,
 } from "@mobilecoin-ts/sdk";
-import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";
-import { printJson, printLine, tableLines } from "../../terminal/terminal.ts";
+import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
-import { findReportedOutcome, readStoredOutcome } from "../../wallet/payment-failure.ts";
+import { findReportedOutcome, MAY_COMPLETE, readStoredOutcome } from "../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
 import { formatWalletFlags } from "../../wallet/suggested-flags.ts";
-import { resolveScope, type WalletScope } from "../../wallet/wallet-scope.ts";
+import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { type WalletSession, withWallet } from "../../wallet/wallet-session.ts";
+import { isDecided, isKeyReused, type StopRequest, type StopResult, stopPayment } from "./stop-payment.ts";
 
 export interface CancelOptions extends WalletOptions {
   readonly from: string;
@@ -32,75 +30,113 @@ export interface CancelOptions extends WalletOptions {
 /** The exit statuses for a payment that was not cancelled. */
 const EXIT_CODES = { paid: 3, unknown: 4, unpaid: 1 } as const;
 
-const MAY_COMPLETE = "the payment may still complete, so do not pay it under another key";
-
-/** Runs `mobilecoin cancel`. */
+/** Runs `mobilecoin cancel`. It stores the stop first, and only then syncs and asks for the fee. */
 export async function cancelPayment(context: CommandContext, options: CancelOptions): Promise<void> {
   const { terminal } = context;
   const { from: account, idempotencyKey } = options;
-  const scope = await resolveScope(context, options);
+  const scope = await resolveScope(context, options, { worksOffline: true });
   scope.accounts.describe(account);
-  const isConfirmed = checkConfirmation(scope, options);
+  const request = { ...options, isConfirmed: checkConfirmation(scope, options) };
   const sending = { cancels: idempotencyKey, interruptAdvice: `${MAY_COMPLETE}; repeat this command` };
+  let stop: StopResult | undefined;
+  /** The stored outcome after the wallet has synced. */
+  let syncedOutcome: Payment["outcome"] | undefined;
 
-  await withWallet(scope, { ...options, account, sending }, async (session) => {
-    const { wallet } = session;
-    const stored = await wallet.payment(idempotencyKey);
-    const history = `mobilecoin activity ${account}${formatWalletFlags(options)}`;
-    // Without a payment to cancel, the SDK only reports the reason. The fee limit rules out a transaction.
-    const stopping =
-      stored === undefined || isKeyReused(stored)
-        ? wallet.cancel(idempotencyKey, { maxFee: 0n, signal: session.signal })
-        : stopPayment(scope, session, stored, { ...options, isConfirmed });
-    const payment = await stopping.catch(async (error: unknown) => {
-      const isUnknown = findReportedOutcome(error, idempotencyKey) === "unknown";
-      const storedOutcome = await readStoredOutcome(wallet, idempotencyKey);
-      const outcome = isUnknown && storedOutcome === "unpaid" ? "unknown" : storedOutcome;
-      if (options.json) printJson(terminal, { idempotencyKey, outcome, isCancelled: false });
-      if (stored === undefined && error instanceof SdkError && error.is("UnknownPayment"))
-        throw explainMissing(error, idempotencyKey);
-      if (error instanceof SdkError && error.is("IdempotencyKeyReused")) throw explainReuse(history, outcome);
-      throw explain(formatFees(error, stored?.tokenId ?? 0n), outcome);
-    });
-    const { outcome, status, isCancelled, tombstoneBlock } = payment;
-    const blockIndex = status.state === "paid" ? status.blockIndex : undefined;
-    const amount = formatAmount(payment);
-    if (options.json) printJson(terminal, { idempotencyKey, outcome, isCancelled, blockIndex });
-    if (outcome === "paid") {
-      throw new CliError(`too late: the payment of ${amount} was made in block ${blockIndex}`, {
-        advice: "the recipient was paid, and the cancellation cost nothing",
-        exitCode: EXIT_CODES.paid,
+  const beforeSync = async (wallet: OpenWallet, signal: AbortSignal) => {
+    stop = await stopPayment(scope, wallet, request, signal);
+    if (stop.action === "declined") throw new CliError("the cancellation was not confirmed");
+  };
+  const payment = await withWallet(scope, { ...options, account, sending, beforeSync }, async (session) => {
+    try {
+      return await finishCancelling(terminal, session, stop, request);
+    } finally {
+      syncedOutcome = await readStoredOutcome(session.wallet, idempotencyKey);
+    }
+  }).catch((error: unknown) => {
+    if (stop === undefined) throw error;
+    const result = findOfflineResult(stop);
+    if (result !== undefined && !isInterruption(error)) return result;
+    const stored = syncedOutcome ?? stop.payment?.outcome ?? "unknown";
+    const isUnknown = findReportedOutcome(error, idempotencyKey) === "unknown";
+    const outcome = isUnknown && stored === "unpaid" ? "unknown" : stored;
+    if (options.json)
+      printJson(terminal, {
+        idempotencyKey,
+        outcome,
+        isCancelled: false,
+        isCancelRequested: isStored(stop) && outcome !== "paid",
       });
-    }
-    if (outcome === "unknown") {
-      throw new CliError(
-        "the payment was discarded without a fee, but the wallet cannot rule out that a copy of its transaction was submitted",
-        {
-          advice: `${MAY_COMPLETE}; wait until it expires at block ${tombstoneBlock}, or repeat this command to cancel it for a fee`,
-          exitCode: EXIT_CODES.unknown,
-        },
-      );
-    }
-    if (isKeyReused(payment)) throw explainReuse(history, outcome);
-    const result = isCancelled
-      ? `Cancelled the payment of ${amount}: it was not paid. Its idempotency key can never pay.`
-      : `Discarded the payment of ${amount}: it was not paid, and this cost no fee. Its idempotency key stays usable.`;
-    if (!options.json) printLine(terminal, result);
+    if (error instanceof SdkError && error.is("IdempotencyKeyReused")) throw explainReuse(options, outcome);
+    throw explain(formatFees(error, stop.payment?.tokenId ?? 0n), outcome, stop, idempotencyKey);
   });
+  reportPayment(terminal, payment, options);
 }
 
-/** Discards an unsent payment, or cancels a sent one once the user has confirmed the fee. Returns the payment. */
-async function stopPayment(
-  scope: WalletScope,
+/** Continues after the stop with a synced wallet, and returns the payment once nothing remains to be done. */
+async function finishCancelling(
+  terminal: Terminal,
   session: WalletSession,
-  payment: Payment,
-  options: CancelOptions & { readonly isConfirmed: boolean },
+  stop: StopResult | undefined,
+  request: CancelOptions & StopRequest,
 ): Promise<Payment> {
   const { wallet, signal } = session;
-  const { id, tokenId, recipients } = payment;
-  if (payment.outcome === "paid" || payment.isCancelled) return payment;
-  if (isUnsent(payment)) return wallet.discard(payment);
+  const { idempotencyKey: id } = request;
+  // The stop did not read the ledger, in which another machine may have paid the key.
+  if (stop?.action === "discarded") return wallet.reconcile(id);
+  const payment = await wallet.payment(id);
+  if (payment !== undefined && isDecided(payment)) return payment;
+  // Without a payment to cancel, the SDK only reports the reason. The fee limit rules out a transaction.
+  if (payment === undefined || stop?.action !== "stopped" || isKeyReused(payment))
+    return wallet.cancel(id, { maxFee: 0n, signal });
+  return sendCancellation(terminal, session, payment, request);
+}
 
+/** Returns the payment if the stop has left nothing to send, so that the command has a result even offline. */
+function findOfflineResult({ action, payment }: StopResult): Payment | undefined {
+  return payment !== undefined && (action === "discarded" || isDecided(payment)) ? payment : undefined;
+}
+
+function isStored({ action }: StopResult): boolean {
+  return action === "stopped" || action === "discarded";
+}
+
+/** Prints the result. @throws CliError unless the payment is cancelled or discarded. */
+function reportPayment(terminal: Terminal, payment: Payment, options: CancelOptions): void {
+  const { id: idempotencyKey, outcome, status, isCancelled, isCancelRequested, tombstoneBlock } = payment;
+  const blockIndex = status.state === "paid" ? status.blockIndex : undefined;
+  const amount = formatAmount(payment);
+  if (options.json)
+    printJson(terminal, { idempotencyKey, outcome, isCancelled, isCancelRequested, blockIndex });
+  if (outcome === "paid") {
+    throw new CliError(`too late: the payment of ${amount} was made in block ${blockIndex}`, {
+      advice: "the recipient was paid, and the cancellation cost nothing",
+      exitCode: EXIT_CODES.paid,
+    });
+  }
+  if (outcome === "unknown") {
+    throw new CliError(
+      "the payment was discarded without a fee, but the wallet cannot rule out that a copy of its transaction was submitted",
+      {
+        advice: `${MAY_COMPLETE}; wait until it expires at block ${tombstoneBlock}, or repeat this command to cancel it for a fee`,
+        exitCode: EXIT_CODES.unknown,
+      },
+    );
+  }
+  if (isKeyReused(payment)) throw explainReuse(options, outcome);
+  const result = isCancelled
+    ? `Cancelled the payment of ${amount}: it was not paid. Its idempotency key can never pay.`
+    : `Discarded the payment of ${amount}: it was not paid, and this cost no fee. Its idempotency key stays usable.`;
+  if (!options.json) printLine(terminal, result);
+}
+
+/** Cancels a stopped payment in the ledger, once the user has confirmed the fee. Returns the payment. */
+async function sendCancellation(
+  terminal: Terminal,
+  session: WalletSession,
+  { id, tokenId, outcome }: Payment,
+  options: CancelOptions & StopRequest,
+): Promise<Payment> {
+  const { wallet, signal } = session;
   const format = (value: bigint) => formatTokenAmount(value, tokenId);
   // A cancellation from an earlier command can still be confirmed, with the fee that it was built with.
   const fee = (findCancellation(wallet, id)?.attempts ?? []).reduce(
@@ -109,23 +145,14 @@ async function stopPayment(
   );
   const limit = options.maxFee === undefined ? fee : parseTokenAmount(options.maxFee, tokenId);
   if (fee > limit) throw new CliError(`the fee is ${format(fee)}, but --max-fee is ${format(limit)}`);
-  const lines = tableLines([
-    ["Network", `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?")],
-    ["From", session.account.name],
-    ...recipients.map((address) => ["To", encodePrintable({ kind: "publicAddress", address })]),
-    ["Amount", formatAmount(payment)],
-    ["Status", payment.outcome === "unpaid" ? "failed, but its key can still pay" : "may still complete"],
-    ["Fee to cancel", format(fee)],
-  ]);
-  scope.terminal.err.write(`${lines.join("\n")}\n`);
-  if (!options.isConfirmed && !(await confirm(scope.terminal, "Cancel this payment?", signal)))
-    throw new CliError("the cancellation was not confirmed");
-  // The cancellation may need the change of another pending payment, so the wallet submits all except this one.
-  session.approve((tx) => {
-    const latest = wallet.openPayments.find((open) => open.id === id);
-    return !isAttemptOf(payment, tx) && !isAttemptOf(latest, tx);
-  });
-  const report = retryReporter(scope.terminal, tokenId);
+  if (outcome === "unpaid")
+    terminal.err.write("The payment has failed. A cancellation makes sure that its key can never pay.\n");
+  terminal.err.write(`Fee to cancel  ${format(fee)}\n`);
+  if (!options.isConfirmed && !(await confirm(terminal, "Pay this fee to cancel the payment?", signal)))
+    throw new CliError("the fee was not confirmed");
+  // The cancellation may need the change of another pending payment.
+  session.approve();
+  const report = retryReporter(terminal, tokenId);
   const feeRise = new AbortController();
   return wallet.cancel(id, {
     maxFee: fee,
@@ -136,42 +163,16 @@ async function stopPayment(
   });
 }
 
-/** Returns whether the ledger contains a different payment with this payment's key. */
-function isKeyReused({ status, isCancelled }: Payment): boolean {
-  return status.state === "void" && status.reason === "keyReused" && !isCancelled;
-}
-
-/** Returns whether a payment has no transaction that was submitted. */
-function isUnsent({ status, outcome, attempts }: Payment): boolean {
-  if (status.state === "waiting") return attempts.every(({ state }) => state !== "open");
-  if (status.state === "void") return status.reason === "discarded" || status.reason === "interrupted";
-  return outcome === "unpaid";
-}
-
 function findCancellation(wallet: OpenWallet, id: string): Payment | undefined {
   return wallet.openPayments.find(({ cancels }) => cancels === id);
 }
 
-function isAttemptOf(payment: Payment | undefined, tx: Tx): boolean {
-  const hash = bytesToHex(txHash(tx));
-  return payment?.attempts.some((attempt) => attempt.txHash === hash) === true;
+function isInterruption(error: unknown): boolean {
+  return error instanceof CliError && error.exitCode === INTERRUPTED;
 }
 
-function explainMissing({ data }: SdkError, key: string): CliError {
-  const exitCode = EXIT_CODES.unknown;
-  if (data.purpose === "sweep") {
-    return new CliError(`the sweep with the idempotency key "${key}" has not built its payment yet`, {
-      advice: `to stop it, press Ctrl-C in its "send --all" command if that is still running, and do not repeat that command; the merged funds stay in the account`,
-      exitCode,
-    });
-  }
-  return new CliError(`this wallet's store has no payment with the idempotency key "${key}"`, {
-    advice: "check the account and the key, and run the command on the machine that sent the payment",
-    exitCode,
-  });
-}
-
-function explainReuse(history: string, outcome: Payment["outcome"]): CliError {
+function explainReuse(options: CancelOptions, outcome: Payment["outcome"]): CliError {
+  const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
   return new CliError(
     "nothing was cancelled, because the ledger already contains another payment with this idempotency key",
     {
@@ -181,17 +182,27 @@ function explainReuse(history: string, outcome: Payment["outcome"]): CliError {
   );
 }
 
-function explain(cause: unknown, outcome: Payment["outcome"]): CliError {
-  if (cause instanceof CliError && cause.exitCode === INTERRUPTED) return cause;
+function explain(cause: unknown, outcome: Payment["outcome"], stop: StopResult, key: string): CliError {
+  if (isStored(stop) && stop.payment === undefined && !isInterruption(cause)) {
+    return new CliError(`this wallet's store has no payment with the idempotency key "${key}"`, {
+      advice: "check the account and the key, and run the command on the machine that sent the payment",
+      exitCode: EXIT_CODES.unknown,
+    });
+  }
+  const isStopped = isStored(stop) && outcome !== "paid";
   const canRetry = !(cause instanceof SdkError && cause.code === "InvalidPayment");
   const meaning = {
     paid: "the payment was made",
-    unknown: MAY_COMPLETE,
+    unknown: isStopped ? `this wallet will not send it again, but ${MAY_COMPLETE}` : MAY_COMPLETE,
     unpaid: "the payment was not made, but a command with its key can still make it",
   }[outcome];
-  return new CliError("the payment is not cancelled", {
-    cause,
-    advice: meaning + (canRetry && outcome !== "paid" ? "; to cancel it, repeat this command" : ""),
-    exitCode: EXIT_CODES[outcome],
-  });
+  const retry = `; to ${isStopped ? "finish cancelling" : "cancel"} it, repeat this command`;
+  return new CliError(
+    isStopped ? "the payment is stopped, but not cancelled" : "the payment is not cancelled",
+    {
+      cause: isInterruption(cause) ? undefined : cause,
+      advice: meaning + (canRetry && outcome !== "paid" ? retry : ""),
+      exitCode: isInterruption(cause) ? INTERRUPTED : EXIT_CODES[outcome],
+    },
+  );
 }

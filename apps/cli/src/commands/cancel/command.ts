@@ -16,7 +16,7 @@ Exit status:
 /** Adds `mobilecoin cancel`. */
 export function addCancelCommand(program: Command, context: CommandContext): void {
   const cancel = addWalletOptions(program.command("cancel"))
-    .description("cancel a payment that is not confirmed yet, for one fee if it was sent")
+    .description("stop a payment that is not confirmed yet, then cancel it for one fee if it was sent")
     .requiredOption("--from <account>", "account that sent the payment")
     .requiredOption("--idempotency-key <key>", "the payment's key, which send and payout print")
     .addOption(maxFeeOption())

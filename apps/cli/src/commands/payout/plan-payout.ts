@@ -12,7 +12,7 @@ import { Progress } from "../../terminal/progress.ts";
 import { PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
-import { describeRenamed, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";
+import { describeRenamed, describeStop, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";
 import { rejectProblems } from "./row-problems.ts";
 import { type KeyedRow, RunPayments, type Transfer } from "./run-payments.ts";
 
@@ -73,12 +73,16 @@ export async function planPayout(
       idempotencyKey,
       memos: { paymentIntentId },
       series: keys.series,
+      // A cancel from now on applies to this command, even if the row has not started.
+      discardsAtStart: await wallet.countDiscards(idempotencyKey),
       // Another machine can pay the row under another identity at any time.
       authorize: async () => rejectProblems(describeRenamed(payments, [row]), RESTORE_ROWS),
     };
     try {
       const earlier = await wallet.checkPayment({ to, amount }, options);
       if (earlier?.outcome === "paid") payments.markVerified(row);
+      const stop = describeStop(row, earlier);
+      if (stop !== undefined) problems.push(`row ${row.number}: ${stop}`);
       rows.push({ ...row, options, earlier });
     } catch (error) {
       const problem = await explainConflict(wallet, payments, row, error);

@@ -1,13 +1,34 @@
 /** Explains why a row conflicts with the earlier payments of its run. */
-import { formatAmount, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
+import { formatAmount, type OpenWallet, type Payment, SdkError } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
-import { isKeyCancelled } from "../../wallet/payment-failure.ts";
+import { isCancelRequested, isKeyCancelled, readStoredOutcome } from "../../wallet/payment-failure.ts";
 import type { KeyedRow, RunPayments, Transfer } from "./run-payments.ts";
 
 export const RESTORE_ROWS =
-  "restore the rows that are paid or pending, including their ids or lack of ids, and pay any correction from a separate file under another run name";
+  "restore the rows that are paid or pending, including their ids or lack of ids, and once none is pending, pay any correction from a separate file under another run name";
 
 const DELETE_ROW = "if that payment is confirmed and settles the row, delete the row";
+
+const STOPPED = `the row's payment was stopped, but may still complete, so do not pay it in another way; repeat "mobilecoin cancel" to finish cancelling it, or delete the row to pay the others`;
+
+/**
+ * Returns the problem with a row whose payment was stopped, or undefined if the row can be paid. The SDK accepts the key
+ * again once the payment has expired, but resuming a payout is not a request to undo a cancel.
+ */
+export function describeStop(row: KeyedRow, payment: Payment | undefined): string | undefined {
+  if (!payment?.isCancelRequested) return undefined;
+  const { status } = payment;
+  if (status.state !== "void") return STOPPED;
+  // After a free discard, `mobilecoin cancel` reports that the key stays usable.
+  return status.reason === "discarded" || status.reason === "interrupted"
+    ? undefined
+    : describeCancelled(row);
+}
+
+function describeCancelled({ id }: KeyedRow): string {
+  const fix = id === undefined ? "move it to another run" : "give it a new id";
+  return `the row's payment was cancelled, and was not made; delete the row, or ${fix} to pay it`;
+}
 
 /** Returns a problem for each of these rows that may have been paid under another identity. */
 export function describeRenamed(payments: RunPayments, rows: readonly KeyedRow[]): string[] {
@@ -33,16 +54,17 @@ export async function explainConflict(
   row: KeyedRow,
   error: unknown,
 ): Promise<string | undefined> {
+  if (isCancelRequested(error))
+    return (await readStoredOutcome(wallet, row.idempotencyKey)) === "unpaid"
+      ? describeCancelled(row)
+      : STOPPED;
   if (error instanceof SdkError && error.code === "IdempotencyKeyContested") {
     const { unscannedBlock } = error.data;
     if (typeof unscannedBlock === "bigint") throw describeUnscanned(wallet, unscannedBlock);
     return "the scanned blocks do not show whether this row was paid; retry with --ledger-db and --since all";
   }
   if (!(error instanceof SdkError && error.code === "IdempotencyKeyReused")) return undefined;
-  if (isKeyCancelled(error)) {
-    const fix = row.id === undefined ? "move it to another run" : "give it a new id";
-    return `the row's payment was cancelled, and was not made; delete the row, or ${fix} to pay it`;
-  }
+  if (isKeyCancelled(error)) return describeCancelled(row);
   const stored = await wallet.payment(row.idempotencyKey);
   if (stored?.status.state === "void") {
     // The stored payment has failed, but another machine may have paid the row since.

@@ -115,9 +115,10 @@ export class RunPayments {
     );
   }
 
-  /** Returns the open payments of all runs. */
+  /** Returns the open payments of all runs, including the stopped ones that may still land. */
   #listOpen(): readonly Transfer[] {
-    return this.#wallet.openPayments.flatMap(({ id, recipients, amount: value, tokenId }) => {
+    const { openPayments, abandonedPayments } = this.#wallet;
+    return [...openPayments, ...abandonedPayments].flatMap(({ id, recipients, amount: value, tokenId }) => {
       const paymentIntentId = readIntentId(id);
       if (paymentIntentId === undefined) return [];
       return recipients.map((to) => ({ value, tokenId, paymentIntentId, recipient: hashAddress(to) }));

@@ -85,6 +85,39 @@ test("rejects a cancelled row, with or without the store, until it is deleted or
   expect(await payout(list.replace("\n2,", "\n3,"))).toContain("Paid 2 of 2 rows (1 already paid");
 });
 
+test("never resumes a stopped row, and pays it under a new id only once it has expired", async () => {
+  const list = `id,address,amount\n1,${ann},1`;
+  const renamed = list.replace("\n1,", "\n2,");
+  ledger.fates.push("rejected");
+  await expect(payout(list)).rejects.toThrow("row 2 is not confirmed");
+  const [, command = ""] = /mobilecoin (cancel .*)/.exec(await payout(list, "--dry-run")) ?? [];
+  const terminal = { out: new PassThrough(), err: new PassThrough() };
+  await expect(
+    runWords(`${command} --max-fee 0`.split(" "), { terminal, running: { dataDir, ledger } }),
+  ).rejects.toThrow("stopped, but not cancelled");
+  await expect(payout(list)).rejects.toThrow("row 2: the row's payment was stopped, but may still complete");
+  await expect(payout(renamed)).rejects.toThrow("id or token may have changed");
+  for (let block = 0; block < 60; block++) ledger.append([]);
+  await expect(payout(list)).rejects.toThrow("row 2: the row's payment was cancelled");
+  expect(ledger.proposed).toHaveLength(1);
+  expect(await payout(renamed)).toContain("Paid 1 of 1 rows");
+});
+
+test("does not start a row that is cancelled while an earlier row is being paid", async () => {
+  const { idempotencyKey } = new PayoutKeys(devnetAccount(0), runName).deriveRowKey("id 2");
+  const propose = ledger.propose.bind(ledger);
+  vi.spyOn(ledger, "propose").mockImplementationOnce(async (tx) => {
+    const terminal = { out: new PassThrough(), err: new PassThrough() };
+    const words = ["cancel", "--from", "devnet-0", "--idempotency-key", idempotencyKey];
+    await Promise.allSettled([runWords(words, { terminal, running: { dataDir, ledger } })]);
+    return propose(tx);
+  });
+  await expect(payout(`id,address,amount\n1,${ann},1\n2,${ben},2`)).rejects.toThrow(
+    "row 3: the row's payment was cancelled",
+  );
+  expect(ledger.proposed).toHaveLength(1);
+});
+
 test("rejects changes to a paid row, with or without the store", async () => {
   const list = `id,name,address,amount\n2027-03,=1+1,${ann},1`;
   await payout(list);

@@ -15,7 +15,7 @@ import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
-import { adviseOnUnknown, isKeyCancelled } from "../../wallet/payment-failure.ts";
+import { adviseOnUnknown, isKeyCancelled, isStoppedInFlight } from "../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
 import { formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
@@ -77,7 +77,12 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
     { ...options, account, sending: { idempotencyKey, interruptAdvice } },
     async (session) => {
       const { wallet, signal } = session;
+      // The SDK rejects this too, but only after the review. `withWallet` adds the advice.
+      if (isStoppedInFlight(await wallet.payment(idempotencyKey)))
+        throw new CliError("the payment was stopped");
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId) };
+      // A cancel during the review also applies to this command.
+      const call = { ...waiting, discardsAtStart: await wallet.countDiscards(idempotencyKey) };
       const syncedBlocks = wallet.blockCount;
       const request = paymentRequestId === undefined ? {} : { paymentRequestId };
       const fail = (cause: unknown): never => {
@@ -85,11 +90,11 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       };
       let payment: Payment;
       if (amount === "all") {
-        payment = await sweepBalance(scope, session, order, { ...waiting, ...request, ...reserve }, fail);
+        payment = await sweepBalance(scope, session, order, { ...call, ...request, ...reserve }, fail);
       } else {
         const maxFee = await reviewPayment(scope, session, order, amount);
         session.approve();
-        const limits = { ...waiting, ...(maxFee !== undefined && { maxFee }) };
+        const limits = { ...call, ...(maxFee !== undefined && { maxFee }) };
         payment = await wallet
           .pay({ to, amount, tokenId, ...request }, { idempotencyKey, ...limits })
           .catch(fail);

@@ -204,4 +204,11 @@ export abstract class JournalMethods extends AccountMethods {
   get openPayments(): readonly Payment[] {
     return this.#core.feed.openRecords.map((record) => this.#core.toPayment(record));
   }
+
+  /** @internal The payments that the wallet has stopped sending, but that may still land. */
+  get abandonedPayments(): readonly Payment[] {
+    return [...this.#core.pipeline.journal.open.values()]
+      .filter(({ state }) => state.kind === "abandoned")
+      .map((record) => this.#core.toPayment(record));
+  }
 }
