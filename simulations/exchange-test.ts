@@ -18,9 +18,9 @@ An exchange takes deposits and pays withdrawals through JSON-RPC v1 and v2, mobi
 the wallet service crashes, nodes fail and restricted API keys try to overspend. A bookkeeper then reads the ledger and checks
 every customer balance and every key's limits.
 
-Every form accepts --network and --database. By default the seed selects them, and four consecutive seeds cover all combinations.
+Every form accepts --network and --database. By default the seed selects them, and six consecutive seeds cover all combinations.
 
-  --network KIND   ledger or fog
+  --network KIND   ledger, archive (a local ledger that lags and has no timestamps) or fog
   --database KIND  sqlite, or postgres on the server that MOBILECOIN_TEST_POSTGRES names
   --customers N    the number of customers, each with an address (default: 10000, or 50 over Fog)
   --deposits N     the number of scheduled deposits (default: 5000)
@@ -124,7 +124,9 @@ function takeSetupOptions() {
   const { values, tokens } = parseArgs({ args: all, options, strict: false, tokens: true });
   const choice = setupChoice.safeParse(values).data;
   if (choice === undefined)
-    return exitWithUsageError("--network must be ledger or fog, and --database must be sqlite or postgres");
+    return exitWithUsageError(
+      "--network must be ledger, archive or fog, and --database must be sqlite or postgres",
+    );
   if (POSTGRES_SERVER === undefined) {
     if (choice.database === "postgres")
       exitWithUsageError("--database postgres needs MOBILECOIN_TEST_POSTGRES");

@@ -11,6 +11,7 @@ const REQUIRED_EVENTS = [
   ...["giftsClaimed", "merges", "restores", "failovers", "reimports", "rebuilds", "conflicts", "drills"],
   ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost", "lostRetries", "invoices"],
   ...["cancels", "lateCancels", "cancelsOfFailures", "refunds", "sweeps", "recoveries", "failuresInBackup"],
+  ...["programPayments", "programCancels", "malformedRequests", "lateRequests"],
 ];
 
 async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonly string[]): Promise<void> {
@@ -24,13 +25,13 @@ async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonl
 test("an exchange's books agree with the ledger over Fog, on SQLite", () =>
   expectCorrectBooks(1, { network: "fog", database: "sqlite" }, "fogViewLags", "fogLedgerLags"));
 
-test("an exchange's books agree with the ledger over a ledger, on PostgreSQL", ({ skip }) => {
+test("an exchange's books agree with the ledger over an archive, on PostgreSQL", ({ skip }) => {
   skip(POSTGRES_SERVER === undefined, "MOBILECOIN_TEST_POSTGRES is not set");
-  return expectCorrectBooks(2, { network: "ledger", database: "postgres" });
+  return expectCorrectBooks(2, { network: "archive", database: "postgres" }, "archiveLags");
 });
 
 // This test replaces the previous one if there is no server.
 if (POSTGRES_SERVER === undefined) {
-  test("an exchange's books agree with the ledger over a ledger, on SQLite", () =>
-    expectCorrectBooks(2, { network: "ledger", database: "sqlite" }));
+  test("an exchange's books agree with the ledger over an archive, on SQLite", () =>
+    expectCorrectBooks(2, { network: "archive", database: "sqlite" }, "archiveLags"));
 }

@@ -54,7 +54,7 @@ export async function exchangeDay({
   await using resources = new AsyncDisposableStack();
   const storage = resources.adopt(await createStorage(setup.database, directory.path), (one) => one.remove());
   const fog = setup.network === "fog" ? await MemoryFogNetwork.create() : undefined;
-  const world = new World(seed, directory.path, storage, fog);
+  const world = new World(seed, directory.path, storage, setup.network, fog);
   const { clock, network, service, records } = world;
   const schedule = new Schedule(world, workload);
   const stop = new AbortController();
@@ -79,6 +79,7 @@ export async function exchangeDay({
     if (!(error instanceof Stuck)) throw error;
     world.report("unavailable", error.message);
   } finally {
+    schedule.program.stop();
     stop.abort();
     await background;
     await service.stop();

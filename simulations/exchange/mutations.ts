@@ -4,6 +4,7 @@ import type { Property } from "./world/world.ts";
 const SERVICE = "packages/wallet/service/src";
 const PAYMENTS = "engine/payments/account-payments.ts";
 const SWEEP = "../../sdk/src/payments/sweep.ts";
+const SETTLE = "../../client/src/service/settle.ts";
 const RESERVATIONS = "../../sdk/src/payments/plan/reservations.ts";
 const CLASSIFIER = "engine/indexing/block-classifier.ts";
 const DEPOSIT_FEED = "engine/deposits/deposit-feed.ts";
@@ -20,8 +21,34 @@ function mutation(name: string, violates: Property, ...edits: readonly Edit[]): 
   };
 }
 
-/** Mutations that reintroduce known bugs: first in payment statuses and sweeps, then in limits, and then in the deposit feed. */
+/** Mutations that reintroduce known bugs: first in refunds, payment statuses and sweeps, then in limits, and then in the deposit feed. */
 export const MUTATIONS: readonly Mutation<Property>[] = [
+  // An error with the outcome `unpaid` permits a refund.
+  mutation("refund-on-unpaid", "wrongSettlement", [
+    SETTLE,
+    "if (wasStopped(error)) this.#cancelReason",
+    'if (error.outcome === "unpaid") return { status: "cancelled", reason: "" }; if (wasStopped(error)) this.#cancelReason',
+  ]),
+  // A withdrawal is refunded as soon as its cancellation has been sent.
+  mutation("refund-on-pending-cancel", "wrongSettlement", [
+    SETTLE,
+    "if (is_cancelled) return",
+    'if (outcome !== "paid") return',
+  ]),
+  // A withdrawal that the service does not know is refunded, although its request can still arrive.
+  mutation("refund-on-unknown-key", "wrongSettlement", [
+    SETTLE,
+    "return this.#cancel(this.#cancelReason);",
+    `const found = await this.#calls.get(this.#request).catch((error) => error);
+    if (this.#options.cancel && found.code === "TransactionLogNotFound") return { status: "cancelled", reason: "" };
+    return this.#cancel(this.#cancelReason);`,
+  ]),
+  // Without timestamps, the doubt after a restore lasts for the network's longest transaction lifetime.
+  mutation("doubt-ignores-quorum", "unavailable", [
+    "engine/block-follower.ts",
+    "context.horizon.noteQuorum(blockCount);",
+    "return;",
+  ]),
   // A receipt is looked up in the ledger, although the service replaces a transaction that has lost its input.
   mutation("grpc-failed-but-paid", "wrongPayout", [
     "api/mobilecoind/calls/status-calls.ts",

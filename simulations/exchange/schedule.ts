@@ -7,11 +7,12 @@ import { Biller, STORIES } from "./actors/biller.ts";
 import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
 import { Drills } from "./actors/drills.ts";
 import { FeedReader } from "./actors/feed-reader.ts";
+import { GuideProgram } from "./actors/guide-program.ts";
 import { Operator } from "./actors/operator.ts";
 import { Overspender } from "./actors/overspender.ts";
 import { merge } from "./actors/signed-payments.ts";
 import { Sweeper } from "./actors/sweeper.ts";
-import { METHODS, Teller } from "./actors/teller.ts";
+import { CANCELLATIONS, METHODS, Teller } from "./actors/teller.ts";
 import { prepareSweep } from "./actors/treasury.ts";
 import { WithdrawalReader } from "./actors/withdrawal-reader.ts";
 import { attempt } from "./world/api-client.ts";
@@ -55,6 +56,7 @@ const MAX_RESTRICTED_REQUESTS = 300;
 
 export class Schedule {
   readonly operator: Operator;
+  readonly program: GuideProgram;
   readonly #world: World;
   readonly #workload: Workload;
   readonly #random: FuzzRandom;
@@ -71,7 +73,8 @@ export class Schedule {
     this.#workload = workload;
     this.#random = world.newRandom();
     this.operator = new Operator(world, workload.customers);
-    this.#teller = new Teller(world, this.operator);
+    this.program = new GuideProgram(world);
+    this.#teller = new Teller(world, this.operator, this.program);
     this.#feed = new FeedReader(world);
     this.#withdrawals = new WithdrawalReader(world);
     this.#biller = new Biller(world);
@@ -82,6 +85,7 @@ export class Schedule {
   async run(): Promise<void> {
     const { network, records } = this.#world;
     const overspenders = await this.#open();
+    this.program.restart();
     const [traded, closed] = [new AbortController(), new AbortController()];
     const random = this.#world.newRandom();
     const routines = Promise.all([
@@ -92,7 +96,7 @@ export class Schedule {
       this.#every(2_000, traded.signal, () => this.operator.decideApprovals(random)),
     ]);
     const day = async () => {
-      const drills = new Drills(this.#world, this.#teller, this.operator);
+      const drills = new Drills(this.#world, this.#teller, this.operator, this.program);
       await drills.cancelWithinLimit();
       // Check this before the first crash, because rebuilding the tables would find these deposits too.
       await this.#world.until("the deposits that the first import skipped", async () =>
@@ -148,8 +152,13 @@ export class Schedule {
       this.#spread(withdrawals, MAX_CONCURRENT_WITHDRAWALS, (random, i) =>
         this.#teller.withdraw(random, METHODS[(firstMethod + i) % METHODS.length]!),
       ),
-      this.#spread(Math.ceil(withdrawals / 10) + 1, MAX_CONCURRENT_WITHDRAWALS, (random) =>
-        this.#teller.withdrawAndCancel(random),
+      this.#spread(
+        Math.max(CANCELLATIONS.length, Math.ceil(withdrawals / 10)),
+        MAX_CONCURRENT_WITHDRAWALS,
+        (random, i) => this.#teller.withdrawAndCancel(random, CANCELLATIONS[i % CANCELLATIONS.length]!),
+      ),
+      this.#spread(Math.ceil(withdrawals / 4), MAX_CONCURRENT_WITHDRAWALS, (random) =>
+        this.#teller.withdraw(random, "program"),
       ),
       this.#spread(Math.ceil(deposits / 100), 2, (random) =>
         depositGift(world, random, operator.pickCustomer(random, HOT)),
@@ -207,7 +216,9 @@ export class Schedule {
         if (dropsDerivedTables) world.count("rebuilds");
       }
       world.count(recovery);
-      if (recovery === "restores") background.push(this.#teller.replay(random));
+      if (recovery === "restores")
+        background.push(this.#teller.replay(random), this.program.deliverLateRequests());
+      if (random.once(2)) this.program.restart();
       await operator.addCustomer();
       if (i % 4 === 1) {
         await operator.reimport(random.pick([HOT, COLD]));
@@ -240,6 +251,7 @@ export class Schedule {
     await world.clock.sleep(3_000);
     await world.until("the end of the feed", async () => (await this.#feed.read()) || undefined);
     await this.#feed.checkComplete();
+    await this.program.checkDeposits();
     await this.#feed.readUncertain();
     await this.#withdrawals.checkComplete();
     await collectStatements(world);

@@ -56,7 +56,12 @@ export class Biller {
     const { network } = world;
     const { isOverdue, shares, paysOtherToken, isCancelled } = STORIES[number % STORIES.length]!;
     const amount = { value: BigInt(20 + random.below(20)) * UNIT, tokenId: random.pick(TOKENS) };
-    const bill: Bill = { key: `invoice ${number}`, amount, isOverdue };
+    const bill: Bill = {
+      key: `invoice ${number}`,
+      amount,
+      isOverdue,
+      hasTimestamps: network.archive === undefined,
+    };
     world.records.bills.push(bill);
     const code = decodePrintable((await createInvoice(world, bill)).payment_request);
     if (code.kind !== "paymentRequest") throw new Error(`${bill.key} has no payment request`);

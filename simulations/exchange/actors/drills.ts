@@ -25,6 +25,7 @@ import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import { NotYet, type World } from "../world/world.ts";
 import { cancelPayment } from "./cancellations.ts";
 import { deposit, outputTo } from "./depositors.ts";
+import type { GuideProgram } from "./guide-program.ts";
 import {
   builtPayment,
   cancelWithKey,
@@ -48,8 +49,8 @@ const APPROVAL_REQUESTS = 6;
 
 const walletStatus = z.object({ sync_status: z.object({ state: z.string() }) });
 
-/** A payment that expired, and the id of its log. */
-interface Expired {
+/** A payment that was sent, and the id of its log. */
+interface SentPayment {
   readonly order: Order;
   readonly payment: KeyedPayment;
   readonly logId: string | undefined;
@@ -59,9 +60,11 @@ export class Drills {
   readonly #world: World;
   readonly #teller: Teller;
   readonly #operator: Operator;
+  readonly #program: GuideProgram;
   readonly #random: FuzzRandom;
 
-  constructor(world: World, teller: Teller, operator: Operator) {
+  constructor(world: World, teller: Teller, operator: Operator, program: GuideProgram) {
+    this.#program = program;
     this.#world = world;
     this.#teller = teller;
     this.#operator = operator;
@@ -76,7 +79,7 @@ export class Drills {
     await this.#cancelTooLate();
     await this.#redirectApproval();
     // A failure takes long to become final after a restore, so these drills take their backups before the first one.
-    const recover = await new RecoveryDrill(world, this.#teller, this.#operator).prepare();
+    const recover = await new RecoveryDrill(world, this.#teller, this.#operator, this.#program).prepare();
     const restore = await this.#prepareRestore(expired);
     await this.#loseRetry();
     await restore();
@@ -89,30 +92,30 @@ export class Drills {
   async #submitOutdatedProposal(): Promise<void> {
     const world = this.#world;
     const order = await this.#takeOrder();
-    await this.#teller.settle([order], async (name) => {
-      const params = createParams(world, toPayment(order, name));
-      const build = async (fee: bigint) => {
-        const built = await world.until(name, () =>
-          world.api.rpc("v2", "build_transaction", { ...params, fee_value: fee }, builtPayment),
-        );
-        return { fee, request: { ...built, account_id: params.account_id } };
-      };
-      const submit = ({ fee, request }: Awaited<ReturnType<typeof build>>) => {
-        order.fee = fee;
-        return world.api.rpc("v2", "submit_transaction", request, loggedStatus);
-      };
-      const [older, newer] = [await build(UNIT), await build(this.#random.pick([UNIT / 2n, 40n * UNIT]))];
-      let log = await attempt(submit(older));
-      if (log instanceof ApiError) log = await world.until(name, () => submit(newer));
-      return this.#awaitOutcome(name, log.id);
-    });
+    const name = "the payment with an outdated proposal";
+    const payment = toPayment(order, name);
+    const params = createParams(world, payment);
+    const build = async (fee: bigint) => {
+      const built = await world.until(name, () =>
+        world.api.rpc("v2", "build_transaction", { ...params, fee_value: fee }, builtPayment),
+      );
+      return { fee, request: { ...built, account_id: params.account_id } };
+    };
+    const submit = ({ fee, request }: Awaited<ReturnType<typeof build>>) => {
+      order.fee = fee;
+      return world.api.rpc("v2", "submit_transaction", request, loggedStatus);
+    };
+    const [older, newer] = [await build(UNIT), await build(this.#random.pick([UNIT / 2n, 40n * UNIT]))];
+    let log = await attempt(submit(older));
+    if (log instanceof ApiError) log = await world.until(name, () => submit(newer));
+    await this.#cancelIfFailed({ order, payment, logId: log.id });
   }
 
   /**
    * Makes the nodes drop all transactions for a while. In that time, a payment expires, an API key with queued
    * withdrawals is revoked, another wallet spends the inputs of pending payments, and the minimum fee rises.
    */
-  async #outage(): Promise<Expired> {
+  async #outage(): Promise<SentPayment> {
     const world = this.#world;
     const { network } = world;
     deposit(world, { party: HOT, subaddress: TILL }, { value: 10n * TOP_UP, tokenId: 0n });
@@ -140,17 +143,19 @@ export class Drills {
     };
     await Promise.all([
       disturb(),
-      this.#teller.settle([first], () => payWithKey(world, world.newRandom(), blocking)),
+      payWithKey(world, world.newRandom(), blocking).then((outcome) => world.closeOrders([first], outcome)),
       ...queued.map((order, route) => attempt(this.#payFromTill(api, order, route))),
       ...(["ownFunds", "sendPayment", "payAddressCode"] as const).map((method) =>
         this.#teller.withdraw(world.newRandom(), method),
       ),
     ]);
+    for (const order of queued)
+      if (order.key !== undefined) await this.#program.withdraw(order, order.key, { cancelsAfterMs: 0 });
     return expired;
   }
 
   /** Sends a payment that expires soon. */
-  async #sendExpiring(order: Order): Promise<Expired> {
+  async #sendExpiring(order: Order): Promise<SentPayment> {
     const world = this.#world;
     const payment = { ...toPayment(order, "the expiring payment"), from: order.customer };
     deposit(world, { party: HOT, subaddress: order.customer }, { value: TOP_UP, tokenId: 0n });
@@ -211,10 +216,11 @@ export class Drills {
       network.dropped = undefined;
       for (const tx of dropped) network.broadcast(tx);
     };
-    await Promise.all([
+    const [outcome] = await Promise.all([
+      cancelWithKey(world, this.#random, payment, { startsPlain: true }),
       release(),
-      this.#teller.refundIfUnpaid(order, cancelWithKey(world, this.#random, payment)),
     ]);
+    world.closeOrders([order], outcome);
   }
 
   /**
@@ -240,7 +246,14 @@ export class Drills {
     };
     const key = "the cancelled petty payment";
     await attempt(send(key, 10n, TOO_LOW_FEE));
-    await cancelPayment(world, this.#random, { key, repeat: () => send(key, 10n), account, api });
+    await cancelPayment(world, this.#random, {
+      key,
+      repeat: () => send(key, 10n),
+      feeTokenId: 1n,
+      startsPlain: this.#random.once(2),
+      account,
+      api,
+    });
     if (world.records.cancellations.get(key)?.result !== "cancelled")
       world.report("unavailable", "a restricted key could not cancel a payment within its limit");
     await attempt(send("the petty payment above the limit", 200n));
@@ -282,7 +295,7 @@ export class Drills {
     await this.#awaitSync();
     await submitExpired();
     // The client's first status request precedes the block.
-    const settled = this.#repayIfFailed({ order, payment, logId });
+    const settled = this.#cancelIfFailed({ order, payment, logId });
     await world.clock.sleep(1_000);
     network.dropped = undefined;
     for (const tx of dropped) network.broadcast(tx);
@@ -293,9 +306,13 @@ export class Drills {
     world.count("lostRetries");
   }
 
-  /** Waits for a payment's outcome, and pays its order under a new key if it fails. */
-  #repayIfFailed({ order, payment, logId }: Expired): Promise<void> {
-    return this.#teller.resume(order, this.#awaitOutcome(payment.key, logId));
+  /** Waits for a payment's outcome, cancels it if it fails, and closes its order. */
+  async #cancelIfFailed({ order, payment, logId }: SentPayment): Promise<void> {
+    const world = this.#world;
+    let outcome = await this.#awaitOutcome(payment.key, logId);
+    if (outcome === "failed")
+      outcome = await cancelWithKey(world, this.#random, payment, { wasUnpaid: true });
+    world.closeOrders([order], outcome);
   }
 
   /** Gets a payment approved, and then requests the same amount for another allowed payee. */
@@ -327,7 +344,7 @@ export class Drills {
    * Returns a function that restores a backup which lacks two things: the retry that paid an expired payment, and
    * approval requests that the operator has reviewed but not yet approved.
    */
-  async #prepareRestore(expired: Expired): Promise<() => Promise<void>> {
+  async #prepareRestore(expired: SentPayment): Promise<() => Promise<void>> {
     const world = this.#world;
     const { service } = world;
     const api = await this.#createSupervisedKey("large payments");
@@ -344,7 +361,7 @@ export class Drills {
     return async () => {
       await service.restart({ backup, dropsDerivedTables: this.#random.once(2) });
       await this.#awaitSync();
-      await Promise.all([this.#repayIfFailed(expired), approveLate()]);
+      await Promise.all([this.#cancelIfFailed(expired), approveLate()]);
     };
   }
 

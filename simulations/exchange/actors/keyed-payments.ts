@@ -7,7 +7,7 @@ import { type ApiClient, ApiError, attempt } from "../world/api-client.ts";
 import { b58, HOT, OUTSIDE, TOP_UP } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import { NotYet, type World } from "../world/world.ts";
-import { cancelPayment } from "./cancellations.ts";
+import { type CancelledPayment, cancelPayment } from "./cancellations.ts";
 import { deposit } from "./depositors.ts";
 import {
   createReceipt,
@@ -24,7 +24,7 @@ export interface KeyedPayment {
   readonly payees: readonly { readonly to: Location; readonly amount: Order["amount"] }[];
   /** The subaddress that pays. By default, any output of the hot account may be spent. */
   readonly from?: number;
-  /** Whether the exchange retries a failed payment with this key. Otherwise, it never uses the key again. */
+  /** Whether the exchange retries a failed payment with this key. Otherwise, it cancels the payment. */
   readonly keepsKey?: boolean;
   readonly tombstone?: bigint;
   readonly fee?: bigint;
@@ -45,13 +45,16 @@ const sentPayment = z.looseObject({ tx_proposal: z.unknown().optional() }).trans
   return { ...log, logId, receipt: readReceipt(response.tx_proposal) };
 });
 
-export function toPayment({ customer, amount }: Order, key: string): KeyedPayment {
+/** Assigns an order its idempotency key, and returns its payment. */
+export function toPayment(order: Order, key: string): KeyedPayment {
+  const { customer, amount } = order;
+  order.key = key;
   return { version: "v2", key, payees: [{ to: { party: OUTSIDE, subaddress: customer }, amount }] };
 }
 
 /**
- * Makes a payment and returns its final status, which is the first one that any API reports. If the payment had failed
- * in a restored backup, the exchange cancels it, or waits for the end of the doubt if it keeps the key.
+ * Makes a payment, and returns `succeeded` once any API reports that, or `failed` once it is cancelled in the ledger.
+ * After a failure, including one in a restored backup, the exchange either repeats the request or cancels it.
  */
 export async function payWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
   const { api } = world;
@@ -105,14 +108,21 @@ export async function payWithKey(world: World, random: FuzzRandom, payment: Keye
     const isRetried = status === "failed" && keepsKey;
     return isFinal(status) && !isRetried ? status : new NotYet(`the status is ${status}`);
   });
-  if (result !== "failedInBackup") return result;
-  world.count("failuresInBackup");
-  return cancelWithKey(world, random, payment);
+  if (result === "succeeded") return result;
+  if (result === "failedInBackup") world.count("failuresInBackup");
+  return cancelWithKey(world, random, payment, { wasUnpaid: result === "failed" });
 }
 
 /** Cancels a payment of the hot account, and returns its final status. */
-export function cancelWithKey(world: World, random: FuzzRandom, payment: KeyedPayment): Promise<Outcome> {
-  return cancelPayment(world, random, { key: payment.key, repeat: () => sendWithKey(world, payment) });
+export function cancelWithKey(
+  world: World,
+  random: FuzzRandom,
+  payment: KeyedPayment,
+  options: Pick<CancelledPayment, "startsPlain" | "wasUnpaid"> = {},
+): Promise<Outcome> {
+  const { key, payees } = payment;
+  const repeat = () => sendWithKey(world, payment);
+  return cancelPayment(world, random, { ...options, key, repeat, feeTokenId: payees[0]!.amount.tokenId });
 }
 
 /** Sends a payment's request once, and returns its status and its references. */

@@ -1,22 +1,22 @@
 /** A drill of the recovery procedure in docs/wallet-service/backup.md, with a withdrawal in each state that it covers. */
+import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
-import { attempt } from "../world/api-client.ts";
+import { ApiError, attempt, u64 } from "../world/api-client.ts";
 import type { Order } from "../world/records.ts";
+import { LONGEST_LIFETIME } from "../world/storage.ts";
 import type { World } from "../world/world.ts";
-import {
-  cancelWithKey,
-  type KeyedPayment,
-  payWithKey,
-  sendWithKey,
-  TOO_LOW_FEE,
-  toPayment,
-} from "./keyed-payments.ts";
+import type { GuideProgram, Story } from "./guide-program.ts";
+import { cancelWithKey, type KeyedPayment, sendWithKey, TOO_LOW_FEE, toPayment } from "./keyed-payments.ts";
 import type { Operator } from "./operator.ts";
 import { awaitOutcome, type Outcome } from "./statuses.ts";
 import type { Teller } from "./teller.ts";
 
 /** The lifetime of a payment that is meant to expire, in blocks. */
 const SHORT_LIFETIME = 4n;
+
+const remainingBlocks = z
+  .object({ sync_status: z.object({ restore_blocks_remaining: u64.default(0n) }) })
+  .transform(({ sync_status }) => sync_status.restore_blocks_remaining);
 
 /** A withdrawal in the exchange's books, with its request. */
 interface Withdrawal {
@@ -29,9 +29,10 @@ export class RecoveryDrill {
   readonly #teller: Teller;
   readonly #operator: Operator;
   readonly #random: FuzzRandom;
-  readonly #withdrawals: Withdrawal[] = [];
+  readonly #program: GuideProgram;
 
-  constructor(world: World, teller: Teller, operator: Operator) {
+  constructor(world: World, teller: Teller, operator: Operator, program: GuideProgram) {
+    this.#program = program;
     this.#world = world;
     this.#teller = teller;
     this.#operator = operator;
@@ -44,66 +45,100 @@ export class RecoveryDrill {
    */
   async prepare(): Promise<() => Promise<void>> {
     const world = this.#world;
-    const teller = this.#teller;
-    const [refunded, repaid, owed, refundedLater, cancelledLater, unrecorded] = await Promise.all([
-      this.#takeOrder("refunded before the backup"),
-      this.#takeOrder("paid under a new key after the backup"),
-      this.#takeOrder("failed and still owed"),
-      this.#takeOrder("refunded after the backup"),
-      this.#takeOrder("cancelled after the backup"),
-      this.#takeOrder("paid just before the restore"),
-    ]);
+    const [refunded, paidLater, owed, refundedLater, cancelledLater, overtaken, unrecorded, interrupted] =
+      await Promise.all([
+        this.#takeOrder("refunded before the backup"),
+        this.#takeOrder("failed in the backup and paid after it"),
+        this.#takeOrder("failed and still owed"),
+        this.#takeOrder("failed and refunded after the backup"),
+        this.#takeOrder("cancelled after the backup"),
+        this.#takeOrder("cancelled before its request arrived"),
+        this.#takeOrder("paid during the restore"),
+        this.#takeOrder("cancelled during the restore"),
+      ]);
     world.network.dropped = [];
     const logIds = [];
-    for (const withdrawal of [refunded, repaid, owed]) logIds.push(await this.#sendExpiring(withdrawal));
+    for (const withdrawal of [refunded, paidLater, owed]) logIds.push(await this.#sendExpiring(withdrawal));
     for (const logId of logIds) await this.#awaitFailure(logId);
-    await teller.refundIfUnpaid(refunded.order, cancelWithKey(world, this.#random, refunded.payment));
+    world.network.dropped = undefined;
+    world.closeOrders(
+      [refunded.order],
+      await cancelWithKey(world, this.#random, refunded.payment, { wasUnpaid: true }),
+    );
+    world.network.dropped = [];
     await attempt(sendWithKey(world, { ...cancelledLater.payment, fee: TOO_LOW_FEE }));
     const logId = await this.#sendExpiring(refundedLater);
 
     const backup = await world.service.backUp();
-    await teller.refundIfUnpaid(refundedLater.order, this.#awaitFailure(logId));
+    await this.#awaitFailure(logId);
     world.network.dropped = undefined;
     await Promise.all([
-      teller.refundIfUnpaid(cancelledLater.order, cancelWithKey(world, this.#random, cancelledLater.payment)),
-      teller.settle([repaid.order], (key) => payWithKey(world, this.#random, toPayment(repaid.order, key))),
+      this.#settle(paidLater),
+      this.#settle(refundedLater, { cancelsAfterMs: 0 }),
+      this.#settle(cancelledLater, { cancelsAfterMs: 0 }),
+      this.#settle(overtaken, { cancelsAfterMs: 2_000, isDelayed: true }),
     ]);
     return async () => {
       await attempt(sendWithKey(world, unrecorded.payment));
-      await this.#recover(backup);
-      // A client with an outdated queue breaks the rule of step 5. The service promises that these requests pay nothing.
-      for (const { payment } of [refunded, repaid, cancelledLater])
-        await attempt(sendWithKey(world, payment));
+      await attempt(sendWithKey(world, { ...interrupted.payment, fee: TOO_LOW_FEE }));
+      await Promise.all([
+        this.#settle(unrecorded),
+        this.#settle(interrupted, { cancelsAfterMs: 0 }),
+        this.#recover(backup, owed, [refunded, paidLater, refundedLater, cancelledLater]),
+      ]);
+      await Promise.all([this.#settle(owed), this.#endDoubt()]);
       world.count("recoveries");
     };
   }
 
-  /** Follows the numbered steps. The drill is the only client that sends payments, until it returns (steps 1 and 7). */
-  async #recover(backup: string): Promise<void> {
+  /** Restores the backup while the guide's program runs, and while a client with an outdated queue repeats `closed`. */
+  async #recover(backup: string, owed: Withdrawal, closed: readonly Withdrawal[]): Promise<void> {
     const world = this.#world;
-    // Steps 1 to 3: stop the service, restore the backup, and wait until the new service is ready.
     await world.service.restart({ backup });
+    const [repeated] = await Promise.all([
+      attempt(sendWithKey(world, owed.payment)),
+      ...closed.map(({ payment }) => attempt(sendWithKey(world, payment))),
+      this.#program.deliverLateRequests(),
+    ]);
+    if (repeated instanceof ApiError || !repeated.hadFailedInBackup)
+      world.report(
+        "wrongPayout",
+        "repeating a payment that had failed in the backup did not return it unchanged",
+      );
+    else world.count("failuresInBackup");
     await world.until(
       "the restored service to be ready",
       async () => (await world.api.isReady()) || undefined,
     );
-    // Step 4: repeat the changes that the backup lacks.
     await this.#operator.repair();
-    // Step 5: repeat the requests that the books still owe. `payWithKey` cancels those that had failed in the backup,
-    // and the teller then pays them under a new key, which is step 6.
-    const owed = this.#withdrawals.filter(({ order }) => order.status === undefined);
-    await Promise.all(
-      owed.map(({ order, payment }) =>
-        this.#teller.resume(order, payWithKey(world, world.newRandom(), payment)),
-      ),
-    );
+  }
+
+  /** Closes as many blocks as the service announces, and checks that its doubt then ends. */
+  async #endDoubt(): Promise<void> {
+    const world = this.#world;
+    const readRemaining = async () => {
+      await world.clock.sleep(5_000);
+      return world.until("the status", () => world.api.rpc("v2", "get_wallet_status", {}, remainingBlocks));
+    };
+    const announced = await readRemaining();
+    if (announced > LONGEST_LIFETIME)
+      return world.report(
+        "unavailable",
+        `the doubt lasts ${announced} blocks instead of ${LONGEST_LIFETIME}`,
+      );
+    for (let i = 0; i < announced; i++) world.network.closeBlock();
+    const remaining = await readRemaining();
+    if (remaining > 0n)
+      world.report("unavailable", `${remaining} blocks of doubt remain after the announced ${announced}`);
+  }
+
+  #settle({ order, payment }: Withdrawal, story?: Story): Promise<void> {
+    return this.#program.withdraw(order, payment.key, story);
   }
 
   async #takeOrder(story: string): Promise<Withdrawal> {
-    const order = await this.#teller.takeOrder(this.#world.newRandom(), "v2", 0n);
-    const withdrawal = { order, payment: toPayment(order, `the withdrawal that was ${story}`) };
-    this.#withdrawals.push(withdrawal);
-    return withdrawal;
+    const order = await this.#teller.takeOrder(this.#world.newRandom(), "program", 0n);
+    return { order, payment: toPayment(order, `the withdrawal that was ${story}`) };
   }
 
   /** Sends a payment that expires soon, and returns its log's id. */

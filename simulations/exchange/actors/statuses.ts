@@ -26,7 +26,7 @@ export interface Tracking {
 }
 
 /** The status that clients derive from each outcome. */
-export const STATUSES = { paid: "succeeded", unknown: "pending", unpaid: "failed" };
+const STATUSES = { paid: "succeeded", unknown: "pending", unpaid: "failed" };
 
 /**
  * A transaction log in either version of the API. Its outcome decides the status, except that `built` shows that the

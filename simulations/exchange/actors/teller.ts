@@ -4,6 +4,7 @@ import { COLD, HOT, OUTSIDE, TOKENS, UNIT } from "../world/parties.ts";
 import type { Location, Order } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
+import type { GuideProgram, Story } from "./guide-program.ts";
 import {
   cancelWithKey,
   type KeyedPayment,
@@ -27,24 +28,45 @@ export const METHODS = [
   ...["sendPayment", "payAddressCode"],
 ] as const;
 
-type Method = (typeof METHODS)[number];
+/** The method `program` leaves the withdrawal to the guide's program. */
+type Method = (typeof METHODS)[number] | "program";
+
+/** The ways in which a withdrawal is cancelled. The guide's program handles all but `api`. */
+export const CANCELLATIONS = [
+  "malformed",
+  "overtaken",
+  "api",
+  "customer",
+  "overtaken",
+  "api",
+  "customer",
+] as const;
+
+const FLAWS: readonly NonNullable<Story["flaw"]>[] = [
+  { recipient_public_address: "not an address" },
+  { amount: { value: "-1", token_id: "0" } },
+  { amount: { value: "1", token_id: "77" } },
+  { amount: "1,5 MOB" },
+];
 
 const MAX_BATCH = 5;
 const MAX_UNITS = 100;
-/** The number of times that an order is paid with a new key or transaction before the customer gets a refund. */
+/** The number of times that an order without a lock is paid with a new transaction before it is refunded. */
 const MAX_PAYMENTS = 3;
 const REPLAYED_PAYMENTS = 4;
 
 /**
- * An actor that accepts and pays customers' orders. It updates their balances based on the payment statuses that the
- * service reports.
+ * An actor that accepts and pays customers' orders. An order with an idempotency key never gets another one, and is refunded
+ * only if it is cancelled in the ledger. Any other order has one transaction at a time, whose failure is final.
  */
 export class Teller {
   readonly #world: World;
   readonly #operator: Operator;
+  readonly #program: GuideProgram;
   readonly #paid: KeyedPayment[] = [];
 
-  constructor(world: World, operator: Operator) {
+  constructor(world: World, operator: Operator, program: GuideProgram) {
+    this.#program = program;
     this.#world = world;
     this.#operator = operator;
   }
@@ -55,63 +77,40 @@ export class Teller {
     const orders = await Promise.all(
       Array.from({ length: size }, () => this.takeOrder(random, method, tokenId)),
     );
-    await this.settle(orders, (name) => this.#pay(random, method, orders, name));
+    const order = orders[0]!;
+    const name = `withdrawal ${order.number} (${method})`;
+    if (method === "program") return this.#program.withdraw(order, name, { usesOwnFunds: random.once(4) });
+    let outcome = await this.#pay(random, method, orders, name);
+    for (let count = 2; outcome === "failed" && order.key === undefined && count <= MAX_PAYMENTS; count++) {
+      this.#world.count("repayments");
+      outcome = await this.#pay(random, method, orders, `${name}, payment ${count}`);
+    }
+    if (outcome === undefined) this.#world.count("unknownOutcomes");
+    else this.#world.closeOrders(orders, outcome);
   }
 
-  /** Sends a withdrawal that the customer then cancels. It may be pending, rejected or expired by then. */
-  async withdrawAndCancel(random: FuzzRandom): Promise<void> {
+  /** Makes a withdrawal that is then cancelled. It may be unknown to the service, pending, rejected, expired or paid by then. */
+  async withdrawAndCancel(random: FuzzRandom, way: (typeof CANCELLATIONS)[number]): Promise<void> {
     const world = this.#world;
-    const order = await this.takeOrder(random, "v2", random.pick(TOKENS));
+    const order = await this.takeOrder(random, way === "api" ? "v2" : "program", random.pick(TOKENS));
+    const key = `cancelled withdrawal ${order.number} (${way})`;
+    if (way !== "api") {
+      const stories = {
+        malformed: { flaw: random.pick(FLAWS) },
+        overtaken: { isDelayed: true, cancelsAfterMs: 3_000 },
+        customer: { cancelsAfterMs: random.below(2_000), usesOwnFunds: random.once(4) },
+      };
+      return this.#program.withdraw(order, key, stories[way]);
+    }
     const payment = {
-      ...toPayment(order, `cancelled withdrawal ${order.number}`),
+      ...toPayment(order, key),
       ...(random.once(4) && { from: order.customer }),
     };
     const tombstone = world.network.ledger.blockCount + 3n;
     const flaw = random.pick([{}, {}, { fee: TOO_LOW_FEE }, { fee: TOO_LOW_FEE, tombstone }]);
     await attempt(sendWithKey(world, { ...payment, ...flaw }));
     if ("tombstone" in flaw) await world.clock.sleep(5_000);
-    await this.refundIfUnpaid(order, cancelWithKey(world, random, payment));
-  }
-
-  /** Waits for the outcome of an order's only payment, and records it. */
-  async refundIfUnpaid(order: Order, outcome: Promise<Outcome>): Promise<void> {
-    this.#record([order], await outcome);
-  }
-
-  /** Waits for the outcome of an order's payment, and pays the order under a new key if that payment has failed. */
-  async resume(order: Order, outcome: Promise<Outcome>): Promise<void> {
-    if ((await outcome) === "succeeded") return this.#record([order], "succeeded");
-    const world = this.#world;
-    world.count("repayments");
-    await this.settle([order], (key) => payWithKey(world, world.newRandom(), toPayment(order, key)));
-  }
-
-  /**
-   * Pays orders and records their outcome. Like the reference's clients, it pays again under a new name whenever a
-   * payment is reported as failed.
-   *
-   * @param pay Makes one payment, and returns undefined if its outcome cannot be learned.
-   */
-  async settle(orders: readonly Order[], pay: (name: string) => Promise<Outcome | undefined>): Promise<void> {
-    const world = this.#world;
-    const { number, method } = orders[0]!;
-    let outcome: Outcome | undefined = "failed";
-    for (let count = 1; outcome === "failed" && count <= MAX_PAYMENTS; count++) {
-      if (count > 1) world.count("repayments");
-      outcome = await pay(`withdrawal ${number} (${method}), payment ${count}`);
-    }
-    if (outcome === undefined) return world.count("unknownOutcomes");
-    this.#record(orders, outcome);
-  }
-
-  /** Records the final status of orders, and refunds them if it is a failure. */
-  #record(orders: readonly Order[], outcome: Outcome): void {
-    const world = this.#world;
-    world.count(outcome === "succeeded" ? `${orders[0]?.method}Payments` : "refunds");
-    for (const order of orders) {
-      order.status = outcome;
-      if (outcome === "failed") world.records.balances.credit(order.customer, order.amount);
-    }
+    world.closeOrders([order], await cancelWithKey(world, random, payment, { startsPlain: random.once(2) }));
   }
 
   /**
@@ -148,7 +147,14 @@ export class Teller {
       await world.clock.sleep(500);
     }
     const number = orders.length + 1;
-    const order = { number, customer, to, method, amount: { value: units * UNIT + BigInt(number), tokenId } };
+    const order: Order = {
+      number,
+      customer,
+      to,
+      method,
+      refunds: [],
+      amount: { value: units * UNIT + BigInt(number), tokenId },
+    };
     orders.push(order);
     balances.debit(customer, order.amount);
     return order;
@@ -165,6 +171,7 @@ export class Teller {
       : { party: OUTSIDE, subaddress: customer };
   }
 
+  /** Makes one payment, and returns undefined if its outcome cannot be learned. */
   async #pay(
     random: FuzzRandom,
     method: Method,
@@ -186,10 +193,11 @@ export class Teller {
     const payment: KeyedPayment = {
       version: isV1 ? "v1" : "v2",
       key: name,
-      keepsKey: random.once(3),
+      keepsKey: !random.once(3),
       payees: orders.flatMap(({ to, amount }) => (to === undefined ? [] : [{ to, amount }])),
       ...(usesOwnFunds && { from: customer }),
     };
+    for (const order of orders) order.key = name;
     const outcome = await payWithKey(world, random, payment);
     if (outcome === "succeeded") this.#paid.push(payment);
     return outcome;

@@ -16,6 +16,7 @@ import { checkCancellations } from "./check-cancellations.ts";
 import { checkEvents } from "./check-events.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
+import { checkSettlements } from "./check-settlements.ts";
 import { checkStatements } from "./check-statements.ts";
 import { checkSweeps } from "./check-sweeps.ts";
 
@@ -50,6 +51,7 @@ export function audit(
     ...label("wrongEvent", checkEvents(transactions, records)),
     ...label("wrongStatement", checkStatements(transactions, records)),
     ...label("wrongPayout", checkCancellations(transactions, records)),
+    ...label("wrongSettlement", checkSettlements(blocks, transactions, records, isFinal)),
     ...checkBooks(transactions, records, isFinal),
   ];
 }

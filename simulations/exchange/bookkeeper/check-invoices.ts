@@ -32,8 +32,9 @@ export function* checkInvoices(transactions: readonly Transaction[], records: Re
   }
 }
 
-function expectState({ amount, isOverdue }: Bill, received: bigint): string {
-  if (isOverdue) return received < amount.value ? "expired" : "paid_late";
+function expectState({ amount, isOverdue, hasTimestamps }: Bill, received: bigint): string {
+  if (isOverdue && received < amount.value) return "expired";
+  if (isOverdue && hasTimestamps) return "paid_late";
   if (received === 0n) return "open";
   if (received === amount.value) return "paid";
   return received < amount.value ? "partly_paid" : "overpaid";

@@ -95,6 +95,14 @@ export class ApiClient {
     });
   }
 
+  /** Sends another client's HTTP request, and returns the response even if it is an error. */
+  forward(path: string, body: string | undefined): Promise<Response> {
+    return this.#request("http", async ({ url, signal }) => {
+      const { text, status, headers } = await this.#fetch(url + path, body, signal);
+      return new Response(text, { status, headers });
+    });
+  }
+
   isReady(): Promise<boolean> {
     return this.#request(
       "http",
@@ -115,7 +123,12 @@ export class ApiClient {
     const headers = { ...this.#headers, "content-type": "application/json" };
     try {
       const response = await fetch(url, { headers, signal, ...(body && { method: "POST", body }) });
-      return { ok: response.ok, headers: response.headers, text: await response.text() };
+      return {
+        ok: response.ok,
+        status: response.status,
+        headers: response.headers,
+        text: await response.text(),
+      };
     } catch (error) {
       throw noResponse(String(error));
     }

@@ -9,6 +9,8 @@ export class Ledger {
   readonly entries: (readonly LedgerEntry[])[] = [];
   readonly #spentIn = new Map<string, bigint>();
   readonly #txOutIndices = new Map<string, bigint>();
+  /** The number of outputs, by block count. */
+  readonly #txOutCounts = [0n];
 
   constructor(chain: MemoryLedger) {
     this.chain = chain;
@@ -26,6 +28,11 @@ export class Ledger {
     for (const keyImage of keyImages) this.#spentIn.set(bytesToHex(keyImage), index);
     for (const { publicKey } of outputs)
       this.#txOutIndices.set(bytesToHex(publicKey), BigInt(this.#txOutIndices.size));
+    this.#txOutCounts.push(BigInt(this.#txOutIndices.size));
+  }
+
+  countOutputs(blockCount: bigint): bigint {
+    return this.#txOutCounts[Number(blockCount)]!;
   }
 
   blockOfKeyImage(keyImage: Uint8Array): bigint | undefined {

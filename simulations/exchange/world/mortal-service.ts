@@ -98,7 +98,7 @@ export class MortalService {
 
   /** Crashes the service and restarts it after a delay. */
   async restart({ backup, dropsDerivedTables }: Recovery = {}): Promise<void> {
-    const { clock, random, storage } = this.#options;
+    const { clock, network, random, storage } = this.#options;
     await this.#crash();
     if (backup !== undefined) {
       this.restores++;
@@ -106,6 +106,7 @@ export class MortalService {
     }
     if (dropsDerivedTables) await clock.hold(dropDerivedTables(storage));
     await clock.sleep(random.below(MAX_RESTART_MS));
+    if (backup !== undefined) network.archive?.reset();
     await this.start();
   }
 

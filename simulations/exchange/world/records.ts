@@ -16,6 +16,10 @@ export interface Order {
   readonly to: Location | undefined;
   /** How the exchange made the payment. */
   method: string;
+  /** The order's only idempotency key, if its payment takes a lock. */
+  key?: string;
+  /** The ledger's block count at each refund. */
+  readonly refunds: number[];
   /** The fee of the signed transaction that the exchange submitted, if it chose the fee. */
   fee?: bigint;
   /** Whether the order's API key was revoked before the service could sign the payment. */
@@ -47,6 +51,8 @@ export interface Bill {
   readonly amount: Amount;
   /** Whether the invoice expires before the run, instead of after it. */
   readonly isOverdue: boolean;
+  /** Whether the service has block timestamps. Without them, no payment is late. */
+  readonly hasTimestamps: boolean;
   /** The service's first response. */
   issued?: { readonly id: string; readonly subaddress: bigint };
   /** The time that the service returned when the biller cancelled the invoice. */
@@ -58,7 +64,7 @@ export interface Bill {
 /** A payment that the exchange has asked to cancel, and the service's reports about it. */
 export interface Cancellation {
   readonly account: Party;
-  /** Undefined if the service has reported neither, for example because the payment had failed already. */
+  /** Undefined until the service has reported either. */
   result?: "cancelled" | "tooLate";
   /** The fee of the cancellation, if the service has reported it as paid. */
   fee?: bigint;

@@ -15,12 +15,15 @@ import { fakeFogHint, keyImagesOf, type Tx, type TxOut } from "@mobilecoin-ts/tr
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import type { LedgerEntry } from "../../../testkit/bookkeeper/read-ledger.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
+import type { Setup } from "../setup.ts";
+import { ArchiveLedger } from "./archive-ledger.ts";
 import { connectToFog, type Step } from "./fog.ts";
 import { Ledger } from "./ledger.ts";
 import { TOKENS } from "./parties.ts";
 
 const NODES = 3;
 const BLOCK_INTERVAL_MS = 1_000;
+const MAX_QUORUM_DELAY_MS = 3_000;
 const LOWEST_MINIMUM_FEE = 100;
 export const HIGHEST_MINIMUM_FEE = 199;
 
@@ -43,6 +46,8 @@ const ODDS = {
   feeChanges: 12,
   /** Of two conflicting transactions, the later one enters the block. */
   reorders: 3,
+  /** The archive publishes a block late. */
+  archiveLags: 3,
   /** Fog view receives a block late. */
   fogViewLags: 3,
   /** Fog ledger receives a block late. */
@@ -52,6 +57,8 @@ const ODDS = {
   fogUnreachable: 40,
   /** A wallet service response is lost before it reaches the exchange. */
   apiResponseLost: 6,
+  /** A payment request times out, and reaches the wallet service after its withdrawal is closed or after a restore. */
+  apiRequestDelayed: 5,
 };
 
 type Fault = keyof typeof ODDS;
@@ -62,6 +69,8 @@ export class UnreliableNetwork {
   readonly ledger: Ledger;
   /** The Fog services, if the wallet service uses them instead of a ledger. */
   readonly fog: MemoryFogNetwork | undefined;
+  /** The wallet service's local ledger, if it syncs one. */
+  readonly archive: ArchiveLedger | undefined;
   readonly faults: Faults = {};
   /** Whether faults are injected. */
   isFaulty = false;
@@ -73,10 +82,11 @@ export class UnreliableNetwork {
   #pool: Tx[] = [];
   #incoming: LedgerEntry[] = [];
 
-  constructor(clock: Clock, random: FuzzRandom, fog: MemoryFogNetwork | undefined) {
+  constructor(clock: Clock, random: FuzzRandom, kind: Setup["network"], fog: MemoryFogNetwork | undefined) {
     this.ledger = new Ledger(fog ?? new MemoryLedger());
+    this.archive = kind === "archive" ? new ArchiveLedger(this.ledger) : undefined;
     // A restored service counts only the blocks that were signed after its start.
-    this.ledger.chain.readTime = () => BigInt(Date.now()) / 1000n;
+    if (this.archive === undefined) this.ledger.chain.readTime = () => BigInt(Date.now()) / 1000n;
     this.fog = fog;
     if (fog !== undefined) fog.isHeldBack = true;
     this.#clock = clock;
@@ -126,6 +136,7 @@ export class UnreliableNetwork {
       if (this.fails("restarts")) this.#heights[node] = height > 3n ? height - 3n : height;
       else if (!this.fails("lags")) this.#heights[node] = this.ledger.blockCount;
     }
+    if (this.archive !== undefined && !this.fails("archiveLags")) this.archive.download();
     if (this.fog !== undefined) {
       if (!this.fails("fogViewLags")) this.fog.feed("view");
       if (!this.fails("fogLedgerLags")) this.fog.feed("ledger");
@@ -138,6 +149,8 @@ export class UnreliableNetwork {
   /** Returns the network as one process sees it. */
   accessFor(step: Step, clock: Clock): LedgerAccess | FogAccess {
     const nodes = this.#connectToNodes(step);
+    if (this.archive !== undefined)
+      return this.archive.connect(nodes, step, clock, this.#random.below(MAX_QUORUM_DELAY_MS));
     const call: Step = (request) =>
       step(async () => {
         if (this.fails("fogUnreachable")) throw new ConnectError("Fog does not respond", Code.Unavailable);

@@ -2,10 +2,11 @@ import type { FogInfo, PublicAddress } from "@mobilecoin-ts/account";
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { VirtualClock } from "../../../testkit/time/virtual-clock.ts";
 import { FuzzRandom } from "../../fuzz/random.ts";
+import type { Setup } from "../setup.ts";
 import { ApiClient, ApiError, attempt } from "./api-client.ts";
 import { MortalService, OPERATOR_KEY } from "./mortal-service.ts";
 import { COLD, EXCHANGE_ACCOUNTS, type Party } from "./parties.ts";
-import { Records } from "./records.ts";
+import { type Order, Records } from "./records.ts";
 import type { Storage } from "./storage.ts";
 import { UnreliableNetwork } from "./unreliable-network.ts";
 
@@ -14,6 +15,8 @@ export type Property =
   | "wrongFeed"
   /** A withdrawal was paid twice, or its final status contradicts the ledger. */
   | "wrongPayout"
+  /** A withdrawal was not paid or refunded exactly once, or was refunded before the ledger had its cancellation. */
+  | "wrongSettlement"
   | "wrongBalance"
   /** A withdrawal event is missing, is repeated without a restore, or contradicts the ledger. */
   | "wrongEvent"
@@ -76,10 +79,16 @@ export class World {
   readonly #addresses = new Map<string, PublicAddress>();
   #streams = 0;
 
-  constructor(seed: number, directory: string, storage: Storage, fog: MemoryFogNetwork | undefined) {
+  constructor(
+    seed: number,
+    directory: string,
+    storage: Storage,
+    kind: Setup["network"],
+    fog: MemoryFogNetwork | undefined,
+  ) {
     const { clock } = this;
     this.#seed = seed;
-    this.network = new UnreliableNetwork(clock, this.newRandom(), fog);
+    this.network = new UnreliableNetwork(clock, this.newRandom(), kind, fog);
     this.service = new MortalService({
       network: this.network,
       clock,
@@ -128,6 +137,17 @@ export class World {
     const id = this.monitorIds.get(account);
     if (id === undefined) throw new Error(`the ${account.name} account has no monitor`);
     return id;
+  }
+
+  /** Records the final status of one payment's orders, and refunds them if it is `failed`. */
+  closeOrders(orders: readonly Order[], status: NonNullable<Order["status"]>): void {
+    this.count(status === "succeeded" ? `${orders[0]?.method}Payments` : "refunds");
+    for (const order of orders) {
+      order.status = status;
+      if (status === "succeeded") continue;
+      order.refunds.push(this.network.ledger.entries.length);
+      this.records.balances.credit(order.customer, order.amount);
+    }
   }
 
   count(event: string): void {

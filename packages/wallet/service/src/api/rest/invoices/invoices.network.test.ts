@@ -306,7 +306,10 @@ test.for([
   shop.ledger.fund(SHOP.defaultSubaddress, [7n]);
   await skipWait();
   shop.now++;
-  const [{ deposits }, { invoice_events: events }] = [await read("/deposits"), await read("/invoices/events")];
+  const [{ deposits }, { invoice_events: events }] = [
+    await read("/deposits"),
+    await read("/invoices/events"),
+  ];
   expect(deposits).toMatchObject([{ amount: { value: "7" } }]);
   expect(events).toMatchObject([{ cause: "expiry", invoice: { id: unpaid.id } }]);
 
