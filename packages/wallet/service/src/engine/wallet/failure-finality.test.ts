@@ -141,6 +141,21 @@ test.each([3n, undefined])(
   },
 );
 
+test("an invalid request for a key that was paid before the import is not unpaid", async () => {
+  const network = ledgerOfStrangers();
+  network.fund(owner.defaultSubaddress, [5n * MOB]);
+  await using lost = await openWallet({ network, account: owner });
+  await lost.pay(payees, { idempotencyKey: "a" });
+  await using engine = await testEngine({ network });
+  const account = await engine.importAccount({ accountKey: owner }, { requireSpendSubaddress: true });
+  await synced(engine, network);
+  for (const [idempotencyKey, outcome] of Object.entries({ a: "unknown", b: "unpaid" }))
+    await expect(account.pay({ payees, idempotencyKey })).rejects.toMatchObject({
+      code: "SpendSubaddressRequired",
+      data: { outcome },
+    });
+});
+
 test("the default wait also ends on a ledger without timestamps", async () => {
   const { network, engine, advance } = await openRestored(20_160n, { findQuorumBlockCount: () => undefined });
   network.readTime = () => undefined;
