@@ -132,11 +132,40 @@ test.each([
   expect(await countSpent()).toBe(spent);
 });
 
+test("a cancellation pays its fee from the request's subaddress", async () => {
+  const { addresses, withdrawals } = connect();
+  const { public_address_b58 } = await addresses.assign({ account_id: shop.accountId, subaddress_index: 6 });
+  const request = { ...order(), spend_subaddress: public_address_b58 };
+  await expect(withdrawals.settle(request, CANCEL)).rejects.toMatchObject({ code: "InsufficientFunds" });
+  shop.ledger.fund(SHOP.subaddress(6n), [MOB]);
+  expect(await withdrawals.settle(request, CANCEL)).toMatchObject({ status: "cancelled" });
+});
+
+test("reports the wait for a withdrawal that had failed in the backup, and then pays it", async () => {
+  const [{ create, get, settle }, request, reasons] = [connect().withdrawals, order(), new Set<string>()];
+  shop.ledger.fate = "forgotten";
+  await create(request);
+  expire();
+  await expect.poll(() => get(request), PATIENT).toMatchObject({ status: "failed" });
+  await shop.restore(await shop.backUp());
+  shop.ledger.fate = "appended";
+  const settling = settle(request, { ...POLL, onRetry: ({ message }) => reasons.add(message) });
+  await expect.poll(() => [...reasons].join(), PATIENT).toContain("restored backup");
+  await synced(shop.engine, shop.ledger);
+  shop.ledger.readTime = () => 2n ** 40n;
+  expire();
+  expect(await settling).toMatchObject({ status: "paid" });
+  expect(await countSpent()).toBe(2n);
+});
+
 test("a programming error neither pays nor cancels", async () => {
   const { settle } = connect({ fetch: () => expect.unreachable(), maxRetries: 0 }).withdrawals;
   const faults: object[] = [
     { idempotency_key: "" },
     { amount: 2 },
+    { amount: "1.5" },
+    { amount: { value: "1" } },
+    { comment: 7 },
     { recipient_public_address: null },
     { tombstone_block: 9 },
     { cancel: true },

@@ -82,7 +82,7 @@ class Withdrawal {
         return await this.#pay();
       } catch (error) {
         if (wasStopped(error)) this.#cancelReason = REQUESTED;
-        else if (hasCode(error, UNPAYABLE)) this.#cancelReason = error.message;
+        else if (isUnpayable(error)) this.#cancelReason = error.message;
         else throw error;
       }
     }
@@ -103,6 +103,11 @@ class Withdrawal {
   async #pay(): Promise<Settlement | undefined> {
     const log = await this.#calls.create(this.#request, this.#options);
     if (log.outcome === "paid") return { status: "paid", log };
+    if (log.doubt?.had_failed_in_backup)
+      throw new ServiceClientError(
+        "OutcomeUnknown",
+        `this withdrawal had failed in the restored backup, so it waits for block ${log.doubt.end_block_index} unless you cancel it`,
+      );
     return log.failure_reason === "key_reused" ? PAID_OTHER_TERMS : undefined;
   }
 
@@ -120,17 +125,23 @@ class Withdrawal {
     } catch (error) {
       // A service that was restored since the last request may not have found the payment yet.
       if (wasStopped(error)) return undefined;
-      if (hasCode(error, UNPAYABLE)) return PAID_OTHER_TERMS;
+      if (isUnpayable(error)) return PAID_OTHER_TERMS;
       throw error;
     }
   }
 
   /** Requests the cancellation, with its fee in MOB if it cannot be paid in the withdrawal's token. */
   async #takeLock(fee_token_id: string): ReturnType<Calls["cancel"]> {
-    const { account_id, idempotency_key } = this.#request;
+    const { account_id, idempotency_key, spend_subaddress } = this.#request;
     try {
       return await this.#calls.cancel(
-        { account_id, idempotency_key, fee_token_id, final: true },
+        {
+          account_id,
+          idempotency_key,
+          fee_token_id,
+          final: true,
+          ...(spend_subaddress && { spend_subaddress }),
+        },
         this.#options,
       );
     } catch (error) {
@@ -152,7 +163,8 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
   for (const name of ["account_id", "recipient_public_address"] as const)
     if (typeof request[name] !== "string")
       throw new TypeError(`expected ${name} to be a string: pass the withdrawal's whole stored request`);
-  if (!["string", "object"].includes(typeof request.amount) || request.amount === null)
+  if (typeof (request.comment ?? "") !== "string") throw new TypeError("expected comment to be a string");
+  if (!namesToken(request.amount))
     throw new TypeError('expected amount to be a string such as "12.5 MOB", or a value with its token');
   rejectOptions(
     request,
@@ -168,6 +180,16 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
     throw new TypeError(`expected cancel to be true or false, got a ${typeof options.cancel}`);
 }
 
+function namesToken(amount: unknown): boolean {
+  if (typeof amount === "string") return /[a-z]/i.test(amount);
+  return (
+    typeof amount === "object" &&
+    amount !== null &&
+    "value" in amount &&
+    ("tokenId" in amount || "token_id" in amount)
+  );
+}
+
 function findToken({ amount }: WithdrawalRequest): string {
   try {
     return String(toAmountJson(amount).token_id);
@@ -181,6 +203,12 @@ function hasCode(error: unknown, codes: readonly string[]): error is CodedError<
   return error instanceof CodedError && codes.includes(error.code);
 }
 
+function isUnpayable(error: unknown): error is CodedError<string> {
+  return (
+    error instanceof CodedError && (UNPAYABLE.includes(error.code) || error.data.reason === "invalidAddress")
+  );
+}
+
 function wasStopped(error: unknown): boolean {
   if (!(error instanceof ServiceClientError)) return false;
   return error.data.is_cancel_requested === "true" || error.data.by === "cancellation";
@@ -192,6 +220,7 @@ function toOpenError(error: unknown): unknown {
   const { code, message, data } = error;
   return new ServiceClientError(code, message, {
     data: { ...data, outcome: "unknown" },
-    retryable: BLOCKED.includes(code),
+    // A refusal that reaches this point concerns the cancellation's fee, which another API key can pay.
+    retryable: BLOCKED.includes(code) || code === "ApprovalRefused",
   });
 }

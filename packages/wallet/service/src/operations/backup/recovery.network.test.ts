@@ -87,24 +87,28 @@ test("the manual's recovery procedure pays exactly what the operator's books sti
   const lost = await open("lost");
   // The amounts are powers of two, so the customer's balance shows which withdrawals were paid.
   const values = {
-    refundedBefore: 1n,
-    refundedAfter: 2n,
+    cancelledFailed: 1n,
+    cancelledPending: 2n,
     failedBefore: 4n,
     failedAfter: 8n,
     paidAfter: 16n,
     neverSent: 32n,
   };
   type Name = keyof typeof values;
-  for (const name of ["refundedBefore", "failedBefore"] as const)
+  for (const name of ["cancelledFailed", "failedBefore"] as const)
     await lost.lose(lost.order(name, values[name]));
-  for (const name of ["refundedAfter", "failedAfter"] as const)
+  for (const name of ["cancelledPending", "failedAfter"] as const)
     await lost.lose(lost.order(name, values[name]), 2n);
   await lost.advance(1);
   await lost.reaches("failedBefore", { status: "failed" });
   await lost.backUp();
   await lost.advance(1);
-  await lost.reaches("refundedAfter", { status: "failed" });
+  await lost.reaches("cancelledPending", { status: "failed" });
   network.fate = "appended";
+  for (const idempotency_key of ["cancelledFailed", "cancelledPending"]) {
+    await lost.v2.call("cancel_transaction", { account_id: lost.account.id, idempotency_key, final: true });
+    await lost.reaches(idempotency_key, { isCancelled: true });
+  }
   await lost.pay(lost.order("paidAfter", values.paidAfter));
   const owed: readonly Name[] = ["failedBefore", "failedAfter", "paidAfter", "neverSent"];
 
@@ -115,18 +119,14 @@ test("the manual's recovery procedure pays exactly what the operator's books sti
     // Step 5: repeat the request.
     const log = await service.pay(service.order(name, values[name]));
     expect(log.doubt?.had_failed_in_backup).toBe(name === "failedBefore" || undefined);
-    let key: string = name;
-    if (log.doubt?.had_failed_in_backup) {
-      // Step 6: cancel the payment, and pay it under a new key once it has failed.
-      await service.v2.call("cancel_transaction", { account_id: service.account.id, idempotency_key: name });
-      await service.reaches(name, { status: "failed", outcome: "unpaid", isCancelled: true });
-      key = `${name} again`;
-      await service.pay(service.order(key, values[name]));
-    }
-    await service.reaches(key, { status: "succeeded" });
+    if (log.doubt === undefined) await service.reaches(name, { status: "succeeded" });
   }
-  await service.advance(50);
-  for (const name of ["refundedBefore", "refundedAfter"]) await service.reaches(name, { status: "failed" });
+  await service.advance(60);
+  await service.reaches("failedBefore", { status: "failed" });
+  await service.pay(service.order("failedBefore", values.failedBefore));
+  await service.reaches("failedBefore", { status: "succeeded" });
+  for (const name of ["cancelledFailed", "cancelledPending"] as const)
+    await service.reaches(name, { status: "failed", isCancelled: true });
   await using wallet = await openWallet({ network, account: customer });
   expect((await wallet.sync()).balance().total).toBe((4n + 8n + 16n + 32n) * MOB);
 });
