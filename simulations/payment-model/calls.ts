@@ -8,13 +8,14 @@ import {
 } from "../../packages/wallet/sdk/src/payments/errors.ts";
 import type { Intent } from "../../packages/wallet/sdk/src/payments/intent.ts";
 import {
+  findOutcome,
   isCancelled,
   needsTransaction,
   type PaymentRecord,
   requireNotDiscarded,
   requireSameTerms,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
-import { findOutcome, readOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
+import { readOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
 import { runSpendingCall } from "../../packages/wallet/sdk/src/payments/spending-call.ts";
 import {
   isStale,

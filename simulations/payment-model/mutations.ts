@@ -69,7 +69,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // A prepared payment is unpaid even if the caller has a copy of its transaction.
     name: "exported-is-unpaid",
     violates: "falseUnpaid",
-    edits: replace("outcome.ts", "isExposed && failure === undefined", "false"),
+    edits: replace("journal/state.ts", "isExposed && failure === undefined", "false"),
   },
   {
     // A lock with other terms is skipped as a forgery.

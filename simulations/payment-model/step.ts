@@ -1,13 +1,14 @@
 import { SdkError } from "../../packages/wallet/sdk/src/error.ts";
 import type { SettleOptions } from "../../packages/wallet/sdk/src/payments/evidence/settler.ts";
 import {
+  findOutcome,
   isCancelled,
   isOpen,
   type PaymentEvent,
   type PaymentRecord,
   resolveRecord,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
-import { findOutcome, type PaymentOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
+import type { PaymentOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
 import { reduce } from "../../packages/wallet/sdk/src/payments/submit/reducer.ts";
 import { hasEnded } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
 import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/terms.ts";

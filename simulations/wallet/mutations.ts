@@ -367,7 +367,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
     features: ["keyless"],
     edits: [
       {
-        file: `${SDK}/payments/outcome.ts`,
+        file: `${SDK}/payments/journal/state.ts`,
         find: "  switch (state.kind) {",
         replace: 'if (state.kind === "refused") return "unpaid"; switch (state.kind) {',
       },

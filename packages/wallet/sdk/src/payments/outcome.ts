@@ -1,9 +1,8 @@
 /**
- * The one answer to "can this payment still land?". Payments and the errors of spending calls report it, and apps only
+ * Payments and the errors of spending calls report the outcome that `findOutcome` derives from the journal, and apps only
  * display it. The worker and React Native entry points export this module, so it must not import cryptography.
  */
 import { SdkError } from "../error.ts";
-import type { PaymentSummary } from "./journal/state.ts";
 
 /**
  * Whether a payment was made.
@@ -20,29 +19,6 @@ export interface ErrorOutcome {
   readonly outcome: PaymentOutcome;
   /** The payment's id, with which a retry cannot pay twice. It is undefined if the call failed before it had one. */
   readonly idempotencyKey: string | undefined;
-}
-
-/** Returns a payment's outcome. */
-export function findOutcome({ state, attempts }: Pick<PaymentSummary, "state" | "attempts">): PaymentOutcome {
-  switch (state.kind) {
-    case "paid":
-      return "paid";
-    case "new":
-    case "void":
-      return "unpaid";
-    case "prepared":
-    case "unsigned":
-      // Anyone who has a copy of a transaction can submit it.
-      return attempts.some(({ isExposed, failure }) => isExposed && failure === undefined)
-        ? "unknown"
-        : "unpaid";
-    case "waiting":
-    case "pending":
-    case "refused":
-    case "abandoned":
-    case "undecided":
-      return "unknown";
-  }
 }
 
 const UNKNOWN: ErrorOutcome = { outcome: "unknown", idempotencyKey: undefined };

@@ -8,13 +8,14 @@ import { signingRequestOf } from "../signing/signer-files.ts";
 import type { AttemptSummary } from "./journal/attempt.ts";
 import { findAttemptState } from "./journal/payment-keys-index.ts";
 import {
+  findOutcome,
   isCancelled,
   outputsOf,
   type PaymentSummary,
   requireSameTerms,
   type VoidReason,
 } from "./journal/state.ts";
-import { findOutcome, type PaymentOutcome } from "./outcome.ts";
+import type { PaymentOutcome } from "./outcome.ts";
 import type { PaymentOutput } from "./outputs.ts";
 import type { Pipeline } from "./pipeline.ts";
 import type { WaitOptions } from "./prepared-payment.ts";

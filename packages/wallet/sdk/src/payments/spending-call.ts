@@ -1,11 +1,10 @@
 import { isCodedError } from "../error.ts";
 import { isKeyConflict, isReusedInLedger, sweepKeyReused } from "./errors.ts";
 import type { Journal } from "./journal/journal.ts";
-import type { PaymentSummary } from "./journal/state.ts";
+import { findOutcome, type PaymentSummary } from "./journal/state.ts";
 import {
   attachOutcome,
   type ErrorOutcome,
-  findOutcome,
   findStatedOutcome,
   type PaymentOutcome,
   withOutcome,

@@ -8,7 +8,8 @@ import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { requireSameCopy } from "../package-copy.ts";
 import { amountWithToken, readValue } from "../payments/arguments.ts";
 import { historyMemos, type Intent } from "../payments/intent.ts";
-import { attachOutcome, findOutcome } from "../payments/outcome.ts";
+import { findOutcome } from "../payments/journal/state.ts";
+import { attachOutcome } from "../payments/outcome.ts";
 import { Pipeline } from "../payments/pipeline.ts";
 import type {
   PaymentOptions,

@@ -18,7 +18,7 @@ import {
   paymentStopped,
   spentByAnother,
 } from "../errors.ts";
-import { findOutcome } from "../outcome.ts";
+import type { PaymentOutcome } from "../outcome.ts";
 import type { RecordedOutput } from "../outputs.ts";
 import { canonicalTerms, type NamedTerms, type PaymentTerms, type RepeatOptions } from "../terms.ts";
 import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
@@ -549,6 +549,29 @@ export function requireSameTerms(record: PaymentRecord, terms: PaymentTerms): vo
     record.state.kind === "void" && record.state.reason === "interrupted" && record.generation === undefined;
   if (!isReplaceable && !isUnused && canonicalTerms(stored) !== canonicalTerms(terms)) {
     throw record.state.kind === "paid" ? keyReused({ outcome: "unknown" }) : keyStoredWithOtherTerms();
+  }
+}
+
+/** Returns a payment's outcome. This is the one answer to "can this payment still land?". */
+export function findOutcome({ state, attempts }: Pick<PaymentSummary, "state" | "attempts">): PaymentOutcome {
+  switch (state.kind) {
+    case "paid":
+      return "paid";
+    case "new":
+    case "void":
+      return "unpaid";
+    case "prepared":
+    case "unsigned":
+      // Anyone who has a copy of a transaction can submit it.
+      return attempts.some(({ isExposed, failure }) => isExposed && failure === undefined)
+        ? "unknown"
+        : "unpaid";
+    case "waiting":
+    case "pending":
+    case "refused":
+    case "abandoned":
+    case "undecided":
+      return "unknown";
   }
 }
 
