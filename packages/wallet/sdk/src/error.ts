@@ -168,12 +168,13 @@ export interface SdkErrorData {
   readonly FogUnavailable: ErrorData;
   /**
    * The wallet could not get the key that it needs to encrypt a Fog hint. The recipient's or the sender's Fog service
-   * has not published a valid, unexpired key.
-   * @remedy If `clock` is set, ask the user to check the date and time. Otherwise, retry later, or ask the recipient for
-   * a different address.
+   * has not published a valid, unexpired key. `reason` is `invalidAddress` if the recipient's address has an invalid
+   * report URL, or a signature that does not match its Fog service's authority.
+   * @remedy If `reason` is set, ask the recipient for a different address. If `clock` is set, ask the user to check the
+   * date and time. Otherwise, retry later.
    * @retryable if the service may publish a key later
    */
-  readonly FogKeyUnavailable: ErrorData & ClockFailure;
+  readonly FogKeyUnavailable: ErrorData & ClockFailure & { readonly reason?: "invalidAddress" };
   /**
    * A service is unavailable. Its servers do not respond, belong to another network, or block this client's address or
    * country.

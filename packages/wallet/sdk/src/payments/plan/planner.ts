@@ -4,6 +4,7 @@ import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
 import { isGift } from "../../gifts/gift.ts";
+import { needsOtherFog } from "../../network/fog-keys.ts";
 import type {
   NetworkState,
   PaymentAccess,
@@ -236,9 +237,7 @@ export class Planner {
     const { account, network } = this.#options;
     const { signal, tombstoneDistance = this.#options.tombstoneDistance } = options;
     // Another Fog operator must not learn of a payment that turns out to lack funds or to be paid already.
-    const knownUrls = ["", account.defaultSubaddress.fogReportUrl];
-    const isPrivate = options.addresses.every(({ fogReportUrl }) => knownUrls.includes(fogReportUrl));
-    const addresses = isPrivate ? options.addresses : [];
+    const addresses = needsOtherFog(account.defaultSubaddress, options.addresses) ? [] : options.addresses;
     const chooseTombstone = (blockCount: bigint) => intent.tombstoneBlock ?? blockCount + tombstoneDistance;
     return network.prefetch?.({ addresses, chooseTombstone, signal }) ?? network;
   }
