@@ -193,6 +193,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       onActivity: (id) => this.#follower.activate(id),
       onFailure,
       refillPool: (id, next) => pool.refill(this.account(id), signal, next).catch(onFailure),
+      startMerging: (id, wanted) => void merging.run(this.account(id), signal, wanted).catch(onFailure),
       pausePool: (id) => pool.pause(this.account(id)),
       readMinimumFee: async (tokenId) => (await this.networkState()).minimumFees.get(tokenId),
       save: (account) => this.#save(account),

@@ -12,6 +12,8 @@ export const MEMORY_MS = 2 * DAY_MS;
 export interface TrackedApproval extends Approval {
   /** The idempotency key of the stored payment that last used the approval. */
   readonly usedFor?: string | undefined;
+  /** The idempotency key of the stored payment, if the approval was requested for its rebuild. */
+  readonly rebuilds?: string;
   /** Whether the approval is `refused` because its payment was cancelled. */
   readonly isCancelled?: boolean;
 }
@@ -101,7 +103,7 @@ export class Approvals {
 function applyEntry(
   id: number,
   known: TrackedApproval | undefined,
-  { at, by, action, payout, refusal }: GuardEntry,
+  { at, by, action, payout, refusal, subject }: GuardEntry,
 ): TrackedApproval | undefined {
   if (action === "approval_asked" && payout !== undefined)
     return {
@@ -112,6 +114,7 @@ function applyEntry(
       expiresAt: at + APPROVAL_MS,
       status: "pending",
       decidedBy: undefined,
+      ...(subject !== undefined && { rebuilds: subject }),
     };
   if (known === undefined) return undefined;
   if (action === "approval_given") return { ...known, status: "approved", decidedBy: by };

@@ -62,6 +62,7 @@ async function openService(store: Store = memoryStore(), syncStall?: () => objec
     ...{ engine, guard, close, newKey, engineOf, accountOf, account: engine.account(id) },
     restricted: async (settings: Partial<ApiKeySettings>) => accountOf(await newKey(settings)),
     approveLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, true),
+    refuseLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, false),
     paid: (logId: string) => eventually(() => expect(engine.transactionLog(logId).status).toBe("succeeded")),
   };
 }
@@ -618,4 +619,54 @@ test("a cancellation needs approval for its fee, is audited, and returns the pay
   await account.pay(order(MOB));
   const entries = await guard.log.read(0, 100);
   expect(entries.filter(({ value }) => value.action === "cancellation_requested")).toHaveLength(3);
+});
+
+describe("rejecting the approval of a rebuild", () => {
+  const needed = { code: "ApprovalNeeded" };
+
+  test.each([
+    { name: "with an idempotency key", more: { idempotencyKey: "1" }, restarts: false },
+    { name: "without an idempotency key, after a restart", more: {}, restarts: true },
+  ])("stops a pending payment $name", async ({ more, restarts }) => {
+    const store = memoryStore();
+    let service = await openService(store);
+    const account = await service.restricted({ approvalAbove: limit(MOB) });
+    await expect(account.pay(order(2n * MOB, more))).rejects.toMatchObject(needed);
+    await service.approveLast();
+    network.fate = "forgotten";
+    const { id, idempotencyKey } = await account.pay(order(2n * MOB, more));
+    network.minimumFees = limit(2n * FEE);
+    await eventually(() => expect(service.guard.log.approvals).toHaveLength(2));
+    if (restarts) {
+      await service.close();
+      service = await openService(store);
+    }
+    await service.refuseLast();
+    const stopped = { status: "pending", isCancelRequested: true };
+    expect(await service.engine.reads.transactionLog(id)).toMatchObject(stopped);
+
+    await service.close();
+    network.minimumFees = limit(FEE);
+    network.fate = "appended";
+    const reopened = await openService(store);
+    await eventually(async () =>
+      expect(await reopened.account.cancel(idempotencyKey, { isFinal: true })).toMatchObject({
+        isCancelled: true,
+      }),
+    );
+  });
+
+  test("prevents a failed payment from using its earlier approval", async () => {
+    const { engine, restricted, approveLast, refuseLast } = await openService();
+    const account = await restricted({ approvalAbove: limit(MOB) });
+    const request = order(2n * MOB, { idempotencyKey: "1" });
+    await expect(account.build(request)).rejects.toMatchObject(needed);
+    await approveLast();
+    const { log } = await account.build({ ...request, tombstoneBlock: 5n });
+    for (let block = 0; block < 5; block++) network.fund(customer, [1n]);
+    await eventually(() => expect(engine.transactionLog(log.id).status).toBe("failed"));
+    await expect(account.pay({ ...request, fee: mob(2n * FEE) })).rejects.toMatchObject(needed);
+    await refuseLast();
+    await expect(account.pay(request)).rejects.toMatchObject({ code: "ApprovalRefused" });
+  });
 });

@@ -200,6 +200,7 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
         }),
       );
     },
+    stop: operatorOnly,
     unlessStopped: (idempotencyKey, read) => account.unlessStopped(idempotencyKey, read),
     mayLand: (idempotencyKey) => account.mayLand(idempotencyKey),
     syncFunds: (order) => account.syncFunds(order),

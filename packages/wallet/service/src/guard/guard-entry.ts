@@ -51,7 +51,7 @@ export interface GuardEntry {
   readonly approval?: number | undefined;
   /** The entry's cursor in the approvals feed. */
   readonly event?: number | undefined;
-  /** The id of the API key or webhook that was changed. */
+  /** The id of the API key or webhook that was changed, or the idempotency key of a payment whose rebuild needs approval. */
   readonly subject?: string | undefined;
 }
 

@@ -115,6 +115,22 @@ describe("API keys", () => {
     await expect(account.pay(order(MOB))).rejects.toMatchObject({ code: "Unauthorized" });
   });
 
+  test("have separate rate limits for new cancellations and for their repeats", async () => {
+    const apiKey = await keyWith({ callsPerMinute: 2 });
+    const cancel = (pollId: string) =>
+      guard.admit({ caller: { apiKey }, method: "cancel_transaction", scope: "submit", pollId });
+    const limited = { code: "RateLimited" };
+    for (let i = 0; i < 2; i++) await call(apiKey, "read");
+    for (let i = 0; i < 3; i++) await cancel("a");
+    await expect(cancel("a")).rejects.toMatchObject(limited);
+    await cancel("b");
+    await expect(cancel("c")).rejects.toMatchObject(limited);
+    clock.time += 30_000;
+    await cancel("a");
+    // A request that was rejected is still new.
+    await expect(cancel("c")).resolves.toBeDefined();
+  });
+
   test("are rate limited per minute", async () => {
     const secret = await keyWith({ callsPerMinute: 2 });
     await call(secret, "read");

@@ -13,7 +13,7 @@ import {
 import { ANONYMOUS, ApiKeys, type NewApiKey, OPERATOR } from "./api-keys.ts";
 import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
-import { countCall } from "./count-call.ts";
+import { CallLimits } from "./call-limits.ts";
 import { engineForKey } from "./engine-for-key.ts";
 import { OfflineSpending } from "./offline-spending.ts";
 import { PayoutGuard } from "./payout-guard.ts";
@@ -43,8 +43,11 @@ export interface GuardedCall {
   /** The method name to record in the audit log. */
   readonly method: string;
   readonly scope: Scope;
-  /** Whether clients poll by repeating the call, so that the audit log omits repeats. */
-  readonly isPolled?: boolean;
+  /**
+   * Identifies a cancel request, which clients poll by repeating it. Such calls have separate rate limits, and the audit
+   * log omits repeats.
+   */
+  readonly pollId?: string;
 }
 
 /** The authorization layer between the service's APIs and its engine. */
@@ -55,7 +58,7 @@ export class Guard implements Disposable {
   readonly #payouts: PayoutGuard;
   readonly #offlineSpending: OfflineSpending;
   readonly #unrestrictedMethods: ReadonlySet<string>;
-  readonly #rates: RateLimiter;
+  readonly #rates: CallLimits;
   /** The restricted views of the engine, by key and scope. */
   readonly #engines = new WeakMap<ApiKey, Map<Scope, WalletEngine>>();
   readonly #closing = new AbortController();
@@ -75,7 +78,7 @@ export class Guard implements Disposable {
     this.log = log;
     this.#payouts = new PayoutGuard({ engine, log, offlineSpending, clock });
     this.#offlineSpending = offlineSpending;
-    this.#rates = new RateLimiter(createSteadyClock(clock));
+    this.#rates = new CallLimits(new RateLimiter(createSteadyClock(clock)));
     this.#unwatch = engine.watch((event) => {
       if (event.type === "transactionLog") log.usage.observe(event.log, event.log.status);
     });
@@ -141,9 +144,9 @@ export class Guard implements Disposable {
    * Authorizes a call in the same way as `admit`, but returns the caller's API key. Use it for calls that do not need
    * the engine and that write their own audit log entries.
    */
-  async identify({ caller, method, scope }: GuardedCall): Promise<ApiKey> {
+  async identify({ caller, method, scope, pollId }: GuardedCall): Promise<ApiKey> {
     const key = this.#keys.identify(caller.apiKey);
-    countCall(this.#rates, key);
+    this.#rates.count(key, pollId);
     const hasScope = key.scopes.includes(scope);
     if (hasScope && !(hasPayoutRules(key) && this.#unrestrictedMethods.has(method))) return key;
     await this.log.add({ by: key.id, action: "called", method, refusal: "Forbidden" });
@@ -168,10 +171,10 @@ export class Guard implements Disposable {
     return key;
   }
 
-  async #logCall({ id }: ApiKey, { method, scope, isPolled }: GuardedCall): Promise<void> {
+  async #logCall({ id }: ApiKey, { method, scope, pollId }: GuardedCall): Promise<void> {
     if (scope === "read") return;
     const entry = { by: id, action: "called", method } as const;
-    await (isPolled ? this.log.addPolled(entry) : this.log.add(entry));
+    await (pollId !== undefined ? this.log.addPolled(entry) : this.log.add(entry));
   }
 
   /** Returns whether a caller's key still has the call's scope. Long-lived streams check this regularly. */

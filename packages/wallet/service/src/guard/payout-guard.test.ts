@@ -32,7 +32,7 @@ async function restart(): Promise<void> {
     read: async (from: number, limit: number) => entries.slice(from, from + limit),
   };
   const networkState = async () => ({ ...BLANK_NETWORK, minimumFees: new Map([[0n, 2n]]) });
-  const engine = { reads: { findPaymentLog }, networkState };
+  const engine = { reads: { findPaymentLog }, networkState, accounts: [] };
   log = await AuditLog.open(audit, clock);
   guard = new PayoutGuard({ engine, log, offlineSpending: { count }, clock });
 }

@@ -51,7 +51,7 @@ interface PaymentCall {
 }
 
 interface Options {
-  readonly engine: Pick<WalletEngine, "networkState"> & {
+  readonly engine: Pick<WalletEngine, "networkState" | "accounts"> & {
     readonly reads: Pick<WalletReads, "findPaymentLog">;
   };
   readonly log: AuditLog;
@@ -182,10 +182,22 @@ export class PayoutGuard {
       if (approval.status !== "pending") {
         throw new WalletServiceError("InvalidArgument", `this approval is already ${approval.status}`);
       }
+      // The stop is stored first, so that a crash cannot leave a rejected payment that is still being sent.
+      if (!isApproved) await this.#stopPayment(approval);
       const action = isApproved ? "approval_given" : "approval_refused";
       await this.#log.add({ by: key.id, action, approval: id });
       return this.#log.approval(id) ?? approval;
     });
+  }
+
+  /** Stops an approval's payment if it has an earlier transaction, which could be resent without another check. */
+  async #stopPayment({ payout, rebuilds }: TrackedApproval): Promise<void> {
+    const { accounts, reads } = this.#options.engine;
+    const account = accounts.find(({ id }) => id === payout.accountId);
+    const key = rebuilds ?? payout.idempotencyKey;
+    if (account === undefined || key === undefined) return;
+    if (rebuilds !== undefined || (await reads.findPaymentLog(account.id, key))?.status === "pending")
+      await account.stop(key);
   }
 
   /** Checks a transaction against the API key's current settings, and again if they change during the check. */
@@ -270,7 +282,10 @@ export class PayoutGuard {
   /** Returns an approval that the payment may use. Otherwise, requests one if necessary, and throws. */
   async #requireApproval({ payer, request, payment }: PaymentCall, wanted: Payout): Promise<TrackedApproval> {
     const now = this.#options.clock.now();
-    const approvals = this.#log.approvals.filter(({ by }) => by === payer.id);
+    const approvals = omitOverruled(
+      this.#log.approvals.filter(({ by }) => by === payer.id),
+      wanted,
+    );
     const held = approvals.find(({ payout, usedFor, expiresAt }) => {
       // A transaction that was signed while its approval was valid can still be submitted.
       if (usedFor !== payment.idempotencyKey || (now >= expiresAt && !request.isStored)) return false;
@@ -287,14 +302,24 @@ export class PayoutGuard {
       // An approval is used up only while the payment that used it has not failed.
       if ((await this.#readStatus({ ...payment, idempotencyKey })) === "failed") return approval;
     }
-    const latest = matching.findLast(({ status }) => status === "pending" || status === "refused");
+    const { accountId, idempotencyKey = "" } = payment;
+    const stored = request.isStored
+      ? undefined
+      : await this.#options.engine.reads.findPaymentLog(accountId, idempotencyKey);
+    const subject = stored && idempotencyKey;
+    // Identical requests without an idempotency key share an approval, but that of a rebuild must identify its payment.
+    const latest = matching
+      .filter(
+        ({ payout, rebuilds }) => subject === undefined || subject === (rebuilds ?? payout.idempotencyKey),
+      )
+      .findLast(({ status }) => status === "pending" || status === "refused");
     if (latest?.status === "refused") throw approvalRefused(latest);
     // A repeated sweep can have another amount, and another API key can repeat a request.
     const cancelled = this.#listApprovals(payment).find(({ isCancelled }) => isCancelled);
     if (cancelled !== undefined) throw approvalRefused(cancelled);
     const id = latest?.id ?? createId();
     if (latest === undefined)
-      await this.#log.add({ by: payer.id, action: "approval_asked", payout: wanted, approval: id });
+      await this.#log.add({ by: payer.id, action: "approval_asked", payout: wanted, approval: id, subject });
     throw new WalletServiceError(
       "ApprovalNeeded",
       `this payment needs approval from another API key (approval ${id}): repeat the call once it is approved`,
@@ -334,6 +359,16 @@ export class PayoutGuard {
       },
     };
   }
+}
+
+/** Returns the approvals from the last rejected rebuild of a payment onwards, because it overrules the earlier ones. */
+function omitOverruled(approvals: readonly TrackedApproval[], wanted: Payout): readonly TrackedApproval[] {
+  if (wanted.idempotencyKey === undefined || wanted.cancels !== undefined) return approvals;
+  const index = approvals.findLastIndex(
+    ({ status, rebuilds, payout }) =>
+      status === "refused" && rebuilds !== undefined && isApprovedBy(payout, wanted),
+  );
+  return approvals.slice(Math.max(0, index));
 }
 
 function approvalRefused({ id, decidedBy, isCancelled }: TrackedApproval): WalletServiceError {

@@ -357,6 +357,8 @@ export interface ServiceAccount extends AccountLists {
    * transaction has no lock, and any error from `pay`.
    */
   cancel(idempotencyKey: string, options?: CancelOptions): Promise<CancelResult>;
+  /** @internal Stores a payment's stop like `cancel`, but sends no cancellation. It ignores an unknown or paid key. */
+  stop(idempotencyKey: string): Promise<void>;
   /** @internal Runs a read that precedes a payment. @throws SdkError `UnknownPayment` if `cancel` stops that payment first. */
   unlessStopped<T>(idempotencyKey: string, read: () => Promise<T>): Promise<T>;
   /** Returns whether the payment with an idempotency key may be in the ledger, now or later, even if it has no log. */

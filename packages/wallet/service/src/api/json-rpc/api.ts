@@ -119,7 +119,7 @@ export class JsonRpcApi {
       spending = { method, params: request.get("params"), outside };
       if (outside.some(([name, value]) => value !== null && isIdempotencyKeyName(name)))
         throw misplacedKeyError();
-      const engine = await this.#admit(caller, method);
+      const engine = await this.#admit(caller, method, request.get("params"));
       spending.engine = engine;
       const context = { engine, facts: this.#options.facts, logger: this.#logger };
       const result = await method.call(context, request.get("params") ?? undefined, outside);
@@ -137,10 +137,19 @@ export class JsonRpcApi {
     }
   }
 
-  async #admit(caller: Caller, { name: method, scope, isPolled }: Method): Promise<WalletEngine> {
+  async #admit(
+    caller: Caller,
+    { name: method, scope, isPolled }: Method,
+    params: Document | undefined,
+  ): Promise<WalletEngine> {
     const { guard, calls } = this.#options;
     try {
-      const engine = await guard.admit({ caller, method, scope, ...(isPolled && { isPolled }) });
+      const engine = await guard.admit({
+        caller,
+        method,
+        scope,
+        ...(isPolled && { pollId: identifyPoll(params) }),
+      });
       calls?.inc({ method, outcome: "admitted" });
       return engine;
     } catch (error) {
@@ -176,6 +185,14 @@ async function* wrapResult(method: string, result: JsonText, id: Json): JsonText
 
 function isObject(document: Document): document is ReadonlyMap<string, Document> {
   return document instanceof Map;
+}
+
+/** Returns a string that is equal for repeats of a request. A polled method has no nested parameters. */
+function identifyPoll(params: Document = null): string {
+  const members = isObject(params) ? [...params] : [];
+  return JSON.stringify(
+    members.map(([name, value]) => [name, typeof value === "object" ? null : String(value)]).sort(),
+  );
 }
 
 function misplacedKeyError(): RpcError {

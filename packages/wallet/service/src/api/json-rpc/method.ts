@@ -50,7 +50,7 @@ export interface Declaration<Fields extends Parameters> {
   readonly needsUnrestrictedKey?: boolean;
   /** Whether every unknown parameter is rejected. Set it if the method moves funds and full-service does not define it. */
   readonly isStrict?: boolean;
-  /** See `GuardedCall.isPolled`. */
+  /** Whether calls have a `GuardedCall.pollId`. */
   readonly isPolled?: boolean;
   /** The camelCase names that look like restrictions, but that existing clients send and expect to be ignored. */
   readonly ignores?: readonly string[];

@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import type { ServiceAccount } from "../../model/engine.ts";
+import { eventually } from "../../testing/eventually.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
 
 test("merges small outputs for a large payment within the fee budget, and skips accounts that require a spend subaddress", async () => {
@@ -20,4 +21,20 @@ test("merges small outputs for a large payment within the fee budget, and skips 
   await inStep(engine, network);
   expect(network.proposed).toHaveLength(1);
   expect([payable(merged), payable(retained)]).toEqual([31n * MOB - 2n * FEE, 16n * MOB - FEE]);
+});
+
+test("merges for a rejected payment if the balance is below the configured amount", async () => {
+  const network = ledgerOfStrangers(200);
+  const accountKey = AccountKey.random();
+  network.fund(accountKey.defaultSubaddress, Array<bigint>(20).fill(MOB));
+  const merging = new Map([[0n, { payable: 500n * MOB, dailyFees: FEE }]]);
+  await using engine = await testEngine({ network, merging });
+  const account = await engine.importAccount({ accountKey });
+  await inStep(engine, network);
+  const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: 18n * MOB, tokenId: 0n } }];
+  const pay = () => account.pay({ payees, idempotencyKey: "large" });
+  await expect(pay()).rejects.toMatchObject({ code: "WouldNeedDefragmentation" });
+  await eventually(() => expect(account.balances().get(0n)?.maxSpendable).toBe(20n * MOB - 2n * FEE));
+  await pay();
+  expect(network.proposed).toHaveLength(2);
 });

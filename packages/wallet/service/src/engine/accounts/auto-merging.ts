@@ -1,4 +1,6 @@
 import { SdkError } from "@mobilecoin-ts/sdk";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import { sumByToken } from "../../model/amounts.ts";
 import type { ServiceAccount } from "../../model/engine.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import type { ManagedAccount } from "./managed-account.ts";
@@ -41,15 +43,23 @@ export class AutoMerging {
     this.#listMerges = listMerges;
   }
 
-  /** Merges an account's outputs if that is needed. Throws the same errors as `OpenWallet.pay`. */
-  async run(account: ManagedAccount, signal: AbortSignal): Promise<void> {
+  /**
+   * Merges an account's outputs if that is needed. Throws the same errors as `OpenWallet.pay`.
+   *
+   * @param wanted The amounts of a payment that needs a merge. They lower the goal, because the balance may cover them
+   * but not the configured amount.
+   */
+  async run(account: ManagedAccount, signal: AbortSignal, wanted: readonly Amount[] = []): Promise<void> {
     // Accounts that require a spend subaddress are skipped, because merging would move funds out of the customers'
     // subaddresses.
     const isAllowed = account.kind === "full" && account.isInStep && !account.requiresSpendSubaddress;
     if (!isAllowed || this.#busy.has(account.id)) return;
     this.#busy.add(account.id);
     try {
-      for (const [tokenId, limit] of this.#limits) {
+      for (const [tokenId, { payable, dailyFees }] of this.#limits) {
+        const amount = sumByToken(wanted).get(tokenId) ?? payable;
+        if (amount > payable) continue;
+        const limit = { payable: amount, dailyFees };
         if (isDue(account, tokenId, limit)) await this.#merge(account, tokenId, limit, signal);
       }
     } finally {

@@ -70,6 +70,8 @@ export interface PaymentsContext extends LogsContext {
   readonly readMinimumFee: (tokenId: bigint) => Promise<bigint | undefined>;
   /** Splits an account's outputs if its pool is short, so that the `next` payment remains possible. It never throws. */
   readonly refillPool: (accountId: string, next: readonly Amount[]) => Promise<void>;
+  /** Starts the merges that a payment needs, if the operator's merging limits allow them. */
+  readonly startMerging: (accountId: string, wanted: readonly Amount[]) => void;
   /** Stops an account's splits and automatic merges until the result is disposed. */
   readonly pausePool: (accountId: string) => Promise<Disposable>;
 }
@@ -155,7 +157,13 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
       stopped.throwIfAborted();
       return await this.#signed(idempotencyKey, { comment, isFirstRequest }, (wallet) =>
         wallet.pay(payees, { ...options, signal: combineSignals(stopped, signal) }),
-      );
+      ).catch((error: unknown) => {
+        const isFragmented = error instanceof SdkError && error.is("WouldNeedDefragmentation");
+        // A merge cannot help a payment that restricts its inputs.
+        if (isFragmented && order.inputs === undefined && order.spendSubaddress === undefined)
+          this.#context.startMerging(this.id, amounts);
+        throw error;
+      });
     });
   }
 
@@ -199,11 +207,20 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   }
 
   cancel(idempotencyKey: string, options: CancelOptions = {}): Promise<CancelResult> {
+    return this.#createCancellation(idempotencyKey, options).run();
+  }
+
+  async stop(idempotencyKey: string): Promise<void> {
+    await this.#createCancellation(idempotencyKey, {}).stop();
+    await this.opened.payments.reindex(idempotencyKey);
+  }
+
+  #createCancellation(idempotencyKey: string, options: CancelOptions): Cancellation {
     const send = canSign(this)
       ? (tokenId: bigint) => this.#sendCancellation(idempotencyKey, tokenId, options)
       : undefined;
     const context = { ...this.#context, account: this, calls: this.#calls, logs: this.#logs, send };
-    return new Cancellation(context, idempotencyKey, options).run();
+    return new Cancellation(context, idempotencyKey, options);
   }
 
   async #sendCancellation(

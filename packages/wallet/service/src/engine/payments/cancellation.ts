@@ -45,7 +45,7 @@ export class Cancellation {
     const { isDryRun, isFinal } = this.#options;
     return this.#context.calls.run({ idempotencyKey: this.#key, isCancellation: true }, async () => {
       if (isDryRun) return isFinal ? this.#quoteFinal() : this.#quote();
-      await this.#stop();
+      if (!(await this.stop())) logNotFound(this.#key);
       return isFinal ? this.#cancelFinally() : this.#cancel();
     });
   }
@@ -54,7 +54,8 @@ export class Cancellation {
     return this.#context.account.opened.wallet;
   }
 
-  async #stop(): Promise<void> {
+  /** Stores the stop, and returns false if the key is unknown. */
+  async stop(): Promise<boolean> {
     const { account, calls, records } = this.#context;
     const { isFinal = false, onStopped } = this.#options;
     const payment = await this.#wallet.payment(this.#key);
@@ -69,7 +70,7 @@ export class Cancellation {
       await stopLocks(records, account.opened, this.#key);
     }
     await onStopped?.({ isNew: mustStop && !(isFinal ? isBarred : isStopped) });
-    if (!isKnown) logNotFound(this.#key);
+    return isKnown;
   }
 
   /** Returns whether the key has a call in progress, an approval, a stop, a sweep or a payment. */
