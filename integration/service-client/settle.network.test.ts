@@ -158,6 +158,29 @@ test("reports the wait for a withdrawal that had failed in the backup, and then 
   expect(await countSpent()).toBe(2n);
 });
 
+test("a consumer that cancels on a failure event refunds nothing that a repeated request pays", async () => {
+  const { create, events, settle } = connect().withdrawals;
+  const requests = [order(), order()] as const;
+  shop.ledger.fate = "forgotten";
+  for (const request of requests) await create(request);
+  expire();
+  await expect.poll(() => Array.fromAsync(events()), PATIENT).toHaveLength(2);
+  // Both events are now stale: one new transaction lands before its cancellation, and one arrives after it.
+  const delayed = [];
+  for (const request of requests) {
+    const known = new Set(shop.ledger.proposed);
+    await create(request);
+    delayed.push(shop.ledger.proposed.findLast((tx) => !known.has(tx))!);
+  }
+  await connect().withdrawals.cancel({ ...requests[1], final: true });
+  shop.ledger.fate = "appended";
+  await shop.ledger.propose(delayed[0]!);
+  const results = await Promise.all(requests.map((request) => settle(request, CANCEL)));
+  await shop.ledger.propose(delayed[1]!);
+  expect(results).toMatchObject([{ status: "paid" }, { status: "cancelled" }]);
+  expect(await countSpent()).toBe(2n);
+});
+
 test("a programming error neither pays nor cancels", async () => {
   const { settle } = connect({ fetch: () => expect.unreachable(), maxRetries: 0 }).withdrawals;
   const faults: object[] = [

@@ -9,7 +9,7 @@ export const RESTORE_ROWS =
 
 const DELETE_ROW = "if that payment is confirmed and settles the row, delete the row";
 
-const STOPPED = `the row's payment was stopped, but may still complete, so do not pay it in another way; repeat "mobilecoin cancel" to finish cancelling it, or delete the row to pay the others`;
+const STOPPED = `the row's payment was stopped, but is not cancelled, so do not pay it in another way; repeat "mobilecoin cancel" to finish cancelling it, or delete the row to pay the others`;
 
 /**
  * Returns the problem with a row whose payment was stopped, or undefined if the row can be paid. The SDK accepts the key
@@ -19,10 +19,9 @@ export function describeStop(row: KeyedRow, payment: Payment | undefined): strin
   if (!payment?.isCancelRequested) return undefined;
   const { status } = payment;
   if (status.state !== "void") return STOPPED;
+  if (payment.isCancelled) return describeCancelled(row);
   // After a free discard, `mobilecoin cancel` reports that the key stays usable.
-  return status.reason === "discarded" || status.reason === "interrupted"
-    ? undefined
-    : describeCancelled(row);
+  return status.reason === "discarded" || status.reason === "interrupted" ? undefined : STOPPED;
 }
 
 function describeCancelled({ id }: KeyedRow): string {

@@ -95,10 +95,10 @@ test("never resumes a stopped row, and pays it under a new id only once it has e
   await expect(
     runWords(`${command} --max-fee 0`.split(" "), { terminal, running: { dataDir, ledger } }),
   ).rejects.toThrow("stopped, but not cancelled");
-  await expect(payout(list)).rejects.toThrow("row 2: the row's payment was stopped, but may still complete");
+  await expect(payout(list)).rejects.toThrow("row 2: the row's payment was stopped, but is not cancelled");
   await expect(payout(renamed)).rejects.toThrow("id or token may have changed");
   for (let block = 0; block < 60; block++) ledger.append([]);
-  await expect(payout(list)).rejects.toThrow("row 2: the row's payment was cancelled");
+  await expect(payout(list)).rejects.toThrow("row 2: the row's payment was stopped, but is not cancelled");
   expect(ledger.proposed).toHaveLength(1);
   expect(await payout(renamed)).toContain("Paid 1 of 1 rows");
 });
