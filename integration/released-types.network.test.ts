@@ -15,7 +15,7 @@ import { describeReleases, extractArchive } from "./released.ts";
 const APP_ENTRY = /^(?:account|client|devnet|sdk|transaction|wallet-service)(?:\/|$)/;
 
 /** The interfaces that apps receive and pass back, but never construct. Like classes, they may gain required members. */
-const HANDLES: ReadonlySet<string> = new Set(["SwapOffer", "WalletEngine"]);
+const HANDLES: ReadonlySet<string> = new Set(["PageWallet", "SwapOffer", "WalletEngine"]);
 
 const root = join(import.meta.dirname, "..");
 const entries = listPublicEntries(root);

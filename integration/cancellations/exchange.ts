@@ -113,7 +113,11 @@ export async function openExchange({ isOverFog = false, databaseUrl, outputs = 3
   };
 }
 
-export const STOPPED = { retryable: false, facts: { is_cancel_requested: "true" } };
+export const STOPPED = {
+  retryable: false,
+  message: expect.not.stringMatching(/retry only|same transaction again/),
+  facts: { is_cancel_requested: "true" },
+};
 
 /** Cancels a pending, a rejected and a paid withdrawal, and checks the results, the bars and the statement. */
 export async function checkFinalCancellations(options: Options): Promise<void> {

@@ -181,14 +181,25 @@ test("a consumer that cancels on a failure event refunds nothing that a repeated
   expect(await countSpent()).toBe(2n);
 });
 
+test("a malformed field other than the payee's address leaves the withdrawal open", async () => {
+  const [{ settle }, request] = [connect().withdrawals, order()];
+  const faults: object[] = [
+    { amount: { value: "1" } },
+    { comment: {} },
+    { payment_request_id: "order-7" },
+    { spend_subaddress: "" },
+  ];
+  for (const fault of faults)
+    await expect(settle({ ...request, ...fault }, POLL)).rejects.toMatchObject({ code: "InvalidRequest" });
+  expect(await settle(request, POLL)).toMatchObject({ status: "paid" });
+});
+
 test("a programming error neither pays nor cancels", async () => {
   const { settle } = connect({ fetch: () => expect.unreachable(), maxRetries: 0 }).withdrawals;
   const faults: object[] = [
     { idempotency_key: "" },
     { amount: 2 },
     { amount: "1.5" },
-    { amount: { value: "1" } },
-    { comment: 7 },
     { recipient_public_address: null },
     { tombstone_block: 9 },
     { cancel: true },

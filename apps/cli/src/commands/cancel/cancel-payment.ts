@@ -152,6 +152,7 @@ async function sendCancellation(
     throw new CliError("the fee was not confirmed");
   // The cancellation may need the change of another pending payment.
   session.approve();
+  terminal.err.write("Waiting for the network. If you press Ctrl-C, the payment stays stopped.\n");
   const report = retryReporter(terminal, tokenId);
   const feeRise = new AbortController();
   return wallet.cancel(id, {

@@ -56,7 +56,7 @@ export interface WithdrawalId {
 type WithdrawalParams = Params<"build_and_submit_transaction", "amount" | "addresses_and_amounts"> &
   WithdrawalId & { readonly recipient_public_address: string; readonly amount: ServiceAmount };
 
-/** A withdrawal as you store it before the first call. It must never change. */
+/** A withdrawal as you store it before the first call. Its account, key, recipient and amount must never change. */
 export type WithdrawalRequest = Pick<
   WithdrawalParams,
   | keyof WithdrawalId

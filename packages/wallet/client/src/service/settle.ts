@@ -14,14 +14,7 @@ import { rejectOptions } from "./reject-options.ts";
 type Calls = Pick<ServiceClient["withdrawals"], "create" | "get" | "cancel">;
 
 /** The errors of a request that can never succeed. */
-const UNPAYABLE = [
-  "AmountFormat",
-  "AmountTooLarge",
-  "ApprovalRefused",
-  "InvalidPayment",
-  "InvalidRequest",
-  "UnknownToken",
-];
+const UNPAYABLE = ["AmountFormat", "AmountTooLarge", "ApprovalRefused", "InvalidPayment", "UnknownToken"];
 
 /** The errors that pass when an operator adds funds or changes a limit. */
 const BLOCKED = [
@@ -163,7 +156,6 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
   for (const name of ["account_id", "recipient_public_address"] as const)
     if (typeof request[name] !== "string")
       throw new TypeError(`expected ${name} to be a string: pass the withdrawal's whole stored request`);
-  if (typeof (request.comment ?? "") !== "string") throw new TypeError("expected comment to be a string");
   if (!namesToken(request.amount))
     throw new TypeError('expected amount to be a string such as "12.5 MOB", or a value with its token');
   rejectOptions(
@@ -182,12 +174,7 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
 
 function namesToken(amount: unknown): boolean {
   if (typeof amount === "string") return /[a-z]/i.test(amount);
-  return (
-    typeof amount === "object" &&
-    amount !== null &&
-    "value" in amount &&
-    ("tokenId" in amount || "token_id" in amount)
-  );
+  return typeof amount === "object" && amount !== null;
 }
 
 function findToken({ amount }: WithdrawalRequest): string {

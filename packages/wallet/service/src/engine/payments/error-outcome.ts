@@ -22,6 +22,10 @@ const WARNINGS = {
   unreadable: "The service cannot read whether this payment was sent",
 };
 
+/** Replaces the advice to retry, which a stop rejects. */
+const STOPPED_WARNING =
+  "The payment may still be made, so do not send a new payment: repeat cancel_transaction until the ledger decides";
+
 export type Uncertainty = keyof typeof WARNINGS;
 
 /** The error codes after which clients of full-service and mobilecoind pay again. */
@@ -59,7 +63,8 @@ export function toUnknownOutcome(
   ];
   const known: CodedError<string> | undefined = cause instanceof CodedError ? cause : undefined;
   const problem = known?.message ?? "the call was interrupted";
-  const message = `${problem}. ${WARNINGS[uncertainty]}, so do not send a new payment: ${advice ?? remedies.join(", or ")}`;
+  const warning = `${WARNINGS[uncertainty]}, so do not send a new payment: ${advice ?? remedies.join(", or ")}`;
+  const message = `${problem}. ${known?.data.isCancelRequested ? STOPPED_WARNING : warning}`;
   const data: ErrorData = {
     ...listFacts(known?.data ?? {}, id, retryKey),
     ...(uncertainty === "sent" && known?.data.taken !== undefined && { taken: "unknown" }),

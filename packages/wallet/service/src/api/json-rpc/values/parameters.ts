@@ -187,6 +187,8 @@ export function parseParams<T>(schema: Parameter<T>, params: unknown): T {
   if (parsed.success) return parsed.data;
   const { path = [], message = "is invalid" } = parsed.error.issues[0] ?? {};
   throw new RpcError("InvalidRequest", `${z.core.toDotPath(["params", ...path])} ${message}`, {
+    // A payee supplies its address, so a client must be able to distinguish this error from its own mistakes.
+    data: path[0] === "recipient_public_address" ? { reason: "invalidAddress" } : {},
     fullService:
       message === NOT_AN_ADDRESS ? variant("InvalidPublicAddress", "Invalid Public Address") : undefined,
   });
