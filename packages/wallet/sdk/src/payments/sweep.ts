@@ -305,6 +305,6 @@ function requireApproved(next: NextMerge | undefined, maxMerges: number): NextMe
 
 function explainFixedAmount(error: unknown, { terms: { amount, tokenId } }: Intent): unknown {
   if (!(error instanceof SdkError && error.is("InsufficientFunds"))) return error;
-  const advice = `the idempotency key is bound to ${formatTokenAmount(amount, tokenId)}, so add funds, or sweep the current balance with a new key`;
+  const advice = `the idempotency key is bound to ${formatTokenAmount(amount, tokenId)}, so add funds, or cancel this sweep and use a new key once the ledger shows it as cancelled`;
   return new SdkError("InsufficientFunds", `${error.message}; ${advice}`, { data: error.data });
 }
