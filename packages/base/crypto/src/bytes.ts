@@ -124,40 +124,32 @@ export function u64be(value: bigint): Uint8Array {
 
 /** Reads a little-endian u64 at `offset`. Throws `LengthMismatch` if fewer than eight bytes remain. */
 export function readU64le(bytes: Uint8Array, offset = 0): bigint {
-  requireEight(bytes, offset);
-  return joined(littleEndian32(bytes, offset + 4), littleEndian32(bytes, offset));
+  return readU64(bytes, offset, true);
 }
 
 /** Reads a big-endian u64 at `offset`. Throws `LengthMismatch` if fewer than eight bytes remain. */
 export function readU64be(bytes: Uint8Array, offset = 0): bigint {
-  requireEight(bytes, offset);
-  return joined(bigEndian32(bytes, offset), bigEndian32(bytes, offset + 4));
+  return readU64(bytes, offset, false);
 }
 
-// Write byte by byte. A DataView would force each small array to allocate a buffer, which is several times slower.
+/**
+ * Converts integers without bigint arithmetic, whose work depends on their size. It is shared, because a view of each
+ * small array would force that array to allocate a buffer, which is several times slower.
+ */
+const word = new DataView(new ArrayBuffer(8));
 
 function u64(value: bigint, littleEndian: boolean): Uint8Array {
   requireU64(value);
   const out = new Uint8Array(8);
-  const low = Number(BigInt.asUintN(32, value));
-  const high = Number(BigInt.asUintN(32, value >> 32n));
-  for (let i = 0; i < 4; i++) {
-    out[littleEndian ? i : 7 - i] = low >>> (8 * i);
-    out[littleEndian ? i + 4 : 3 - i] = high >>> (8 * i);
-  }
+  word.setBigUint64(0, value, littleEndian);
+  for (let i = 0; i < 8; i++) out[i] = word.getUint8(i);
   return out;
 }
 
-function joined(high: number, low: number): bigint {
-  return (BigInt(high >>> 0) << 32n) | BigInt(low >>> 0);
-}
-
-function littleEndian32(bytes: Uint8Array, offset: number): number {
-  return bytes[offset]! | (bytes[offset + 1]! << 8) | (bytes[offset + 2]! << 16) | (bytes[offset + 3]! << 24);
-}
-
-function bigEndian32(bytes: Uint8Array, offset: number): number {
-  return (bytes[offset]! << 24) | (bytes[offset + 1]! << 16) | (bytes[offset + 2]! << 8) | bytes[offset + 3]!;
+function readU64(bytes: Uint8Array, offset: number, littleEndian: boolean): bigint {
+  requireEight(bytes, offset);
+  for (let i = 0; i < 8; i++) word.setUint8(i, bytes[offset + i]!);
+  return word.getBigUint64(0, littleEndian);
 }
 
 function requireEight(bytes: Uint8Array, offset: number): void {

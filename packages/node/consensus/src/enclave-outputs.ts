@@ -103,7 +103,8 @@ function derivedOutput(
   amount: Amount,
   eFogHint: Uint8Array | undefined,
 ): TxOut {
-  if (amount.tokenId !== MOB_TOKEN_ID && !supports(blockVersion, "maskedTokenId")) {
+  // Check the version first, so that no branch depends on the token if there can be several.
+  if (!supports(blockVersion, "maskedTokenId") && amount.tokenId !== MOB_TOKEN_ID) {
     throw new ConsensusError(
       "BlockVersion",
       `block version ${blockVersion} only supports outputs of token 0`,

@@ -22,6 +22,7 @@ import {
   validateMintTx,
   validateTransactions,
 } from "@mobilecoin-ts/transaction";
+import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
 import { type FeeOutputsOptions, feeOutputs, mintOutputs, type RecipientKeys } from "./enclave-outputs.ts";
 import { ConsensusError } from "./error.ts";
 import { feeAmounts } from "./fee-amounts.ts";
@@ -171,7 +172,7 @@ function validateAll<Entry extends BlockEntry>(
 ): void {
   const candidates: (Entry & { readonly context: ValidationContext })[] = [];
   for (const entry of entries) {
-    const minimumFee = fees.get(entry.prefix.feeTokenId);
+    const minimumFee = findMinimumFee(fees, entry.prefix.feeTokenId);
     if (minimumFee === undefined) break;
     candidates.push({
       ...entry,

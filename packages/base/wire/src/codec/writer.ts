@@ -15,6 +15,9 @@ interface Insertion {
   readonly bytes: Uint8Array;
 }
 
+/** Converts fixed-width integers, which may be secret, without bigint arithmetic. */
+const word = new DataView(new ArrayBuffer(8));
+
 /** The zeroed buffer of the most recently finished writer. */
 let spare: Uint8Array | undefined;
 
@@ -118,7 +121,10 @@ export class LedgerWriter {
 
   fixed64(value: bigint): this {
     requireUint64(value);
-    return this.fixed32(Number(BigInt.asUintN(32, value))).fixed32(Number(value >> 32n));
+    const start = this.#take(8);
+    word.setBigUint64(0, value, true);
+    for (let i = 0; i < 8; i++) this.#bytes[start + i] = word.getUint8(i);
+    return this;
   }
 
   bool(value: boolean): this {

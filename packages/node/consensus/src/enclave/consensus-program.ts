@@ -12,6 +12,7 @@ import {
 } from "@mobilecoin-ts/enclave/trusted";
 import { signBlock } from "@mobilecoin-ts/ledger";
 import { feePriority, validateProven } from "@mobilecoin-ts/transaction";
+import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
 import type {
   EnclaveIdentity,
   EnclaveInit,
@@ -258,9 +259,10 @@ export class ConsensusProgram {
     commonRoot(proofs);
     const { fees } = this.#required.config;
     const { bytes, fields } = this.#proposed.open(locallyEncryptedTx);
-    const minimumFee = fees.get(fields.feeTokenId);
+    const minimumFee = findMinimumFee(fees, fields.feeTokenId);
     if (minimumFee === undefined) throw tokenNotYetConfigured();
-    if (fields.outputTokenIds.some((tokenId) => !fees.has(tokenId))) throw tokenNotYetConfigured();
+    if (fields.outputTokenIds.some((tokenId) => findMinimumFee(fees, tokenId) === undefined))
+      throw tokenNotYetConfigured();
     const { txHash, highestIndices, keyImages, outputPublicKeys, tombstoneBlock } = fields;
     const priority = feePriority(fields.fee, minimumFee);
     const context = { txHash, highestIndices, keyImages, outputPublicKeys, priority, tombstoneBlock };

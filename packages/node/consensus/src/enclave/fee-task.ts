@@ -12,7 +12,14 @@ interface FeeJob extends Omit<FeeOutputsOptions<Uint8Array>, "blockVersion"> {
 }
 
 const feeAmountCodec = message<FeeAmount>("FeeAmount", {
-  amount: f.message(1, message<FeeAmount["amount"]>("Amount", { value: f.uint64(1), tokenId: f.uint64(2) })),
+  amount: f.message(
+    1,
+    message<FeeAmount["amount"]>("Amount", {
+      // The host can observe the length of a job, so these have a fixed width, even if they are zero.
+      value: f.fixed64(1, { required: true }),
+      tokenId: f.fixed64(2, { required: true }),
+    }),
+  ),
   counter: f.uint64(2),
 });
 

@@ -38,7 +38,8 @@ export const validationTask: Task<ValidationJob, readonly Verdict[]> = {
   input: message<ValidationJob>("ValidationJob", {
     blockIndex: f.uint64(1),
     version: f.uint32(2),
-    minimumFees: f.packedUint64(3),
+    // A minimum fee identifies its token, so it has a fixed width.
+    minimumFees: f.packedFixed64(3),
     txs: f.message(4, txsWithProofsCodec),
   }),
   output: mapped(

@@ -28,12 +28,17 @@ export class TestLedger {
   readonly #outputs: readonly TxOut[];
   readonly #tree: MerkleTree;
   readonly #random: RandomBytes;
+  readonly #tokenIds: readonly bigint[];
 
-  constructor(payments: number) {
+  /** @param tokenIds The token of each payment. The default is MOB. */
+  constructor(payments: number, tokenIds: readonly bigint[] = []) {
+    this.#tokenIds = tokenIds;
     const rng = new Hc128Rng(new Uint8Array(32).fill(payments));
     this.#random = (length) => rng.bytes(length);
     this.account = AccountKey.random(this.#random);
-    this.#outputs = Array.from({ length: payments * RING_SIZE }, () => this.#output());
+    this.#outputs = Array.from({ length: payments * RING_SIZE }, (_, i) =>
+      this.#output(tokenIds[Math.floor(i / RING_SIZE)]),
+    );
     this.#tree = MerkleTree.of(this.#outputs.map(txOutMerkleLeaf));
     this.parent = makeOriginBlock(this.#outputs).block;
   }
@@ -45,9 +50,10 @@ export class TestLedger {
   /** Returns payment number `i`. Each payment spends a different output and uses a separate ring. */
   payment(i: number, fee = DEFAULT_MINIMUM_FEE): ProvenTx {
     const indices = Array.from({ length: RING_SIZE }, (_, k) => BigInt(i * RING_SIZE + k));
+    const tokenId = this.#tokenIds[i] ?? 0n;
     const builder = new TransactionBuilder({
       blockVersion: VERSION,
-      fee: { value: fee, tokenId: 0n },
+      fee: { value: fee, tokenId },
       random: this.#random,
     });
     builder.addInput(
@@ -59,7 +65,7 @@ export class TestLedger {
         opening: { viewPrivateKey: this.account.viewPrivateKey },
       }),
     );
-    const change = { value: OUTPUT_VALUE - fee, tokenId: 0n };
+    const change = { value: OUTPUT_VALUE - fee, tokenId };
     builder.addChangeOutput(change, reservedSubaddresses(this.account));
     builder.setTombstoneBlock(10n);
     const tx = builder.build(new LocalRingSigner(this.account));
@@ -74,10 +80,10 @@ export class TestLedger {
     return { tx, rootProofs: rootProofs.map(() => later) };
   }
 
-  #output(): TxOut {
+  #output(tokenId = 0n): TxOut {
     return createTxOut({
       blockVersion: VERSION,
-      amount: { value: OUTPUT_VALUE, tokenId: 0n },
+      amount: { value: OUTPUT_VALUE, tokenId },
       recipient: this.account.defaultSubaddress,
       eFogHint: fakeFogHint(this.#random),
       random: this.#random,

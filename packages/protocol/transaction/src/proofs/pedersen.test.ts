@@ -2,7 +2,7 @@ import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { commit, valueGenerator } from "./pedersen.ts";
+import { commit, commitWithTable, valueGenerator } from "./pedersen.ts";
 
 const u64 = fc.bigInt({ min: 0n, max: (1n << 64n) - 1n });
 
@@ -16,12 +16,6 @@ describe("valueGenerator", () => {
     for (const [tokenId, hex] of quoted) expect(bytesToHex(valueGenerator(tokenId).encode())).toBe(hex);
   });
 
-  test("handles more tokens than the cache holds", () => {
-    const first = valueGenerator(1000n).encode();
-    for (let id = 1001n; id < 1100n; id++) valueGenerator(id);
-    expect(valueGenerator(1000n).encode()).toEqual(first);
-  });
-
   test("rejects a token id that is not a u64", () => {
     expect(() => valueGenerator(-1n)).toThrow(RangeError);
     expect(() => valueGenerator(1n << 64n)).toThrow(RangeError);
@@ -29,6 +23,12 @@ describe("valueGenerator", () => {
 });
 
 describe("commit", () => {
+  test("handles more tokens than the cache holds", () => {
+    const first = commitWithTable(5n, Scalar.ONE, 1000n).encode();
+    for (let id = 1001n; id < 1100n; id++) commitWithTable(5n, Scalar.ONE, id);
+    expect(commitWithTable(5n, Scalar.ONE, 1000n).encode()).toEqual(first);
+  });
+
   test("equals v·H_t + b·G, with or without a precomputed table", () => {
     fc.assert(
       fc.property(u64, u64, u64, (value, blinding, tokenId) => {
@@ -36,7 +36,9 @@ describe("commit", () => {
         const expected = valueGenerator(tokenId)
           .multiplyPublic(Scalar.fromBigInt(value))
           .add(Point.multiplyBasePublic(b));
-        for (let use = 0; use < 3; use++) expect(commit(value, b, tokenId).equals(expected)).toBe(true);
+        expect(commit(value, b, tokenId).equals(expected)).toBe(true);
+        for (let use = 0; use < 3; use++)
+          expect(commitWithTable(value, b, tokenId).equals(expected)).toBe(true);
       }),
       { numRuns: 10 },
     );

@@ -42,7 +42,7 @@ function findFailures(statements: readonly PreparedStatement[], random: RandomBy
 
 /**
  * Verifies a batch of range proofs. Each equation is weighted by a random scalar, and the sum is computed as one
- * multiscalar multiplication in which each generator appears once. Sizes, bit widths, labels and bases may differ
+ * multiscalar multiplication that shares the common generators. Sizes, bit widths, labels and bases may differ
  * between proofs. If the sum is not the identity, the batch is bisected to find every invalid proof.
  *
  * @returns The failures, sorted by index. The list is empty if all proofs are valid.

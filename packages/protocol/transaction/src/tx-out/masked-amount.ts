@@ -12,7 +12,7 @@ import {
 import { Scalar } from "@mobilecoin-ts/curve";
 import { type Codec, type Field, f, message } from "@mobilecoin-ts/wire";
 import { TransactionError } from "../error.ts";
-import { commit } from "../proofs/pedersen.ts";
+import { commit, commitWithTable } from "../proofs/pedersen.ts";
 import type { Amount, UnmaskedAmount } from "./amount.ts";
 import { type BlockVersion, supports } from "./block-version.ts";
 import { compressedRistrettoCodec } from "./key-codecs.ts";
@@ -102,7 +102,7 @@ export function maskAmountForBlockVersion(
  * also allows 0), or `InconsistentCommitment` if the secret is wrong or the amount was altered.
  */
 export function recoverAmount(masked: MaskedAmount, sharedSecret: Uint8Array): UnmaskedAmount {
-  return checked(masked, amountMasks(masked.version, sharedSecret));
+  return checked(masked, amountMasks(masked.version, sharedSecret), commitWithTable);
 }
 
 /**
@@ -130,7 +130,8 @@ export function recoverAmountWithAmountSharedSecret(
       "version 1 amounts have no amount shared secret",
     );
   }
-  return checked(masked, new MasksV2(amountSecret));
+  // The consensus enclave calls this for partial fills, so it must not use the per-token tables.
+  return checked(masked, new MasksV2(amountSecret), commit);
 }
 
 /**
@@ -143,7 +144,7 @@ export function reconstructMaskedAmount(
   fields: MaskedFields,
   sharedSecret: Uint8Array,
 ): { readonly maskedAmount: MaskedAmount; readonly unmasked: UnmaskedAmount } {
-  const { unmasked, commitment } = unmask(fields, amountMasks(fields.version, sharedSecret));
+  const { unmasked, commitment } = unmask(fields, amountMasks(fields.version, sharedSecret), commitWithTable);
   const { version, maskedValue, maskedTokenId } = fields;
   return { maskedAmount: { version, commitment, maskedValue, maskedTokenId }, unmasked };
 }
@@ -173,15 +174,16 @@ export function unmaskTokenId({ version, maskedTokenId }: MaskedFields, masks: A
 function unmask(
   fields: MaskedFields,
   masks: AmountMasks,
+  commitTo: typeof commit,
 ): { unmasked: UnmaskedAmount; commitment: Uint8Array } {
   const tokenId = unmaskTokenId(fields, masks);
   const value = fields.maskedValue ^ masks.valueMask();
   const blinding = masks.blinding();
-  return { unmasked: { value, tokenId, blinding }, commitment: commit(value, blinding, tokenId).encode() };
+  return { unmasked: { value, tokenId, blinding }, commitment: commitTo(value, blinding, tokenId).encode() };
 }
 
-function checked(masked: MaskedAmount, masks: AmountMasks): UnmaskedAmount {
-  const { unmasked, commitment } = unmask(masked, masks);
+function checked(masked: MaskedAmount, masks: AmountMasks, commitTo: typeof commit): UnmaskedAmount {
+  const { unmasked, commitment } = unmask(masked, masks, commitTo);
   if (compareBytes(commitment, masked.commitment) !== 0) {
     throw new TransactionError(
       "amount",

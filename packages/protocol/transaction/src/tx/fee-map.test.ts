@@ -1,6 +1,13 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { describe, expect, test } from "vitest";
-import { DEFAULT_FEE_MAP, type FeeMap, feeMapDigest, feePriority, requireValidFeeMap } from "./fee-map.ts";
+import {
+  DEFAULT_FEE_MAP,
+  type FeeMap,
+  feeMapDigest,
+  feePriority,
+  findMinimumFee,
+  requireValidFeeMap,
+} from "./fee-map.ts";
 
 const feeMap = (fees: Record<number, bigint>): FeeMap =>
   new Map(Object.entries(fees).map(([tokenId, fee]) => [BigInt(tokenId), fee]));
@@ -60,4 +67,16 @@ test("priority counts 128ths of the minimum fee, rounded down", () => {
   expect(feePriority(1000n, 256n)).toBe(500n);
   expect(feePriority(1001n, 256n)).toBe(500n);
   expect(feePriority(383n, 256n)).toBe(191n);
+  expect(() => feePriority(383n, 127n)).toThrow(RangeError);
+});
+
+test("a minimum fee is found only if all 64 bits of the token id match", () => {
+  const fees = new Map([
+    [0n, 400_000_000n],
+    [1n, 2560n],
+    [1n << 63n, 128n],
+  ]);
+  for (const tokenId of [0n, ...Array.from({ length: 64 }, (_, bit) => 1n << BigInt(bit))]) {
+    expect(findMinimumFee(fees, tokenId)).toBe(fees.get(tokenId));
+  }
 });

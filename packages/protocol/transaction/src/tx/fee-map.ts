@@ -1,5 +1,6 @@
-import { type Digestible, d, digest32 } from "@mobilecoin-ts/crypto";
+import { type Digestible, d, digest32, equalMask, readU64le, u64le } from "@mobilecoin-ts/crypto";
 import { TransactionError } from "../error.ts";
+import { addIf, divide, shiftRight, zeroMask } from "../secret-integers.ts";
 import { DEFAULT_MINIMUM_FEE, MOB_TOKEN_ID, SMALLEST_MINIMUM_FEE_LOG2 } from "../tx-out/constants.ts";
 
 /**
@@ -11,8 +12,7 @@ export type FeeMap = ReadonlyMap<bigint, bigint>;
 /** The minimum fees of a network that does not configure its own. */
 export const DEFAULT_FEE_MAP: FeeMap = new Map([[MOB_TOKEN_ID, DEFAULT_MINIMUM_FEE]]);
 
-const PRIORITY_SHIFT = BigInt(SMALLEST_MINIMUM_FEE_LOG2);
-const FEE_QUANTUM = 1n << PRIORITY_SHIFT;
+const FEE_QUANTUM = 1n << BigInt(SMALLEST_MINIMUM_FEE_LOG2);
 
 function ascending(fees: FeeMap): [tokenId: bigint, fee: bigint][] {
   return [...fees].sort(([a], [b]) => (a < b ? -1 : 1));
@@ -65,7 +65,32 @@ export function feeMapDigest(fees: FeeMap): Uint8Array {
   return digest32("mc-fee-map", feeMapDigestible, fees);
 }
 
-/** Returns a transaction's priority: its fee in units of 1/128 of the minimum fee, rounded down. */
+/**
+ * Returns a token's minimum fee, or undefined if it has none. Unlike `fees.get`, it reads every entry, so it does the
+ * same work for every configured token.
+ */
+export function findMinimumFee(fees: FeeMap, tokenId: bigint): bigint | undefined {
+  const wanted = u64le(tokenId);
+  const minimumFee = new Uint8Array(8);
+  let found = 0;
+  for (const [candidate, fee] of fees) {
+    const matches = equalMask(u64le(candidate), wanted);
+    addIf(matches, minimumFee, u64le(fee));
+    found |= matches;
+  }
+  return found === 0 ? undefined : readU64le(minimumFee);
+}
+
+/**
+ * Returns a transaction's priority: its fee in units of 1/128 of the minimum fee, rounded down. The division runs in
+ * constant time, because either operand identifies the token.
+ *
+ * @throws RangeError if the minimum fee is below 128, or CryptoError `IntegerOutOfRange` if an argument is not a u64.
+ */
 export function feePriority(fee: bigint, minimumFee: bigint): bigint {
-  return fee / (minimumFee >> PRIORITY_SHIFT);
+  const unit = shiftRight(u64le(minimumFee), SMALLEST_MINIMUM_FEE_LOG2);
+  if (zeroMask(unit) !== 0) {
+    throw new RangeError(`expected a minimum fee of at least ${FEE_QUANTUM}, got ${minimumFee}`);
+  }
+  return readU64le(divide(u64le(fee), unit));
 }
