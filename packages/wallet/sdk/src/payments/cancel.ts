@@ -89,14 +89,14 @@ export async function cancelKey(
 
 /** Implements `OpenWallet.readKey`. */
 export async function readKey(
-  { account, pipeline, source, skippedChange }: PaymentContext,
+  { account, pipeline }: PaymentContext,
   key: string,
   signal: AbortSignal | undefined,
 ): Promise<KeyState> {
   const { journal, settler, ledger } = pipeline;
   if ((await journal.findSummary(key))?.state.kind === "paid") return "paid";
   await pipeline.sync(signal && { signal });
-  let state = await abortable(KeyEvidence.readState(account, ledger, key), signal);
+  const state = await abortable(KeyEvidence.readState(account, ledger, key), signal);
   const stored = await journal.find(key);
   if (stored !== undefined) {
     const settling = settler.settle(stored, { canRebuild: true, isThorough: true, probes: true });
@@ -107,13 +107,6 @@ export async function readKey(
       throw keyContested();
     // A transaction that was adopted, or built by release 0.2, may lack the lock and can then still land.
     if (state === "cancelled" && !isCancelled(record)) return "open";
-  }
-  const { coverage } = source.outputs;
-  // Without stored terms, only the skipped blocks show which subaddress can have a legacy lock.
-  const mayMissLock = stored === undefined && (state === "open" || state === "cancelled");
-  if (mayMissLock && coverage.kind === "fromBlock" && skippedChange !== undefined) {
-    const spendKeys = await abortable(skippedChange.findSpendKeys(coverage.firstBlock, signal), signal);
-    state = await abortable(KeyEvidence.readState(account, ledger, key, spendKeys), signal);
   }
   if (state === "contested") throw keyContested();
   return state;

@@ -1,6 +1,5 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Clock } from "@mobilecoin-ts/runtime";
-import type { SkippedChange } from "../compat/skipped-change.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountSource } from "../sync/account-source.ts";
 import type { Intent } from "./intent.ts";
@@ -12,8 +11,6 @@ import type { SpendingCall } from "./spending-call.ts";
 export interface PaymentContext extends PaymentOwner {
   readonly network: PaymentAccess;
   readonly source: AccountSource;
-  /** The search of the blocks before `firstBlock`. It is undefined over Fog and for a new account. */
-  readonly skippedChange: SkippedChange | undefined;
   readonly random: RandomBytes;
   readonly clock: Clock;
   readonly sync: () => Promise<void>;

@@ -37,8 +37,6 @@ export interface OpenWalletOptions {
   readonly subaddresses?: Iterable<Subaddresses>;
   /** @internal The subaddresses that the caller stores instead of the wallet. */
   readonly external?: ExternalSubaddresses;
-  /** @internal Whether the account is known to have no outputs before `firstBlock`. */
-  readonly isNewAccount?: boolean;
   readonly gapLimit?: bigint;
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
@@ -155,7 +153,6 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
     firstBlock: options.firstBlock ?? firstBlockOf(options.account),
     external: options.external,
-    isNewAccount: options.isNewAccount,
     rescan: options.rescan ?? options.readsAnew,
     access: connection ?? (network as FogAccess | LedgerAccess),
     tombstoneDistance: options.tombstoneDistance,

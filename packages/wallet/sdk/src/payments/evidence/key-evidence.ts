@@ -97,18 +97,15 @@ export class KeyEvidence {
   /**
    * Returns a key's state without knowing its payment's terms. It queries the network for locks that syncing did not find.
    * The state is `contested` unless all locks that the account may have created agree.
-   *
-   * @param skippedSpendKeys The spend public keys of the subaddresses that received change in blocks that syncing skips.
    */
   static async readState(
     account: AccountKeys,
     ledger: LedgerView,
     key: string,
-    skippedSpendKeys: readonly Uint8Array[] = [],
   ): Promise<KeyState | "contested"> {
     const evidence = new KeyEvidence(account, ledger, { id: key, terms: cancellationTermsOf(account, 0n) });
     const states = new Set<KeyState | "contested">();
-    for (const { publicKey, blockIndex } of await evidence.#locateLocks(skippedSpendKeys)) {
+    for (const { publicKey, blockIndex } of await evidence.#locateLocks()) {
       const { occupant } = await evidence.#open(publicKey, blockIndex);
       if (occupant?.hasLockFormat) states.add(await evidence.#classify(occupant));
     }
@@ -118,7 +115,7 @@ export class KeyEvidence {
   }
 
   /** Returns the key's locks that are in the synced blocks. */
-  async #locateLocks(skippedSpendKeys: readonly Uint8Array[]) {
+  async #locateLocks() {
     const { owned } = this.#ledger;
     const found: Pick<Occupant, "publicKey" | "blockIndex">[] = [];
     const add = (publicKey: Uint8Array, blockIndex: BlockIndex | undefined) => {
@@ -138,8 +135,6 @@ export class KeyEvidence {
         likely.map(async (publicKey) => add(publicKey, await this.#ledger.locate(publicKey))),
       );
     }
-    for (const publicKey of listLegacyLocks(this.#keys.lockKey(0), skippedSpendKeys))
-      add(publicKey, await this.#ledger.locate(publicKey));
     return found;
   }
 

@@ -51,7 +51,7 @@ export interface AccountContext extends RebuildContext {
       OpenWalletOptions,
       "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses" | "throttle"
     > &
-      Pick<WalletOwner, "external"> & { readonly isNewAccount: boolean },
+      Pick<WalletOwner, "external">,
   ) => Promise<OpenWallet>;
   readonly records: EngineRecords;
   readonly finality: FailureFinality;
@@ -200,7 +200,6 @@ export class AccountWallet {
       firstBlock,
       subaddresses,
       external: owner.external,
-      isNewAccount: !owner.hasUnscannedPast,
       rescan,
       throttle: () => context.throttle(owner.id),
       ...(usesDevice && {
