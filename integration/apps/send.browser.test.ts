@@ -1,5 +1,7 @@
 import { encodePrintable, readPrintable } from "@mobilecoin-ts/account";
+import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { VAULT_DATABASE } from "../../apps/wallet/src/vault/stored-vault.ts";
 import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { PASSWORD, WalletPage } from "../../testkit/apps/wallet-page.ts";
@@ -7,6 +9,22 @@ import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { startBlockingProxy } from "./blocking-proxy.ts";
 
 const chromiumPath = findChromium();
+
+/** Delays the vault's transactions. Returns a handle to a function that releases them. */
+function blockVault(page: Page) {
+  return page.evaluateHandle(async (name) => {
+    const request = indexedDB.open(name);
+    await new Promise((resolve) => request.addEventListener("success", resolve));
+    const [tableName = ""] = request.result.objectStoreNames;
+    const table = request.result.transaction(tableName, "readwrite").objectStore(tableName);
+    let isBlocked = true;
+    const keepOpen = (): void => table.count().addEventListener("success", () => isBlocked && keepOpen());
+    keepOpen();
+    return () => {
+      isBlocked = false;
+    };
+  }, VAULT_DATABASE);
+}
 
 test.skipIf(chromiumPath === undefined)(
   "sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment",
@@ -98,8 +116,11 @@ test.skipIf(chromiumPath === undefined)(
     rings.resolve();
     await wallet.waitForStatus("pending", "delayed");
     await button("Cancel payment").click();
+    // The first step also writes to the vault. If that is slow, it must not close the sheet of the second step.
+    const vault = await blockVault(page);
     await button("Stop payment").click();
     await button("Finish canceling").click();
+    await vault.evaluate((release) => release());
     const sheet = page.getByRole("dialog");
     await sheet.getByText("0.0004").first().waitFor();
     await sheet.getByRole("button", { name: "Pay fee and cancel" }).click();

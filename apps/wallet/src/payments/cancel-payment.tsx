@@ -23,7 +23,8 @@ export function CancelPayment({ payment, canSign, full }: CancelPaymentProps) {
   const spender = useSpender();
   const [openStep, setOpenStep] = useState<"stop" | "fee">();
   const isStopped = isStoppedByUser(payment);
-  const close = () => setOpenStep(undefined);
+  // A step may finish after the user has opened the next one, so each closes only its own sheet.
+  const close = (step: typeof openStep) => setOpenStep((open) => (open === step ? undefined : open));
   return (
     <>
       <Button
@@ -33,7 +34,9 @@ export function CancelPayment({ payment, canSign, full }: CancelPaymentProps) {
       >
         {isStopped ? messages.finishCancel : messages.cancel}
       </Button>
-      {openStep === "stop" && !isStopped && <StopSheet payment={payment} canSign={canSign} onClose={close} />}
+      {openStep === "stop" && !isStopped && (
+        <StopSheet payment={payment} canSign={canSign} onClose={() => close("stop")} />
+      )}
       {openStep === "fee" && (
         <SpendSheet
           spend={cancelPaymentSpend(spender, payment)}
@@ -41,8 +44,8 @@ export function CancelPayment({ payment, canSign, full }: CancelPaymentProps) {
           label={messages.payCancelFee}
           failed={messages.cancellationFailed}
           isClick
-          onClose={close}
-          onSent={close}
+          onClose={() => close("fee")}
+          onSent={() => close("fee")}
         >
           <p>{messages.cancelDetails}</p>
           <p>{messages.staysStopped}</p>
