@@ -1,6 +1,6 @@
 import { Point, type RandomBytes, Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { TransactionError, type TransactionErrorCodes } from "../error.ts";
-import { commit, valueGenerator } from "../proofs/pedersen.ts";
+import { commit, commitUnblinded } from "../proofs/pedersen.ts";
 import { proveRange } from "../proofs/range-prove.ts";
 import { type BlockVersion, supports } from "../tx-out/block-version.ts";
 import type { InputRing, OutputSecret } from "./input-ring.ts";
@@ -188,7 +188,7 @@ function requireBalance(
   pseudoOutputs: readonly Point[],
 ): void {
   const outputs = outputSecrets.map(({ amount, blinding }) => commit(amount.value, blinding, amount.tokenId));
-  const fee = valueGenerator(prefix.feeTokenId).multiplyPublic(Scalar.fromBigInt(prefix.fee));
+  const fee = commitUnblinded(prefix.fee, prefix.feeTokenId);
   const outputSum = outputs.reduce((sum, point) => sum.add(point), fee);
   const inputSum = pseudoOutputs.reduce((sum, point) => sum.add(point), Point.IDENTITY);
   if (!outputSum.equals(inputSum))
