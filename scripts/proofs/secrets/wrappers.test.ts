@@ -28,3 +28,21 @@ it("calls the curve's variable-time functions only from wrappers that are named 
     [...EXCEPTIONS, ...DISPATCHERS].sort(),
   );
 });
+
+it("selects a variable-time sum only in wrappers that are named Public", () => {
+  const flags: Record<string, string> = {};
+  for (const file of ["point.ts", "sum-of-products.ts"]) {
+    let caller = file;
+    for (const line of readFileSync(join(SOURCES, file), "utf8").split("\n")) {
+      caller = DECLARATION.exec(line)?.[1] ?? caller;
+      const isSecret = /(?:\.#sum|(?<!function) run)\(.*, (.*)\)/.exec(line)?.[1];
+      if (isSecret !== undefined) flags[caller] = (flags[caller] ?? "") + isSecret;
+    }
+  }
+  expect(flags).toEqual({
+    multiMultiply: "true",
+    multiMultiplyPublic: "false",
+    sumOfProducts: "true",
+    sumOfProductsPublic: "false",
+  });
+});
