@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { BATCH, type Operation } from "../../packages/fog/oblivious/src/kernel.ts";
-import type { Layout } from "../../packages/fog/oblivious/src/layout.ts";
+import { type Layout, layoutOf } from "../../packages/fog/oblivious/src/layout.ts";
 import { range } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
 import { TracedTable } from "../../packages/fog/oblivious/src/testing/traced-table.ts";
-import { CROWDED, LARGE, SMALL_LAYOUTS, STRIPED } from "./map-shapes.ts";
+import { CROWDED, LARGE, LEDGER, SMALL_LAYOUTS, STRIPED } from "./map-shapes.ts";
 
 // Every path that a map reads must be uniformly random and independent of all others, whatever the keys are.
 // access-pattern.test.ts checks that an observer sees nothing else.
@@ -177,4 +177,12 @@ test("a bulk load assigns every leaf equally often, and does not balance them", 
   const unused = loads.reduce((sum, { leaves }) => sum + leafCount - new Set(leaves).size, 0);
   expect(unused).toBeGreaterThan(30);
   expect(unused).toBeLessThan(90);
+});
+
+test("a map for ten million entries reads uniform, independent paths", () => {
+  const layout = layoutOf({ ...LEDGER, capacity: 10_000_000 });
+  const table = new TracedTable(layout, { leavesOnly: true });
+  table.access("write", [1]);
+  const keys = range(0, 1600).map((i) => (i % 2 === 0 ? 1 : ABSENT));
+  expect(findBiases(sample(table, layout, () => table.access("read", keys)))).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { runInNewContext } from "node:vm";
+import { RandomnessAudit } from "@mobilecoin-ts/curve/internal";
 import { afterEach, expect, test, vi } from "vitest";
 import { createPasskey, passkeySecret } from "./webauthn.ts";
 
@@ -43,3 +44,9 @@ test.each([[{}], [32], ["?"], [SECRET.slice(1)], [Array(32).fill("x")]])(
     await expect(createPasskey()).rejects.toMatchObject({ code: "PasskeyUnsupported" });
   },
 );
+
+test("every passkey has a fresh salt", async () => {
+  installExtension((bytes) => bytes);
+  using audit = new RandomnessAudit();
+  for (let i = 0; i < 2; i++) audit.claim("the salt", 32, (await createPasskey()).passkey.salt);
+});

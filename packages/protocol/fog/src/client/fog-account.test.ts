@@ -1,5 +1,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { aesGcm, hkdfSha512 } from "@mobilecoin-ts/crypto";
+import { RandomnessAudit } from "@mobilecoin-ts/curve/internal";
 import {
   blockVersion,
   createTxOut,
@@ -10,6 +12,7 @@ import {
   SubaddressTable,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
+import { f, message } from "@mobilecoin-ts/wire";
 import fc from "fast-check";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { MemoryLedgerService, MemoryView } from "../testing/index.ts";
@@ -589,4 +592,22 @@ describe("a Fog account", () => {
     expect(() => open({ stored: stored.subarray(0, -1) })).toThrow(rejection);
     expect(() => open({ stored: new Uint8Array([8, 2]) })).toThrow(rejection);
   });
+});
+
+test("stored amounts are encrypted with a fresh nonce, under a key that needs the view private key", async () => {
+  append([pay(1n)]);
+  const wallet = open();
+  await wallet.sync();
+  const codec = message<{ opened: Uint8Array }>("StoredAccount", { opened: f.bytes(5) });
+  const key = hkdfSha512({
+    salt: "mobilecoin-ts opened outputs",
+    key: account.viewPrivateKey.toBytes(),
+    length: 32,
+  });
+  using audit = new RandomnessAudit();
+  for (const stored of [wallet.store(), wallet.store()]) {
+    const { opened } = codec.decode(stored);
+    const nonce = audit.claim("the nonce", 12, opened.slice(0, 12));
+    expect(() => aesGcm.decrypt(key, nonce, new Uint8Array(0), opened.slice(12))).not.toThrow();
+  }
 });

@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { expect, test } from "vitest";
+import { RandomnessAudit } from "@mobilecoin-ts/curve/internal";
+import { expect, test, vi } from "vitest";
 import { KeyImagePoller } from "./key-image-poller.ts";
 import type { KeyImageReply } from "./ledger-client.ts";
 
@@ -75,4 +76,17 @@ test("queries again if outputs were added while a query was pending", async () =
   const { poller, poll } = setUp();
   for await (const _ of poller.query([])) poller.invalidateFrom(2n);
   expect(await poll()).toEqual([0, 32]);
+});
+
+test.each([1, 1025])("every key image that pads a query for %i is fresh", async (count) => {
+  const { server, poller, poll } = setUp();
+  const requests = vi.spyOn(server, "checkKeyImages");
+  using audit = new RandomnessAudit();
+  for (let i = 0; i < 2; i++) {
+    poller.invalidateFrom(0n);
+    await poll(count);
+    const padding = requests.mock.lastCall![0].slice(count);
+    expect(padding).not.toEqual([]);
+    for (const keyImage of padding) audit.claim("the padding", 32, keyImage);
+  }
 });

@@ -1,0 +1,2 @@
+// Only the tests of the other packages use this entry point.
+export { RandomnessAudit } from "./testing/randomness-audit.ts";
