@@ -51,6 +51,7 @@ const RULES: readonly (readonly [owner: object, names: RegExp, reveal: Reveal])[
 
 /** Describes a value by what its memory use and position can reveal: a buffer's range, or a primitive itself. */
 export function describe(value: unknown): string {
+  if (value instanceof DataView && value.buffer.byteLength === 0) return "an empty or released view";
   if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes at ${value.byteOffset}`;
   return typeof value === "object" || typeof value === "function" ? typeof value : String(value);
 }

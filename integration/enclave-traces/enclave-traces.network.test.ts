@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from "vitest";
-import { differences, type Execution, recordExecutions } from "./execution-trace.ts";
+import { differences, type Execution, firstDifference, recordExecutions } from "./execution-trace.ts";
 
 let all: readonly Execution[];
 beforeAll(async () => {
@@ -77,4 +77,44 @@ test("loads, writes and deletions run identically for every assignment of keys t
   expect(executions.map(({ outcome }) => outcome)).toEqual(["21", "21", "21"]);
   // Heap use is not compared, because on these paths it drifts between runs even with the same secrets.
   expect(differences(executions.map((execution) => ({ ...execution, heapUse: 0 })))).toEqual([]);
+});
+
+/** Matches the calls that create a bigint, which is the type of a decoded fee or token id. */
+const CREATES_BIGINT = /^(getBigUint64|BigInt),.*/;
+
+test("a decoded fee is checked, ranked, summed and paid out identically for every token and size", () => {
+  const executions = all.filter(({ enclave }) => enclave === "fees");
+  expect(executions.map(({ outcome }) => outcome)).toEqual([
+    "priorities 128,128; totals 800000000,0",
+    "priorities 128,128; totals 5120,0",
+    "priorities 129,256; totals 800000000,2580",
+    "priorities 3200000000000,18446744073709551615; totals 10000000000000000000,18446744073709551615",
+  ]);
+  // docs/reference/fee-privacy.md lists these exceptions: the allocation of bigints, and the cipher of the empty memo.
+  const compared = executions.map((execution) => ({
+    ...execution,
+    calls: execution.calls.map((call) => call.replace(CREATES_BIGINT, "$1")),
+    operands: execution.operands.filter((operand) => !operand.includes("@noble/ciphers/aes.js")),
+    heapUse: 0,
+  }));
+  expect(differences(compared, "wasm.multiplySecret")).toEqual([]);
+});
+
+test("the consensus enclave does the same curve operations for every fee, and looks up no token", () => {
+  const executions = all.filter(({ enclave }) => enclave === "consensus");
+  expect(executions.map(({ outcome }) => outcome)).toEqual(["priorities 128,128000", "priorities 128,129"]);
+  // `run` hashes a transcript, from which the protocol omits token 0.
+  const [mob, others] = executions.map(({ calls }) => calls.filter((call) => /^wasm\.(?!run,)/.test(call)));
+  expect(firstDifference("kernel call", mob!, others!)).toEqual([]);
+  expect(mob!.filter((call) => /^wasm\.multiply\w*Public/.test(call))).toEqual([]);
+
+  // These fees and the last token's id are too large to be mistaken for an offset or a length.
+  const secret = /\b(400000000|400000000000|18446744073709551615)\b/;
+  for (const { calls } of executions) {
+    const revealing = calls.filter((call) => secret.test(call));
+    expect(revealing.length).toBeGreaterThan(0);
+    // The configured token ids are public, and every block sorts all of them.
+    const others = revealing.filter((call) => !call.startsWith("sort, 0,1,18446744073709551615,"));
+    expect(others.filter((call) => !CREATES_BIGINT.test(call))).toEqual([]);
+  }
 });

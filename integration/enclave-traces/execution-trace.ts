@@ -61,15 +61,22 @@ export async function recordExecutions(): Promise<Execution[]> {
   return executions;
 }
 
-/** Returns the first block, operand and call, and the heap use in which each execution differs from the first one. */
-export function differences([first, ...others]: readonly Execution[]): string[] {
+/**
+ * Returns the first block, operand and call, and the heap use in which each execution differs from the first one.
+ *
+ * @param kernelCall A call that shows that the trace reached the code under test.
+ */
+export function differences(
+  [first, ...others]: readonly Execution[],
+  kernelCall = "wasm.accessKeys",
+): string[] {
   if (
     first === undefined ||
     first.blocks.length === 0 ||
     first.operands.length === 0 ||
-    !first.calls.some((call) => call.startsWith("wasm.accessKeys"))
+    !first.calls.some((call) => call.startsWith(kernelCall))
   ) {
-    throw new Error("a trace must contain JavaScript blocks, operands and an access to an oblivious map");
+    throw new Error(`a trace must contain JavaScript blocks, operands and a call to ${kernelCall}`);
   }
   return others.flatMap((other) => [
     ...firstDifference(`${other.name}: block`, first.blocks, other.blocks),

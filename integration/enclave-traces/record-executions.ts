@@ -117,6 +117,7 @@ installProbes();
 // Import the enclaves only now, so that their code is instrumented.
 const { ingestBatchScenarios, ingestScenarios } = await import("./ingest-scenarios.ts");
 const queries = await import("./query-scenarios.ts");
+const { consensusScenarios, feeScenarios } = await import("./fee-scenarios.ts");
 recordMethods();
 const all = {
   ingest: ingestScenarios,
@@ -127,6 +128,8 @@ const all = {
   "ledger batch": queries.ledgerBatchScenarios,
   concurrent: queries.concurrentScenarios,
   updates: queries.updateScenarios,
+  fees: feeScenarios,
+  consensus: consensusScenarios,
 };
 for (const [enclave, scenarios] of Object.entries(all)) {
   for (const execution of await recordAll(enclave, scenarios)) process.send?.(execution);
