@@ -1,6 +1,15 @@
-import { concat, equalMask, readU64le, u64le } from "@mobilecoin-ts/crypto";
+import {
+  addIf,
+  concat,
+  equalMask,
+  lessMask,
+  readU64le,
+  subtractIf,
+  swapIf,
+  u64le,
+  zeroMask,
+} from "@mobilecoin-ts/crypto";
 import type { Amount, FeeMap, TxPrefix } from "@mobilecoin-ts/transaction";
-import { addIf, lessMask, subtractIf, swapIf, zeroMask } from "@mobilecoin-ts/transaction/internal";
 
 const U64_MAX = (1n << 64n) - 1n;
 

@@ -4,6 +4,7 @@ import {
   type BlockIndex,
   type BlockVersion,
   type FeeMap,
+  findMinimumFee,
   type GovernorsMap,
   impliedMerkleRoot,
   type MintConfig,
@@ -22,7 +23,6 @@ import {
   validateMintTx,
   validateTransactions,
 } from "@mobilecoin-ts/transaction";
-import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
 import { type FeeOutputsOptions, feeOutputs, mintOutputs, type RecipientKeys } from "./enclave-outputs.ts";
 import { ConsensusError } from "./error.ts";
 import { feeAmounts } from "./fee-amounts.ts";

@@ -35,6 +35,7 @@ export {
   feeMapDigest,
   feeMapDigestible,
   feePriority,
+  findMinimumFee,
   requireValidFeeMap,
 } from "./tx/fee-map.ts";
 export type {

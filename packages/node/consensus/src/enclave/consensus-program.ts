@@ -11,8 +11,7 @@ import {
   type TaskPool,
 } from "@mobilecoin-ts/enclave/trusted";
 import { signBlock } from "@mobilecoin-ts/ledger";
-import { feePriority, validateProven } from "@mobilecoin-ts/transaction";
-import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
+import { feePriority, findMinimumFee, validateProven } from "@mobilecoin-ts/transaction";
 import type {
   EnclaveIdentity,
   EnclaveInit,

@@ -1,5 +1,4 @@
-import { equalBytes, u64le } from "@mobilecoin-ts/crypto";
-import { lessMask } from "../secret-integers.ts";
+import { equalBytes, lessMask, u64le } from "@mobilecoin-ts/crypto";
 
 /** A committed value and its claimed token id. */
 export interface HasTokenId {

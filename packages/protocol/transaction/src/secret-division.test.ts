@@ -1,7 +1,7 @@
-import { readU64le, u64le } from "@mobilecoin-ts/crypto";
+import { lessMask, readU64le, u64le, zeroMask } from "@mobilecoin-ts/crypto";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { divide, lessMask, shiftRight, zeroMask } from "./secret-integers.ts";
+import { divide, shiftRight } from "./secret-division.ts";
 
 const edges = [0n, 8n, 32n, 63n].flatMap((bits) => [2n ** bits - 1n, 2n ** bits, 2n ** (bits + 1n) - 1n]);
 const anyWidth = fc
