@@ -83,6 +83,18 @@ test("a waiting payment is listed in every process, and prepare and submit leave
   expect(await result).toMatchObject({ id: "order-2", fee: FEE });
 });
 
+test("a payment that starts to wait does not treat another process's stored transaction as unsent", async () => {
+  await releaseChange();
+  await wallet.prepare(invoice, key);
+  // The store may be a backup from before this transaction was sent.
+  wallet = await open(await kill());
+  ledger.fate = "forgotten";
+  await wallet.pay(invoice, { idempotencyKey: "order-3" });
+  const { result } = await startWaiting({ ...key, memos: "none" });
+  expect((await wallet.discard("order-2")).status).toEqual({ state: "abandoned" });
+  await result;
+});
+
 test("another process cancels a waiting payment", async () => {
   const { result } = await startWaiting();
   await using other = await open();
