@@ -11,6 +11,7 @@ const VIEW = "FogViewAPI.Query";
 const KEY_IMAGES = "FogKeyImageAPI.CheckKeyImages";
 const OUTPUTS = "FogMerkleProofAPI.GetOutputs";
 const NODE = "BlockchainAPI.GetLastBlockInfo";
+const HEADERS = "BlockchainAPI.GetBlocks";
 const REPORTS = "ReportAPI.GetReports";
 const SUBMIT = [["AttestedApi.Auth"], ["ConsensusClientAPI.ClientTxPropose"]];
 
@@ -90,7 +91,7 @@ test.each([
   memory.fund(wallet.address, [2n * MOB]);
   const to = createAccount(0).defaultSubaddress;
   const prepared = await counter.count(() => wallet.prepare({ to, amount: MOB }, options));
-  expect(prepared.trips).toEqual([[NODE, VIEW], [VIEW, REPORTS], [KEY_IMAGES], [OUTPUTS]]);
+  expect(prepared.trips).toEqual([[NODE, VIEW], [HEADERS, VIEW, REPORTS], [KEY_IMAGES], [OUTPUTS]]);
   expect((await counter.count(() => wallet.submit(prepared.result))).trips).toEqual(SUBMIT);
 });
 
@@ -102,13 +103,22 @@ test("another Fog operator is contacted only once the payment is known to be fun
   expect(unfunded.trips.flat()).not.toContain(REPORTS);
   memory.fund(wallet.address, [2n * MOB]);
   const { trips } = await counter.count(() => wallet.prepare(invoice));
-  expect(trips).toEqual([[NODE, VIEW], [VIEW], [KEY_IMAGES], [REPORTS, REPORTS], [OUTPUTS]]);
+  expect(trips).toEqual([[NODE, VIEW], [HEADERS, VIEW], [KEY_IMAGES], [REPORTS, REPORTS], [OUTPUTS]]);
+});
+
+test("an offer checks the output count without a further round trip", async () => {
+  await using wallet = (await openAndSync(createAccount(1))).result;
+  const { trips } = await counter.count(() => wallet.swaps.offer(MOB, { value: 5000n, tokenId: 1n }));
+  expect(trips.filter((trip) => trip.includes(HEADERS))).toEqual([[HEADERS, NODE, KEY_IMAGES]]);
 });
 
 test("without new blocks, a quote takes two round trips and pay takes five", async () => {
   await using wallet = (await openAndSync(createAccount(1))).result;
   const invoice = { to: stranger, amount: MOB };
-  expect((await counter.count(() => wallet.quote(invoice))).trips).toEqual([[NODE, VIEW], [KEY_IMAGES]]);
+  expect((await counter.count(() => wallet.quote(invoice))).trips).toEqual([
+    [NODE, VIEW],
+    [HEADERS, KEY_IMAGES],
+  ]);
   const { trips } = await counter.count(() => wallet.pay(invoice));
-  expect(trips).toEqual([[NODE, VIEW], [KEY_IMAGES, REPORTS], [OUTPUTS], ...SUBMIT]);
+  expect(trips).toEqual([[NODE, VIEW], [HEADERS, KEY_IMAGES, REPORTS], [OUTPUTS], ...SUBMIT]);
 });

@@ -75,6 +75,27 @@ test("mobilecoind requests an input only as a member of its ring", async () => {
   }).toEqual({ lookups: 0, proofs: [RING_SIZE] });
 });
 
+test("an input has the same ring in mobilecoind's transactions, in its offers and in a wallet", async () => {
+  const { network, accountKey, open, connect } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [5n * MOB]);
+  await using engine = await open();
+  const { client, order } = await connect(engine);
+  await using wallet = await openWallet({ account: accountKey, network: network.fog });
+  await wallet.sync();
+  const proofs = vi.spyOn(network.ledgerService.client, "provenTxOuts");
+  await wallet.prepareUnsigned({ to: stranger, amount: MOB });
+  await client.generateTx(order);
+  const { senderMonitorId, inputList } = order;
+  await client.generateSwap({
+    senderMonitorId,
+    input: inputList[0],
+    counterValue: 5000n,
+    counterTokenId: 1n,
+  });
+  const [ring, ...later] = proofs.mock.calls.map(([indices]) => indices);
+  expect(later).toEqual([ring, ring]);
+});
+
 test("a view-only account checks a failed transaction whether or not it was paid", async () => {
   const { network, accountKey, open, synced } = await setUp();
   network.fund(accountKey.defaultSubaddress, [5n * MOB]);

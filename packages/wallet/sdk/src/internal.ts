@@ -12,5 +12,6 @@ export {
   type PoolSize,
   planSplits,
 } from "./payments/plan/output-planner.ts";
+export { fetchRings, stateForRings } from "./payments/plan/rings.ts";
 export { cancellationIdOf, canonicalLeg } from "./payments/terms.ts";
 export type { ExternalSubaddresses } from "./sync/external-subaddresses.ts";

@@ -8,6 +8,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import {
   keyImageOf,
+  RING_SIZE,
   recoverAmount,
   recoverOnetimePrivateKey,
   recoverSharedSecret,
@@ -17,6 +18,7 @@ import {
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { GiftOutput } from "../payments/plan/inputs.ts";
+import { fetchRings } from "../payments/plan/rings.ts";
 
 /**
  * Returns the output that a gift code refers to, or undefined if it is not in the ledger yet. Errors never include the
@@ -28,9 +30,17 @@ export async function findGift(core: PaymentContext, text: string): Promise<Gift
   const giftCode = await readGiftCode(core, text);
   if (giftCode === undefined) return undefined;
   const { globalIndex, onetimePrivateKey, sharedSecret } = giftCode;
-  const { txOutCount } = await core.network.networkState({ minTxOutCount: globalIndex + 1n });
-  if (globalIndex >= txOutCount) return undefined;
-  const [found] = await core.network.provenTxOuts([globalIndex]);
+  const { account, network, source } = core;
+  const state = await network.networkState({
+    minTxOutCount: globalIndex + 1n,
+    minBlockCount: source.outputs.blockCount,
+  });
+  if (globalIndex >= state.txOutCount) return undefined;
+  // Requesting the gift without its ring would reveal the real input of the claim that follows.
+  const [found] =
+    state.txOutCount < RING_SIZE
+      ? await network.provenTxOuts([globalIndex])
+      : (await fetchRings(network, { account, inputs: [{ globalIndex, giftCode }], state })).rings.flat();
   const { maskedAmount, targetKey } = found!.txOut;
   const keyMatches = equalBytes(Point.multiplyBase(onetimePrivateKey).encode(), targetKey);
   if (!keyMatches || maskedAmount === undefined) throw notOpened();

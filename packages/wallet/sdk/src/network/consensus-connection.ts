@@ -1,4 +1,4 @@
-import { createClient } from "@connectrpc/connect";
+import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { VerifiedEvidence } from "@mobilecoin-ts/attestation";
 import {
   AttestedConnection,
@@ -12,6 +12,7 @@ import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb"
 import { BlockchainAPI, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { nodeUnavailable } from "./call-failure.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
+import type { LedgerHeights } from "./scanned-block.ts";
 
 /**
  * The retry delays for a lagging node, in milliseconds. They apply if the node does not yet have all of a transaction's
@@ -58,6 +59,30 @@ export class ConsensusConnection {
       await this.#connection.callPlain((options) => this.#blockchain.getLastBlockInfo({}, options), signal),
     );
     return { blockIndex: index, minimumFees, blockVersion: networkBlockVersion };
+  }
+
+  /**
+   * Returns the ledger's size after each of up to `limit` blocks, starting at block `offset`, according to their
+   * headers. Returns undefined if the node, or a proxy in front of it, does not serve headers.
+   */
+  async readLedgerSizes(
+    offset: BlockIndex,
+    limit: number,
+    { signal }: Pick<ProposeOptions, "signal"> = {},
+  ): Promise<readonly LedgerHeights[] | undefined> {
+    try {
+      const { blocks } = await this.#connection.callPlain(
+        (options) => this.#blockchain.getBlocks({ offset, limit }, options),
+        signal,
+      );
+      return blocks.map(({ index, cumulativeTxoCount }) => ({
+        blockCount: index + 1n,
+        txOutCount: cumulativeTxoCount,
+      }));
+    } catch (error) {
+      if (error instanceof ConnectError && error.code === Code.Unimplemented) return undefined;
+      throw error;
+    }
   }
 
   /**

@@ -15,7 +15,7 @@ import { insufficientFunds } from "../payments/errors.ts";
 import { credentialsOf } from "../payments/plan/inputs.ts";
 import { planMerges } from "../payments/plan/output-planner.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
-import { ringsOf, stateForRings } from "../payments/plan/rings.ts";
+import { fetchRings, stateForRings } from "../payments/plan/rings.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
@@ -52,9 +52,9 @@ export async function signOffer(
   const reserved = reservedSubaddresses(account);
   const tombstoneBlock = state.blockCount + tombstoneDistance;
   const recipients = [payTo, account.defaultSubaddress];
-  // Fetch the keys first, so that retries after a failure do not show Fog ledger several rings for the same input.
+  // Fetch the keys first, so that Fog ledger sees no ring for an offer that cannot be built.
   const fogResolver = await fogKeysFor(recipients, network, state.blockCount, tombstoneBlock);
-  const { rings } = await ringsOf([output], undefined, state, network, random);
+  const { rings } = await fetchRings(network, { account, inputs: [output], state });
   const builder = new SignedContingentInputBuilder({
     blockVersion: blockVersion(state.blockVersion),
     credentials: credentialsOf(account, output, rings[0]!),

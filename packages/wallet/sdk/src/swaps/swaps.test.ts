@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test } from "vitest";
+import { sampleRings } from "../payments/plan/ring-sampler.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, OTHER_FEE, QUICKLY, walletOf } from "../testing/people.ts";
@@ -58,12 +59,21 @@ test("reserves the funds of an offer that the account made with another store", 
   await expect(other.swaps.reserve(offer)).rejects.toMatchObject({ code: "InvalidOffer" });
 });
 
-/** Returns an offer whose ring contains the output at this index. About one in six offers does. */
+/** Returns an offer whose ring contains the output at this index. About one in six accounts derives such a ring. */
 async function offerHidingAmong(index: bigint): Promise<Uint8Array> {
+  const { txOutCount: globalIndex } = await ledger.networkState();
   for (;;) {
-    await using maker = await walletOf(alice, ledger);
-    const { bytes } = await maker.swaps.offer(give, want);
-    if (signedContingentInputCodec.decode(bytes).txOutGlobalIndices.includes(index)) return bytes;
+    const account = AccountKey.random();
+    const input = { globalIndex, secret: account.viewPrivateKey.toBytes() };
+    if (
+      !sampleRings([input], globalIndex + 1n)
+        .flat()
+        .includes(index)
+    )
+      continue;
+    ledger.fund(account.defaultSubaddress, [5n * MOB]);
+    await using maker = await walletOf(account, ledger);
+    return (await maker.swaps.offer(give, want)).bytes;
   }
 }
 

@@ -33,6 +33,7 @@ export class MemoryFogNetwork extends MemoryLedger {
           const { blockCount, blockVersion, minimumFees } = await this.networkState();
           return { blockIndex: blockCount - 1n, blockVersion, minimumFees };
         },
+        readLedgerSizes: (offset, limit) => this.readLedgerSizes(offset, limit),
       },
       reports: new ReportSource({ ...reports.trust, connect: () => reports.transport }),
       onProblem: (problem) => this.problems.push(problem),

@@ -106,6 +106,14 @@ export class MemoryLedger implements LedgerAccess {
     };
   }
 
+  /** See `ConsensusConnection.readLedgerSizes`. */
+  async readLedgerSizes(offset: bigint, limit: number) {
+    return this.#blocks.slice(Number(offset), Number(offset) + limit).map((block) => ({
+      blockCount: block.index + 1n,
+      txOutCount: block.firstTxOutIndex + BigInt(block.outputs.length),
+    }));
+  }
+
   async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
     yield* this.#blocks.slice(Number(from), Number(to));
   }

@@ -101,6 +101,13 @@ export class MemoryServer {
       },
     });
     router.service(BlockchainAPI, {
+      getBlocks: async ({ offset, limit }, context) => {
+        this.#note(context);
+        const sizes = await this.#network.readLedgerSizes(offset, limit);
+        return {
+          blocks: sizes.map((size) => ({ index: size.blockCount - 1n, cumulativeTxoCount: size.txOutCount })),
+        };
+      },
       getLastBlockInfo: async (_request, context) => {
         this.#note(context);
         const { blockCount, blockVersion, minimumFees } = await this.#network.networkState();

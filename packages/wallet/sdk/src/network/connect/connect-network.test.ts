@@ -64,6 +64,26 @@ const failWith = (code: Code, headers?: HeadersInit) => () => {
   throw new ConnectError("as asked", code, headers);
 };
 
+describe("the check of Fog ledger's output count", () => {
+  const forRings = { minTxOutCount: 11n, minBlockCount: 1n };
+
+  test("moves on to another node if the first one lacks the headers", async () => {
+    const headers = vi.spyOn(memory, "readLedgerSizes").mockResolvedValueOnce([]).mockResolvedValueOnce([]);
+    onTestFinished(() => headers.mockRestore());
+    await using connection = connect();
+    expect(await connection.networkState(forRings)).toEqual(await memory.networkState());
+    for (const { calls } of [first, second]) expect(calls).toContain("GetBlocks");
+  });
+
+  test("is skipped only if the node does not serve headers", async () => {
+    await using connection = connect({}, [first]);
+    first.onCall = (method) => method === "GetBlocks" && failWith(Code.Unimplemented)();
+    expect(await connection.networkState(forRings)).toEqual(await memory.networkState());
+    first.onCall = (method) => method === "GetBlocks" && failWith(Code.Unavailable)();
+    await expect(connection.networkState(forRings)).rejects.toMatchObject({ retryable: true });
+  });
+});
+
 describe("a network connection", () => {
   test("supports a wallet, and uses the same server for as long as it responds", async () => {
     await using connection = connect();

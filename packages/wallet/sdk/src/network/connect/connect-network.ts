@@ -125,6 +125,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
       consensus: {
         propose: (tx, callOptions) => this.#propose(tx, callOptions),
         lastBlockInfo: (callOptions) => this.lastBlockInfo(callOptions),
+        readLedgerSizes: (offset, limit, call) =>
+          this.#nodes.read((node) => node.readLedgerSizes(offset, limit, call), { ...call, hedged: true }),
       },
       reports: {
         resolverFor: (addresses, tombstoneBlock, callOptions) =>

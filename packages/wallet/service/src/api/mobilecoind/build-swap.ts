@@ -34,7 +34,7 @@ export async function buildSwap(engine: WalletEngine, order: SwapOrder): Promise
   const reserved = reservedSubaddresses(account, { changeIndex: changeSubaddress });
   const { changeSubaddress: receiver } = reserved;
   const fogResolver = await fogResolverFor(engine, terms, [reserved.primaryAddress]);
-  const { rings } = await ringsOf(engine, [input], []);
+  const { rings } = await ringsOf(engine, account, [input], []);
   const memos = withChangeIndex(new EmptyMemoBuilder(), changeSubaddress);
   const builder = new SignedContingentInputBuilder({
     blockVersion: blockVersion(terms.network.blockVersion),

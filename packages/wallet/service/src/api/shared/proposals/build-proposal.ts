@@ -97,7 +97,7 @@ export async function buildProposal(
     memoBuilder: withChangeIndex(memoBuilder ?? new EmptyMemoBuilder(), changeSubaddress),
     fogResolver: await fogResolverFor(engine, terms, addresses),
   });
-  const { rings, offerProofs } = await ringsOf(engine, inputs, offers);
+  const { rings, offerProofs } = await ringsOf(engine, account, inputs, offers);
   for (const [i, input] of inputs.entries()) builder.addInput(credentialsOf(account, input, rings[i]!));
   for (const [i, offer] of offers.entries()) takeOffer(builder, offer, offerProofs[i]!);
   const change = reservedSubaddresses(account, { changeIndex: changeSubaddress });

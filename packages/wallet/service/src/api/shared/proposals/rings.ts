@@ -1,13 +1,12 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { ProvenTxOut } from "@mobilecoin-ts/sdk";
+import { fetchRings, stateForRings } from "@mobilecoin-ts/sdk/internal";
 import {
   type InputCredentials,
   inputCredentials,
-  RING_SIZE,
   type TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
-import { chooseOutputs, outputsNeeded } from "../../../engine/ledger/choose-outputs.ts";
 import { notInLedger } from "../../../engine/ledger/ledger-lookups.ts";
 import type { WalletEngine } from "../../../model/engine.ts";
 import type { TakenOffer } from "./tx-proposal.ts";
@@ -21,41 +20,39 @@ export interface Rings {
 }
 
 /**
- * Samples disjoint rings from the whole ledger. All proofs refer to the same ledger state.
+ * Returns the same rings that a wallet would use for these inputs. All proofs refer to the same ledger state.
  *
  * Fog ledger sees these requests, so an account's input is requested only together with its mixins. Resolve the Fog
- * keys first. Otherwise, a failing report server causes retries whose rings have only the real input in common.
+ * keys first, so that it sees no rings for a transaction that cannot be built.
  *
  * @throws WalletServiceError `TxoNotFound` if an input is not in the ledger; SdkError `NotEnoughMixins`
  */
 export async function ringsOf(
   engine: WalletEngine,
+  account: AccountKey,
   inputs: readonly UnspentTxOut[],
   offers: readonly TakenOffer[],
 ): Promise<Rings> {
   const { ledger, network } = engine;
   const keys = inputs.map(({ txOut }) => txOut.publicKey);
   const taken = offers.flatMap(({ offer }) => offer.txIn.ring.map(({ publicKey }) => publicKey));
-  const real = await Promise.all(keys.map((publicKey) => findInput(engine, publicKey)));
-  const offered = taken.length === 0 ? [] : await ledger.proofs(taken);
-  const excluded = [...real, ...offered.map(({ index }) => index)];
-  const count = inputs.length * (RING_SIZE - 1);
-  const { txOutCount } = await network.networkState({
-    minTxOutCount: outputsNeeded(count, excluded),
-    minBlockCount: engine.heights.local,
+  const located = await Promise.all(
+    inputs.map(async (input) => ({ ...input, globalIndex: await findInput(engine, input.txOut.publicKey) })),
+  );
+  // This lookup rejects an offer whose ring members are not in the ledger.
+  if (taken.length > 0) await ledger.proofs(taken);
+  const { rings, offerProofs } = await fetchRings(network, {
+    account,
+    inputs: located,
+    state: await stateForRings(network, engine.heights.local),
+    offered: offers.flatMap(({ offer }) => offer.txOutGlobalIndices),
   });
-  const mixins = chooseOutputs(count, txOutCount, excluded);
-  const rings = real.map((index, i) => [
-    index,
-    ...mixins.slice(i * (RING_SIZE - 1), (i + 1) * (RING_SIZE - 1)),
-  ]);
-  const offerRings = offers.map(({ offer }) => offer.txOutGlobalIndices);
-  const proven = (await network.provenTxOuts([...rings, ...offerRings].flat())).values();
-  const next = () => proven.next().value!;
-  const provenRings = rings.map((ring) => ring.map(next));
-  const missing = keys.find((key, i) => !equalBytes(key, provenRings[i]![0]!.txOut.publicKey));
+  const missing = keys.find((key, i) => !equalBytes(key, rings[i]![0]!.txOut.publicKey));
   if (missing !== undefined) throw notInLedger(missing);
-  return { rings: provenRings, offerProofs: offerRings.map((ring) => ring.map(() => next().proof)) };
+  return {
+    rings,
+    offerProofs: offers.map(({ offer }) => offerProofs.splice(0, offer.txOutGlobalIndices.length)),
+  };
 }
 
 /** Returns an input's global index. The ledger is queried only if no account has received the input, as with a gift. */

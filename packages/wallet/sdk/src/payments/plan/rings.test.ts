@@ -1,0 +1,155 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { FogError } from "@mobilecoin-ts/fog";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
+import { FEE, MOB, QUICKLY } from "../../testing/people.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
+import type { OpenWallet } from "../../wallet/opened-wallet.ts";
+import { sampleRings } from "./ring-sampler.ts";
+import { fetchRings } from "./rings.ts";
+
+const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+const network = await MemoryFogNetwork.create();
+network.fund(invoice.to, Array<bigint>(60).fill(1n));
+network.onWait = () => {};
+const { client } = network.ledgerService;
+
+let account: AccountKey;
+/** The number of outputs in the ledger. The last one belongs to the account. */
+let count: bigint;
+
+const createAccount = () => AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+const open = (keys = account) => openWallet({ account: keys, network: network.fog });
+
+beforeEach(async () => {
+  account = createAccount();
+  network.fate = "forgotten";
+  network.fund(account.defaultSubaddress, [5n * MOB]);
+  count = (await network.networkState()).txOutCount;
+});
+
+afterEach(() => void vi.restoreAllMocks());
+
+/** Returns a function that lists the requests for outputs, except for the ledger check's request for output 0. */
+function watchRequests(server: Pick<typeof client, "provenTxOuts"> = client) {
+  const { mock } = vi.spyOn(server, "provenTxOuts");
+  return () => mock.calls.map(([indices]) => indices).filter((indices) => String(indices) !== "0");
+}
+
+function deriveRequest(real = [count - 1n]) {
+  const inputs = real.map((globalIndex) => ({ globalIndex, secret: account.viewPrivateKey.toBytes() }));
+  return sampleRings(inputs, count)
+    .flat()
+    .sort((a, b) => Number(a - b));
+}
+
+const offer = (wallet: OpenWallet) => wallet.swaps.offer(MOB, { value: 5000n, tokenId: 1n });
+
+test.each<[string, (wallet: OpenWallet) => Promise<unknown>]>([
+  ["a payment", (wallet) => wallet.pay(invoice)],
+  ["an unsigned payment", (wallet) => wallet.prepareUnsigned(invoice)],
+  ["a sweep", (wallet) => wallet.sweep(invoice.to)],
+  ["a gift", (wallet) => wallet.gifts.create(MOB, QUICKLY)],
+  ["a cancelled key", (wallet) => wallet.cancelKey("order", QUICKLY)],
+  ["an offer", offer],
+])(
+  "a retry of %s after a restart requests the same ring, which the view key determines",
+  async (_, spend) => {
+    const listRequests = watchRequests();
+    for (let attempt = 0; attempt < 2; attempt++) {
+      await using wallet = await open();
+      await wallet.sync();
+      vi.mocked(client.provenTxOuts).mockRejectedValueOnce(new FogError("BadAnswer", "read failed"));
+      await expect(spend(wallet)).rejects.toMatchObject({ code: "FogUnavailable" });
+    }
+    expect(listRequests()).toEqual([deriveRequest(), deriveRequest()]);
+  },
+);
+
+test("an input keeps its ring after a discard, a fee change and a cancellation", async () => {
+  await using wallet = await open();
+  const listRequests = watchRequests();
+  await wallet.discard(await wallet.prepare(invoice));
+  const payment = await wallet.pay(invoice, { fee: 2n * FEE });
+  network.fate = "appended";
+  await wallet.cancel(payment, QUICKLY);
+  expect(listRequests()).toEqual(Array(3).fill(deriveRequest()));
+});
+
+test("a view-only wallet without Fog selects the same rings, in one ascending request", async () => {
+  network.fund(account.defaultSubaddress, [5n * MOB]);
+  count++;
+  await using wallet = await openWallet({
+    account: account.viewAccountKey(),
+    network,
+    spendsUnverified: true,
+  });
+  await wallet.sync();
+  const listRequests = watchRequests(network);
+  await wallet.prepareUnsigned({ ...invoice, amount: 7n * MOB });
+  expect(listRequests()).toEqual([deriveRequest([count - 2n, count - 1n])]);
+});
+
+test("a gift is requested only with its ring, whichever account inspects, claims or cancels it", async () => {
+  network.fate = "appended";
+  await using giver = await open();
+  await using taker = await open(createAccount());
+  const { code } = await giver.gifts.create(MOB, QUICKLY);
+  const listRequests = watchRequests();
+  await taker.gifts.inspect(code);
+  network.fate = "forgotten";
+  await taker.gifts.claim(code);
+  await giver.gifts.cancel(code);
+  const [ring, ...later] = listRequests();
+  expect(ring).toHaveLength(11);
+  expect(later).toEqual(Array(4).fill(ring));
+});
+
+function misreport(txOutCount: bigint, extraBlocks = 0n): void {
+  const check = client.checkKeyImages.bind(client);
+  vi.spyOn(client, "checkKeyImages").mockImplementation(async (keyImages) => {
+    const reply = await check(keyImages);
+    return { ...reply, txOutCount, blockCount: reply.blockCount + extraBlocks };
+  });
+}
+
+test.each([
+  ["inflates its output count", 2n, 0n],
+  ["inflates its output count and its block count", 10_000n, 5000n],
+  ["deflates its output count", 0n, 0n],
+  ["deflates its output count and inflates its block count", 0n, 5n],
+])("no ring is requested if Fog ledger %s", async (_, extraOutputs, extraBlocks) => {
+  network.fund(invoice.to, [1n]);
+  await using wallet = await open();
+  await wallet.sync();
+  const listRequests = watchRequests();
+  misreport(count + extraOutputs, extraBlocks);
+  const error = {
+    code: "FogUnavailable",
+    retryable: true,
+    message: expect.stringContaining("does not match"),
+  };
+  await expect(wallet.pay(invoice)).rejects.toMatchObject(error);
+  await expect(offer(wallet)).rejects.toMatchObject(error);
+  expect(listRequests()).toEqual([]);
+});
+
+test("an inflated output count is also rejected if the count is requested again", async () => {
+  await using wallet = await open();
+  const { outputs: inputs } = await wallet.sync();
+  const state = { ...(await network.networkState()), txOutCount: 11n };
+  misreport(10_000n);
+  await expect(fetchRings(network.fog, { account, inputs, state })).rejects.toThrow("does not match");
+});
+
+test("a node that lacks the input's block neither delays a payment nor changes its ring", async () => {
+  const state = await network.networkState();
+  const sizes = (await network.readLedgerSizes(0n, 1000)).slice(0, -1);
+  vi.spyOn(network, "networkState").mockResolvedValue({ ...state, ...sizes.at(-1) });
+  const headers = vi.spyOn(network, "readLedgerSizes").mockResolvedValue(sizes);
+  await using wallet = await open();
+  const listRequests = watchRequests();
+  await wallet.prepareUnsigned(invoice);
+  expect(listRequests()).toEqual([deriveRequest()]);
+  expect(headers).toHaveBeenCalledOnce();
+});
