@@ -54,10 +54,10 @@ export function sampleRings(
     });
     // Complete each ring separately first, so that other inputs affect only the slots that they collide with.
     resolveCollisions(slots, new Set([globalIndex]), txOutCount);
-    return { globalIndex, seed, slots };
+    return { globalIndex, slots, rank: blake2b256("mobilecoin-ts ring rank", seed) };
   });
-  // Ordering by seed is independent of the inputs' positions, and does not reveal which input is older.
-  const slots = [...rings].sort((a, b) => compareBytes(a.seed, b.seed)).flatMap((ring) => ring.slots);
+  // A rank is independent of the input's position, and reveals neither the seed nor which input is older.
+  const slots = [...rings].sort((a, b) => compareBytes(a.rank, b.rank)).flatMap((ring) => ring.slots);
   const members = new Set([...real, ...offered]);
   resolveCollisions(slots, members, txOutCount);
   // A displaced member is known to be a mixin, so witnesses always take the first slots.
