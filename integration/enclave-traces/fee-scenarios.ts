@@ -1,4 +1,5 @@
-import { feePriority, findMinimumFee, validateProven } from "@mobilecoin-ts/transaction";
+import { feePriority, validateProven } from "@mobilecoin-ts/transaction";
+import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
 import { feeTask } from "../../packages/node/consensus/src/enclave/fee-task.ts";
 import { provenSummaryCodec } from "../../packages/node/consensus/src/enclave/proven-summary.ts";
 import { runOnWorker } from "../../packages/node/consensus/src/enclave/task.ts";

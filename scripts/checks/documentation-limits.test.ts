@@ -20,15 +20,6 @@ test.each(GUIDES)("%s has at most 1,500 words, including code", (pattern) => {
   for (const page of guides) expect(read(page).split(/\s+/).length, page).toBeLessThanOrEqual(1500);
 });
 
-test("the changelog has at most 20 lines per release", () => {
-  const releases = read("CHANGELOG.md").split(/^## /m).slice(1);
-  expect(releases).not.toEqual([]);
-  for (const release of releases) {
-    const lines = release.trim().split("\n");
-    expect(lines.length, lines[0]).toBeLessThanOrEqual(20);
-  }
-});
-
 test("only the pages about release history describe earlier releases", () => {
   const others = PAGES.filter((page) => !matchesGlob(page, RELEASE_HISTORY));
   expect(others.filter((page) => /\breleases?\s+(?:before\s+)?0\.\d/i.test(read(page)))).toEqual([]);

@@ -30,6 +30,8 @@ const ALLOWED_ENTRIES: ReadonlySet<string> = new Set(
     "attestation",
     "fog",
     "oblivious",
+    "crypto/internal",
+    "transaction/internal",
     "attestation/evidence",
     "enclave/trusted",
     "enclave/calls",

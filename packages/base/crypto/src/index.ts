@@ -89,7 +89,6 @@ export {
   schnorrkelSign,
   schnorrkelVerify,
 } from "./schnorrkel.ts";
-export { addIf, lessMask, subtractIf, swapIf, zeroMask } from "./secret-integers.ts";
 export { sha3256 } from "./sha3.ts";
 export { HmacSha512 } from "./sha512-kernel.ts";
 export { Transcript, TranscriptRng, type TranscriptWitness } from "./transcript.ts";

@@ -1,14 +1,5 @@
-import {
-  addIf,
-  concat,
-  equalMask,
-  lessMask,
-  readU64le,
-  subtractIf,
-  swapIf,
-  u64le,
-  zeroMask,
-} from "@mobilecoin-ts/crypto";
+import { concat, equalMask, readU64le, u64le } from "@mobilecoin-ts/crypto";
+import { addIf, lessMask, subtractIf, swapIf, zeroMask } from "@mobilecoin-ts/crypto/internal";
 import type { Amount, FeeMap, TxPrefix } from "@mobilecoin-ts/transaction";
 
 const U64_MAX = (1n << 64n) - 1n;

@@ -4,7 +4,6 @@ import {
   type BlockIndex,
   type BlockVersion,
   type FeeMap,
-  findMinimumFee,
   type GovernorsMap,
   impliedMerkleRoot,
   type MintConfig,
@@ -23,6 +22,7 @@ import {
   validateMintTx,
   validateTransactions,
 } from "@mobilecoin-ts/transaction";
+import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
 import { type FeeOutputsOptions, feeOutputs, mintOutputs, type RecipientKeys } from "./enclave-outputs.ts";
 import { ConsensusError } from "./error.ts";
 import { feeAmounts } from "./fee-amounts.ts";

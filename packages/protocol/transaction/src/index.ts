@@ -35,7 +35,6 @@ export {
   feeMapDigest,
   feeMapDigestible,
   feePriority,
-  findMinimumFee,
   requireValidFeeMap,
 } from "./tx/fee-map.ts";
 export type {

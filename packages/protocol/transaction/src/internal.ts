@@ -1,1 +1,2 @@
 export { readChangeIndex, SCANNED_SUBADDRESSES, writeChangeIndex } from "./memos/change-index.ts";
+export { findMinimumFee } from "./tx/fee-map.ts";

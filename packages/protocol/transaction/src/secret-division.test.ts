@@ -1,4 +1,5 @@
-import { lessMask, readU64le, u64le, zeroMask } from "@mobilecoin-ts/crypto";
+import { readU64le, u64le } from "@mobilecoin-ts/crypto";
+import { lessMask, zeroMask } from "@mobilecoin-ts/crypto/internal";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { divide, shiftRight } from "./secret-division.ts";

@@ -1,5 +1,5 @@
 /** Constant-time division of unsigned little-endian integers of equal length. */
-import { addIf, lessMask, subtractIf } from "@mobilecoin-ts/crypto";
+import { addIf, lessMask, subtractIf } from "@mobilecoin-ts/crypto/internal";
 
 /** Returns `value` without its lowest `bits` bits, of which there may be up to 8. */
 export function shiftRight(value: Uint8Array, bits: number): Uint8Array {

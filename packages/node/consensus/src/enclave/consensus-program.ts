@@ -11,7 +11,8 @@ import {
   type TaskPool,
 } from "@mobilecoin-ts/enclave/trusted";
 import { signBlock } from "@mobilecoin-ts/ledger";
-import { feePriority, findMinimumFee, validateProven } from "@mobilecoin-ts/transaction";
+import { feePriority, validateProven } from "@mobilecoin-ts/transaction";
+import { findMinimumFee } from "@mobilecoin-ts/transaction/internal";
 import type {
   EnclaveIdentity,
   EnclaveInit,

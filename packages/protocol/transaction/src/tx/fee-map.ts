@@ -1,13 +1,5 @@
-import {
-  addIf,
-  type Digestible,
-  d,
-  digest32,
-  equalMask,
-  readU64le,
-  u64le,
-  zeroMask,
-} from "@mobilecoin-ts/crypto";
+import { type Digestible, d, digest32, equalMask, readU64le, u64le } from "@mobilecoin-ts/crypto";
+import { addIf, zeroMask } from "@mobilecoin-ts/crypto/internal";
 import { TransactionError } from "../error.ts";
 import { divide, shiftRight } from "../secret-division.ts";
 import { DEFAULT_MINIMUM_FEE, MOB_TOKEN_ID, SMALLEST_MINIMUM_FEE_LOG2 } from "../tx-out/constants.ts";

@@ -1,4 +1,5 @@
-import { equalBytes, lessMask, u64le } from "@mobilecoin-ts/crypto";
+import { equalBytes, u64le } from "@mobilecoin-ts/crypto";
+import { lessMask } from "@mobilecoin-ts/crypto/internal";
 
 /** A committed value and its claimed token id. */
 export interface HasTokenId {

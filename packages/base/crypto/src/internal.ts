@@ -1,0 +1,1 @@
+export { addIf, lessMask, subtractIf, swapIf, zeroMask } from "./secret-integers.ts";
