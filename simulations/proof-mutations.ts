@@ -1,6 +1,6 @@
 /**
  * `npm run simulate -- proofs`: flips single bits in the constants and instructions of the curve kernel, and checks that the
- * proofs reject the changes that alter a result in the real engine.
+ * proofs reject the changes that alter a result in the real engine. `--verifier` and `--forgeries` test the transaction verifier instead.
  */
 import { createHash } from "node:crypto";
 import { isDeepStrictEqual, parseArgs } from "node:util";
@@ -10,14 +10,19 @@ import { listClaims } from "../scripts/proofs/curve/claims.ts";
 import { CurveKernel } from "../scripts/proofs/curve/kernel.ts";
 import { createRealEngine, runWorkload } from "../scripts/proofs/curve/workload.ts";
 import { CURVE_VARIANTS, type CurveVariant, loadModule, readBinary } from "../scripts/proofs/kernels.ts";
+import { mutateVerifier, sweepForgeries } from "./forgery/commands.ts";
 
 const USAGE = `usage: npm run -s simulate -- proofs [--mutations N] [--seed N]
+       npm run -s simulate -- proofs --forgeries N [--seed N]
+       npm run -s simulate -- proofs --verifier [NAME...]
 
-Changes one constant or one instruction of the curve kernel at a time, and checks that the proofs reject at least 95% of the
-changes that alter a result. Prints each survivor.
+By default, changes one constant or one instruction of the curve kernel at a time, and checks that the proofs reject at least
+95% of the changes that alter a result. Prints each survivor.
 
   --mutations N  the number of result-changing mutations for each of the three variants (default: 300)
-  --seed N       selects the mutations (default: random)
+  --seed N       selects the kernel mutations or the forgery variants (default: random)
+  --forgeries N  checks that validators reject up to N variants of each forged transaction
+  --verifier     removes each check from the transaction verifier, and checks that a forgery then passes
 `;
 
 const TARGET = 0.95;
@@ -139,27 +144,46 @@ function mutateVariant(variant: CurveVariant, count: number, seed: number): numb
   return survivors;
 }
 
-function readOptions(): { count: number; seed: number } {
+function readOptions(): {
+  count: number;
+  seed: number;
+  forgeries: number | undefined;
+  verifier: string[] | undefined;
+} {
   const options = {
     mutations: { type: "string", default: "300" },
     seed: { type: "string" },
+    forgeries: { type: "string" },
+    verifier: { type: "boolean" },
     help: { type: "boolean" },
   } as const;
   const { values, positionals } = parseArgs({ options, strict: false });
   const [count, seed] = [Number(values.mutations), Number(values.seed ?? Math.floor(Math.random() * 1e9))];
+  const forgeries = values.forgeries === undefined ? undefined : Number(values.forgeries);
+  const verifier = values.verifier ? positionals : undefined;
   const isValid =
-    positionals.length === 0 &&
+    (verifier ? forgeries === undefined : positionals.length === 0) &&
+    (forgeries === undefined || (Number.isInteger(forgeries) && forgeries > 0)) &&
     Object.keys(values).every((name) => name in options) &&
     count > 0 &&
     [count, seed].every(Number.isInteger);
-  if (isValid && !values.help) return { count, seed };
+  if (isValid && !values.help) return { count, seed, forgeries, verifier };
   process[values.help ? "stdout" : "stderr"].write(USAGE);
   process.exit(values.help ? 0 : 2);
 }
 
-const { count, seed } = readOptions();
-console.log(`seed ${seed}`);
-const survivors = CURVE_VARIANTS.reduce((total, variant) => total + mutateVariant(variant, count, seed), 0);
-const rate = 1 - survivors / (count * CURVE_VARIANTS.length);
-console.log(`${(100 * rate).toFixed(1)}% rejected`);
-if (rate < TARGET) process.exitCode = 1;
+function mutateKernel(count: number, seed: number): void {
+  const survivors = CURVE_VARIANTS.reduce((total, variant) => total + mutateVariant(variant, count, seed), 0);
+  const rate = 1 - survivors / (count * CURVE_VARIANTS.length);
+  console.log(`${(100 * rate).toFixed(1)}% rejected`);
+  if (rate < TARGET) process.exitCode = 1;
+}
+
+const { count, seed, forgeries, verifier } = readOptions();
+if (verifier !== undefined) {
+  await mutateVerifier(verifier);
+} else {
+  console.log(`seed ${seed}`);
+  if (forgeries === undefined) mutateKernel(count, seed);
+  else await sweepForgeries(forgeries, seed);
+}

@@ -8,6 +8,8 @@ export interface Mutation<Property extends string = string> {
   readonly name: string;
   /** The property that the simulation must report as violated. */
   readonly violates: Property;
+  /** The seeds to try, if only these can reveal the bug. */
+  readonly seeds?: readonly number[];
   /** The replacements to apply. Paths are relative to the repository root. */
   readonly edits: readonly { readonly file: string; readonly find: string; readonly replace: string }[];
 }

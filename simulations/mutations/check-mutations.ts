@@ -21,8 +21,8 @@ interface Run {
 }
 
 /**
- * Checks that the simulation detects each named mutation (by default, all of them). For each mutation, it tries seeds
- * 1, 2, 3 and so on until a run reports the expected violation, and prints the number of seeds tried. Sets the exit
+ * Checks that the simulation detects each named mutation (by default, all of them). For each mutation, it tries its
+ * `seeds`, or else 1, 2, 3 and so on, until a run reports the expected violation, and prints that seed. Sets the exit
  * status to 1 if a mutation cannot be applied or is not detected, and to 2 if a name is unknown.
  */
 export async function checkMutations(simulation: MutationCheck, chosen: readonly string[]): Promise<void> {
@@ -62,7 +62,8 @@ async function findMutation(
   const violationIn = ({ violations }: Run) =>
     violations.find(({ property }) => property === mutation.violates);
   await using mutated = new Worker(worker, { workerData: mutation.name });
-  for (let seed = 1; seed <= maxSeeds; seed++) {
+  const seeds = mutation.seeds ?? Array.from({ length: maxSeeds }, (_, i) => i + 1);
+  for (const seed of seeds) {
     if (performance.now() - reportedAt > PROGRESS_MS) {
       reportedAt = performance.now();
       console.error(`${mutation.name}: trying seed ${seed}`);
@@ -72,7 +73,7 @@ async function findMutation(
     if (violation === undefined || violationIn(await baseline(seed))) continue;
     return `found by seed ${String(seed).padEnd(4)} ${violation.property}: ${violation.message}`;
   }
-  throw new Error(`no ${mutation.violates} violation in ${maxSeeds} seeds`);
+  throw new Error(`no ${mutation.violates} violation in ${seeds.length} seeds`);
 }
 
 async function runSeed(worker: Worker, seed: number): Promise<Run> {

@@ -1,0 +1,60 @@
+import { Scalar } from "@mobilecoin-ts/curve";
+import { validateTransactions } from "@mobilecoin-ts/transaction";
+import { describe, expect, test } from "vitest";
+import { seededRandom } from "../../packages/protocol/transaction/src/builder/testing-world.ts";
+import { CASES, FORGERIES } from "./catalog.ts";
+import { buildSubmission, checkForgery } from "./check-forgery.ts";
+import { BLOCK_INDEX, type Draft } from "./draft.ts";
+import { submitToEnclave } from "./enclave.ts";
+import { MUTATIONS } from "./mutations.ts";
+import type { RangeCheat } from "./range-prover.ts";
+import { fillHalf } from "./rules/offers.ts";
+import { describeVariant, sampleVariants, VARIANTS } from "./variants.ts";
+
+describe("a validator rejects", () => {
+  test.each(Object.keys(FORGERIES))("%s", async (name) => {
+    const cases = CASES.filter((entry) => entry.name === name);
+    expect(cases).not.toEqual([]);
+    for (const { forgery, variant, isQuick } of cases) {
+      expect(await checkForgery(forgery, variant, isQuick)).toEqual([]);
+    }
+  });
+});
+
+test("every verifier mutation has its own name and refers to a forgery", () => {
+  expect(new Set(MUTATIONS.map(({ name }) => name)).size).toBe(MUTATIONS.length);
+  expect(MUTATIONS.filter(({ forgery }) => !(forgery in FORGERIES))).toEqual([]);
+});
+
+describe("the enclave forms a block if the dishonest signer breaks no rule", () => {
+  for (const variant of sampleVariants(VARIANTS, 9, 0)) {
+    test(describeVariant(variant), async () => {
+      const reachLimits = (draft: Draft) => {
+        draft.tombstone = BLOCK_INDEX + (variant.position === 0 ? 1n : 20_160n);
+        if (variant.ring === "ordinary") return;
+        draft.offer.maxTombstone = draft.tombstone;
+        draft.input.ring[3] = draft.nextInput.ring[3]!;
+        if (variant.ring === "partial fill") fillHalf(draft);
+      };
+      expect(await submitToEnclave([buildSubmission(variant, reachLimits)])).toEqual([undefined]);
+    });
+  }
+});
+
+test("errors in a batch cancel only for a signer who predicts every full-size random weight", () => {
+  const random = seededRandom("predicted");
+  const draw = () => Scalar.random(random).toBigInt();
+  const [firstWeight, firstC, secondWeight, secondC] = [draw(), draw(), draw(), draw()];
+  const build = (cheat: RangeCheat) =>
+    buildSubmission(VARIANTS[0]!, (draft) => {
+      draft.shrink();
+      draft.rangeCheats.set(0n, cheat);
+    });
+  const pair = [
+    build({ polynomialError: secondWeight * secondC }),
+    build({ polynomialError: -firstWeight * firstC }),
+  ];
+  const verify = (seed: string) => validateTransactions(pair, seededRandom(seed)).map((error) => error?.code);
+  expect(verify("predicted")).toEqual([undefined, undefined]);
+  expect(verify("unpredicted")).toEqual(["InvalidTransactionSignature", "InvalidTransactionSignature"]);
+});
