@@ -168,6 +168,7 @@ export const SECTIONS: readonly Section[] = [
       "docs/reference/*.md",
       "docs/fog-privacy.md",
       "docs/proofs.md",
+      "docs/forgery-testing.md",
       "docs/randomness.md",
       "docs/architecture.md",
       ["docs/rules.md", "Validation rules"],

@@ -153,10 +153,10 @@ export const SIMULATIONS: Catalog = {
     },
     proofs: {
       entry: "simulations/proof-mutations.ts",
-      summary: "random changes to the curve kernel, which the proofs must reject",
+      summary: "forged transactions, and changes to the verifier and the curve kernel",
       tiers: {
         nightly: { minutes: 3, runs: ["--seed SEED --mutations 10"] },
-        weekly: { minutes: 180, runs: ["--seed SEED"] },
+        weekly: { minutes: 220, runs: ["--seed SEED", "--seed SEED --forgeries 66", "--verifier"] },
       },
     },
   },
