@@ -1,4 +1,4 @@
-import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { createClient } from "@connectrpc/connect";
 import type { VerifiedEvidence } from "@mobilecoin-ts/attestation";
 import {
   AttestedConnection,
@@ -11,6 +11,7 @@ import { type BlockIndex, type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { nodeUnavailable } from "./call-failure.ts";
+import { isMethodRejected } from "./connect/http-response.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 import type { LedgerHeights } from "./scanned-block.ts";
 
@@ -70,19 +71,19 @@ export class ConsensusConnection {
     limit: number,
     { signal }: Pick<ProposeOptions, "signal"> = {},
   ): Promise<readonly LedgerHeights[] | undefined> {
-    try {
-      const { blocks } = await this.#connection.callPlain(
-        (options) => this.#blockchain.getBlocks({ offset, limit }, options),
-        signal,
-      );
-      return blocks.map(({ index, cumulativeTxoCount }) => ({
-        blockCount: index + 1n,
-        txOutCount: cumulativeTxoCount,
-      }));
-    } catch (error) {
-      if (error instanceof ConnectError && error.code === Code.Unimplemented) return undefined;
-      throw error;
-    }
+    return this.#connection.callPlain(async (options) => {
+      try {
+        const { blocks } = await this.#blockchain.getBlocks({ offset, limit }, options);
+        return blocks.map(({ index, cumulativeTxoCount }) => ({
+          blockCount: index + 1n,
+          txOutCount: cumulativeTxoCount,
+        }));
+      } catch (error) {
+        // An error that reaches `callPlain` discards the session, and public nodes limit handshakes.
+        if (isMethodRejected(error)) return undefined;
+        throw error;
+      }
+    }, signal);
   }
 
   /**

@@ -12,6 +12,7 @@ import { Wallet } from "../../wallet/wallet.ts";
 import { fogKeysFor } from "../fog-keys.ts";
 import { type ConnectOptions, connectNetwork } from "./connect-network.ts";
 import type { EnclaveCheck } from "./enclave-check.ts";
+import { refusalOf } from "./http-response.ts";
 import { httpTransport } from "./http-transport.ts";
 
 const MOB = 10n ** 12n;
@@ -81,6 +82,35 @@ describe("the check of Fog ledger's output count", () => {
     expect(await connection.networkState(forRings)).toEqual(await memory.networkState());
     first.onCall = (method) => method === "GetBlocks" && failWith(Code.Unavailable)();
     await expect(connection.networkState(forRings)).rejects.toMatchObject({ retryable: true });
+  });
+
+  test.each([
+    ["HTTP status 403", () => refusalOf(new Response(null, { status: 403 }))],
+    ["HTTP status 404", () => refusalOf(new Response(null, { status: 404 }))],
+    ["HTTP status 405", () => refusalOf(new Response(null, { status: 405 }))],
+    ["PERMISSION_DENIED", async () => new ConnectError("access denied", Code.PermissionDenied)],
+  ])("keeps the node and its session if a proxy rejects headers with %s", async (_, createError) => {
+    const error = await createError();
+    for (const server of [first, second]) {
+      server.onCall = (method) => {
+        if (method === "GetBlocks") throw error;
+      };
+    }
+    const checks: EnclaveCheck[] = [];
+    await using connection = connect({ onEnclave: (check) => checks.push(check) });
+    for (let payment = 0; payment < 3; payment++) {
+      await connection.prefetch({ addresses: [], chooseTombstone: (count) => count }).networkState(forRings);
+      await connection.propose(tx);
+    }
+    expect(checks.filter(({ enclave }) => enclave === "consensus")).toHaveLength(1);
+  });
+
+  test("waits for a lagging node if the other node is down", async () => {
+    const headers = vi.spyOn(memory, "readLedgerSizes").mockResolvedValueOnce([]).mockResolvedValueOnce([]);
+    onTestFinished(() => headers.mockRestore());
+    second.onCall = failWith(Code.Unavailable);
+    await using connection = connect();
+    expect(await connection.networkState(forRings)).toEqual(await memory.networkState());
   });
 });
 

@@ -40,6 +40,17 @@ export function isBlocked({ code, rawMessage }: ConnectError): boolean {
 }
 
 /**
+ * Returns whether an error means that a server or its proxy does not allow the method. It applies only to valid,
+ * unattested requests, because an attested call reports a lost session as `PermissionDenied`.
+ */
+export function isMethodRejected(error: unknown): boolean {
+  if (!(error instanceof ConnectError)) return false;
+  return (
+    isBlocked(error) || [Code.Unimplemented, Code.PermissionDenied, Code.InvalidArgument].includes(error.code)
+  );
+}
+
+/**
  * Reads a response body in full.
  *
  * @throws ConnectError `ResourceExhausted` if the body exceeds `maxBytes`.

@@ -2,9 +2,11 @@ import { Code, ConnectError, type Transport } from "@connectrpc/connect";
 import { isSessionLost } from "@mobilecoin-ts/connection";
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { ConnectionProxy } from "@mobilecoin-ts/runtime/internal";
+import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { FogKeyImageAPI, FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { CredentialCache } from "./credentials.ts";
+import { isMethodRejected } from "./http-response.ts";
 import type { ServerHealth } from "./server-health.ts";
 import { remedyFor, requestedRetryDelay } from "./service-error.ts";
 
@@ -46,6 +48,8 @@ export function watchedTransport(transport: ServiceTransport, options: WatchOpti
           const error = FOG_ENCLAVE_SERVICES.has(method.parent.typeName)
             ? overloadAsUnavailable(cause)
             : cause;
+          // A node that does not serve headers can still accept payments.
+          if (Object.is(method, BlockchainAPI.method.getBlocks) && isMethodRejected(error)) throw error;
           const isAboutServer = remedyFor(error) !== "none" && !isSessionLost(error);
           if (isAboutServer && signal?.aborted !== true) health.failed(requestedRetryDelay(error));
           throw error;

@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { FogError } from "@mobilecoin-ts/fog";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { ConsensusConnection } from "../../network/consensus-connection.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { FEE, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
@@ -140,6 +141,23 @@ test("an inflated output count is also rejected if the count is requested again"
   const state = { ...(await network.networkState()), txOutCount: 11n };
   misreport(10_000n);
   await expect(fetchRings(network.fog, { account, inputs, state })).rejects.toThrow("does not match");
+});
+
+test("a rejected output count is still rejected if the retry reaches a node without headers", async () => {
+  await using wallet = await open();
+  await wallet.sync();
+  const node: Pick<ConsensusConnection, "readLedgerSizes"> = network;
+  const listRequests = watchRequests();
+  misreport(10_000n);
+  await expect(wallet.pay(invoice)).rejects.toThrow("does not match");
+  vi.spyOn(node, "readLedgerSizes").mockResolvedValue(undefined);
+  await expect(wallet.pay(invoice)).rejects.toThrow("does not match");
+  expect(listRequests()).toEqual([]);
+
+  vi.restoreAllMocks();
+  await wallet.quote(invoice);
+  vi.spyOn(node, "readLedgerSizes").mockResolvedValue(undefined);
+  await expect(wallet.quote(invoice)).resolves.toBeDefined();
 });
 
 test("a node that lacks the input's block neither delays a payment nor changes its ring", async () => {
