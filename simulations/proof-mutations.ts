@@ -10,17 +10,18 @@ import { listClaims } from "../scripts/proofs/curve/claims.ts";
 import { CurveKernel } from "../scripts/proofs/curve/kernel.ts";
 import { createRealEngine, runWorkload } from "../scripts/proofs/curve/workload.ts";
 import { CURVE_VARIANTS, type CurveVariant, loadModule, readBinary } from "../scripts/proofs/kernels.ts";
-import { mutateVerifier, sweepForgeries } from "./forgery/commands.ts";
+import { mutateVerifier, sampleMutations, sweepForgeries } from "./forgery/commands.ts";
 
 const USAGE = `usage: npm run -s simulate -- proofs [--mutations N] [--seed N]
        npm run -s simulate -- proofs --forgeries N [--seed N]
-       npm run -s simulate -- proofs --verifier [NAME...]
+       npm run -s simulate -- proofs --verifier [NAME... | --mutations N [--seed N]]
 
 By default, changes one constant or one instruction of the curve kernel at a time, and checks that the proofs reject at least
 95% of the changes that alter a result. Prints each survivor.
 
-  --mutations N  the number of result-changing mutations for each of the three variants (default: 300)
-  --seed N       selects the kernel mutations or the forgery variants (default: random)
+  --mutations N  the number of result-changing mutations for each of the three variants (default: 300),
+                 or the number of verifier mutations (default: all)
+  --seed N       selects the mutations or the forgery variants (default: random)
   --forgeries N  checks that validators reject up to N variants of each forged transaction
   --verifier     removes each check from the transaction verifier, and checks that a forgery then passes
 `;
@@ -151,16 +152,21 @@ function readOptions(): {
   verifier: string[] | undefined;
 } {
   const options = {
-    mutations: { type: "string", default: "300" },
+    mutations: { type: "string" },
     seed: { type: "string" },
     forgeries: { type: "string" },
     verifier: { type: "boolean" },
     help: { type: "boolean" },
   } as const;
   const { values, positionals } = parseArgs({ options, strict: false });
-  const [count, seed] = [Number(values.mutations), Number(values.seed ?? Math.floor(Math.random() * 1e9))];
+  const [count, seed] = [
+    Number(values.mutations ?? 300),
+    Number(values.seed ?? Math.floor(Math.random() * 1e9)),
+  ];
   const forgeries = values.forgeries === undefined ? undefined : Number(values.forgeries);
   const verifier = values.verifier ? positionals : undefined;
+  if (verifier?.length === 0 && values.mutations !== undefined)
+    verifier.push(...sampleMutations(count, seed));
   const isValid =
     (verifier ? forgeries === undefined : positionals.length === 0) &&
     (forgeries === undefined || (Number.isInteger(forgeries) && forgeries > 0)) &&

@@ -155,7 +155,14 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/proof-mutations.ts",
       summary: "forged transactions, and changes to the verifier and the curve kernel",
       tiers: {
-        nightly: { minutes: 3, runs: ["--seed SEED --mutations 10"] },
+        nightly: {
+          minutes: 3,
+          runs: [
+            "--seed SEED --forgeries 1",
+            "--seed SEED --verifier --mutations 10",
+            "--seed SEED --mutations 10",
+          ],
+        },
         weekly: { minutes: 220, runs: ["--seed SEED", "--seed SEED --forgeries 66", "--verifier"] },
       },
     },

@@ -11,7 +11,7 @@ import { type Submission, signDraft } from "./signer.ts";
 import { describeVariant, type Variant } from "./variants.ts";
 
 /** An unexpected verdict. For a forgery, the property is `accepted` or `rejected as CODE`. */
-export interface Violation {
+interface Violation {
   readonly property: string;
   readonly message: string;
 }

@@ -1,9 +1,18 @@
+import { hash } from "node:crypto";
 import { fileURLToPath } from "node:url";
 import { checkMutations } from "../mutations/check-mutations.ts";
 import { CASES, FORGERIES, listVariants } from "./catalog.ts";
 import { checkForgery } from "./check-forgery.ts";
 import { MUTATIONS } from "./mutations.ts";
 import { sampleVariants } from "./variants.ts";
+
+/** Returns the names of up to `count` mutations, selected by the seed. */
+export function sampleMutations(count: number, seed: number): string[] {
+  const rank = (name: string) => hash("sha256", `${seed} ${name}`);
+  return MUTATIONS.map(({ name }) => name)
+    .sort((a, b) => (rank(a) < rank(b) ? -1 : 1))
+    .slice(0, count);
+}
 
 /** Checks that each named mutation (by default, all of them) changes the verdict in a case that `npm test` runs. */
 export async function mutateVerifier(names: readonly string[]): Promise<void> {

@@ -46,7 +46,7 @@ export interface Output {
   revealedFields?: Partial<RevealedTxOut>;
 }
 
-export interface Member extends Output {
+interface Member extends Output {
   /** The output that the ledger contains instead of this one. */
   inLedger?: Output;
   /** Whether the membership proof comes from a tree that contains the invented members. */

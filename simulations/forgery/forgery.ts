@@ -23,7 +23,7 @@ export interface Forgery {
 /** Forgeries, keyed by a description of the defect. */
 export type Forgeries = Readonly<Record<string, Forgery>>;
 
-export type Condition = (variant: Variant) => boolean;
+type Condition = (variant: Variant) => boolean;
 
 export const since =
   (first: number): Condition =>
