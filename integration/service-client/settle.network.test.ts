@@ -89,6 +89,8 @@ test("cancels requests that can never succeed, so that their keys cannot pay", a
     { recipient_public_address: address.slice(1) },
     { amount: "0 MOB" },
     { amount: "two MOB" },
+    { amount: { value: "-1", token_id: "0" } },
+    { amount: { value: 2n ** 64n, tokenId: 0n } },
     { amount: { value: "1", token_id: "77" } },
   ];
   for (const fault of faults) {

@@ -94,6 +94,7 @@ class Withdrawal {
   }
 
   async #pay(): Promise<Settlement | undefined> {
+    requireValueInRange(this.#request);
     const log = await this.#calls.create(this.#request, this.#options);
     if (log.outcome === "paid") return { status: "paid", log };
     if (log.doubt?.had_failed_in_backup)
@@ -170,6 +171,13 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
   );
   if (typeof (options.cancel ?? false) !== "boolean")
     throw new TypeError(`expected cancel to be true or false, got a ${typeof options.cancel}`);
+}
+
+/** Rejects an integer amount that no payment can have. The service's error for it looks like a programming error. */
+function requireValueInRange({ amount }: WithdrawalRequest): void {
+  const { value } = toAmountJson(amount);
+  if (/^-?\d+$/.test(value) && BigInt.asUintN(64, BigInt(value)) !== BigInt(value))
+    throw new ServiceClientError("InvalidPayment", "the amount is negative or does not fit in 64 bits");
 }
 
 function namesToken(amount: unknown): boolean {
