@@ -118,3 +118,11 @@ test("samples no ring from a ledger that is too small or lacks the input", () =>
   expect(() => sample([1n, 2n], 21n)).toThrow(expect.objectContaining({ code: "NotEnoughMixins" }));
   expect(() => sample([40n], 40n)).toThrow(expect.objectContaining({ retryable: true }));
 });
+
+test("the ring that holds a witness does not depend on the age or position of its input", () => {
+  const holders = Array.from({ length: 100 }, (_, i) => {
+    const inputs = [5n, 900_000n].map((globalIndex) => ({ globalIndex, secret: new Uint8Array(32).fill(i) }));
+    return sampleRings(inputs, 1_000_000n, { witnesses: [77n] }).findIndex((ring) => ring.includes(77n));
+  });
+  for (const ring of [0, 1]) expect(holders.filter((holder) => holder === ring).length).toBeGreaterThan(30);
+});
