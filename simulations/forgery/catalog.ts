@@ -2,6 +2,7 @@ import { crc32 } from "node:zlib";
 import type { Forgeries, Forgery } from "./forgery.ts";
 import { AMOUNTS } from "./rules/amounts.ts";
 import { DIGESTS } from "./rules/digests.ts";
+import { LAST_POSITIONS } from "./rules/last-positions.ts";
 import { MEMBERSHIP } from "./rules/membership.ts";
 import { OFFERS } from "./rules/offers.ts";
 import { RANGES } from "./rules/ranges.ts";
@@ -17,6 +18,7 @@ export const FORGERIES: Forgeries = {
   ...MEMBERSHIP,
   ...OFFERS,
   ...STRUCTURE,
+  ...LAST_POSITIONS,
 };
 
 /** Returns the variants that a forgery applies to. */

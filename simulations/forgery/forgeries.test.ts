@@ -9,6 +9,7 @@ import { submitToEnclave } from "./enclave.ts";
 import { MUTATIONS } from "./mutations.ts";
 import type { RangeCheat } from "./range-prover.ts";
 import { fillHalf } from "./rules/offers.ts";
+import type { Submission } from "./signer.ts";
 import { describeVariant, sampleVariants, VARIANTS } from "./variants.ts";
 
 describe("a validator rejects", () => {
@@ -19,6 +20,23 @@ describe("a validator rejects", () => {
       expect(await checkForgery(forgery, variant, isQuick)).toEqual([]);
     }
   });
+});
+
+test("the enclave rejects forgeries at the end of a batch of more than 256 transactions", async () => {
+  const variant = VARIANTS[0]!;
+  const honest = new Array<Submission>(256).fill(buildSubmission(variant, (draft) => draft.shrink()));
+  // The order is the reverse of the verifier's stages, so each forgery is the last one to reach the stage that rejects it.
+  const tail = Object.entries({
+    "an expired transaction": "TombstoneBlockExceeded",
+    "an invented key image in the only input": "InvalidTransactionSignature",
+    "outputs worth more than the inputs": "InvalidTransactionSignature",
+    "a negative output": "InvalidTransactionSignature",
+    "an invented input with a proof for another root": "InvalidTxOutMembershipProof",
+  });
+  const forged = tail.map(([name]) => buildSubmission(variant, FORGERIES[name]!.forge));
+  const results = await submitToEnclave([...honest, ...forged]);
+  expect(results.splice(0, honest.length)).toEqual(honest.map(() => undefined));
+  expect(tail.map(([name], i) => [name, results[i]])).toEqual(tail);
 });
 
 test("every verifier mutation has its own name and refers to a forgery", () => {
