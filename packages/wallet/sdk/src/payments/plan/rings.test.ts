@@ -1,4 +1,9 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import {
+  AccountKey,
+  CHANGE_SUBADDRESS,
+  DEFAULT_SUBADDRESS,
+  GIFT_CODE_SUBADDRESS,
+} from "@mobilecoin-ts/account";
 import { FogError } from "@mobilecoin-ts/fog";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { ConsensusConnection } from "../../network/consensus-connection.ts";
@@ -7,7 +12,7 @@ import { FEE, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 import type { OpenWallet } from "../../wallet/opened-wallet.ts";
 import { sampleRings } from "./ring-sampler.ts";
-import { fetchRings } from "./rings.ts";
+import { fetchRings, stateForRings } from "./rings.ts";
 
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
 const network = await MemoryFogNetwork.create();
@@ -66,6 +71,23 @@ test.each<[string, (wallet: OpenWallet) => Promise<unknown>]>([
     expect(listRequests()).toEqual([deriveRequest(), deriveRequest()]);
   },
 );
+
+test.each<[string, bigint[]]>([
+  ["the default subaddress", [DEFAULT_SUBADDRESS]],
+  ["the legacy change subaddress", [1n]],
+  ["the change subaddress", [CHANGE_SUBADDRESS]],
+  ["an assigned subaddress", [2n, 3n, 1000n, 2n ** 32n, 2n ** 63n - 1n]],
+  ["a reserved subaddress that is not for gifts", [2n ** 63n, GIFT_CODE_SUBADDRESS - 1n, 2n ** 64n - 1n]],
+])("the view key, which the sender does not know, determines the ring on %s", async (_, indices) => {
+  const globalIndex = count - 1n;
+  const { txOut } = (await network.provenTxOuts([globalIndex]))[0]!;
+  const state = await network.networkState();
+  const listRequests = watchRequests(network);
+  for (const subaddressIndex of indices) {
+    await fetchRings(network, { account, state, inputs: [{ globalIndex, subaddressIndex, txOut }] });
+  }
+  expect(listRequests()).toEqual(indices.map(() => deriveRequest()));
+});
 
 test("an input keeps its ring after a discard, a fee change and a cancellation", async () => {
   await using wallet = await open();
@@ -157,7 +179,31 @@ test("a rejected output count is still rejected if the retry reaches a node with
   vi.restoreAllMocks();
   await wallet.quote(invoice);
   vi.spyOn(node, "readLedgerSizes").mockResolvedValue(undefined);
-  await expect(wallet.quote(invoice)).resolves.toBeDefined();
+  await expect(wallet.quote(invoice), "a passing count must not end the dispute").rejects.toThrow(
+    "does not match",
+  );
+});
+
+test("a dispute also requires headers of a call that is already waiting for Fog ledger", async () => {
+  const fresh = await MemoryFogNetwork.create();
+  fresh.fund(invoice.to, Array<bigint>(20).fill(1n));
+  fresh.onWait = () => {};
+  const node: Pick<ConsensusConnection, "readLedgerSizes"> = fresh;
+  const honest = await fresh.ledgerService.client.checkKeyImages([]);
+  const readState = () => stateForRings(fresh.fog, honest.blockCount);
+  const headers = vi.spyOn(node, "readLedgerSizes").mockResolvedValue(undefined);
+  await expect(readState(), "headers are optional before a dispute").resolves.toBeDefined();
+
+  const inflated = { ...honest, txOutCount: 10_000n };
+  vi.spyOn(fresh.ledgerService.client, "checkKeyImages")
+    .mockResolvedValue(inflated)
+    .mockResolvedValueOnce({ ...honest, blockCount: 0n, txOutCount: 0n })
+    .mockImplementationOnce(async () => {
+      headers.mockResolvedValueOnce([honest]);
+      await Promise.allSettled([readState()]);
+      return inflated;
+    });
+  await expect(readState()).rejects.toThrow("does not match");
 });
 
 test("a node that lacks the input's block neither delays a payment nor changes its ring", async () => {
