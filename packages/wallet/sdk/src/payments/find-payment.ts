@@ -1,18 +1,17 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import { receiptCodec, TransactionError, type Tx, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
-import { WireError } from "@mobilecoin-ts/wire";
+import { type Tx, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { Journal } from "./journal/journal.ts";
 import { compareMatches, type KeyMatch } from "./journal/payment-keys-index.ts";
-import { MAX_RECEIPT_LENGTH } from "./receipts.ts";
+import { decodeReceipt } from "./receipts.ts";
 
 /** Identifies a payment by part of one of its transactions. Hashes and keys are 32 bytes or 64 hex digits. */
 export type PaymentQuery =
   | { readonly tx: Tx }
   /** A transaction hash or an attempt id. */
   | { readonly txHash: Uint8Array | string }
-  /** A serialized receipt. It is not verified. */
-  | { readonly receipt: Uint8Array }
+  /** A receipt's bytes or text. It is not verified. */
+  | { readonly receipt: Uint8Array | string }
   | { readonly outputPublicKey: Uint8Array | string }
   | { readonly keyImage: Uint8Array | string };
 
@@ -25,14 +24,14 @@ function readKeys(query: PaymentQuery): readonly Uint8Array[] {
   if (typeof query === "object" && query !== null && Object.keys(query).length === 1) {
     // An attempt that was exported for signing is known by its prefix hash.
     if ("tx" in query && query.tx?.prefix) return [txHash(query.tx), txPrefixHash(query.tx.prefix)];
-    if ("receipt" in query && query.receipt instanceof Uint8Array) return [readReceiptKey(query.receipt)];
+    if ("receipt" in query) return [readReceiptKey(query.receipt)];
     if ("txHash" in query) return [readKey(query.txHash, "txHash")];
     if ("outputPublicKey" in query) return [readKey(query.outputPublicKey, "outputPublicKey")];
     if ("keyImage" in query) return [readKey(query.keyImage, "keyImage")];
   }
   throw new SdkError(
     "InvalidPayment",
-    "expected a query with exactly one of tx, txHash, receipt (bytes), outputPublicKey and keyImage",
+    "expected a query with exactly one of tx, txHash, receipt, outputPublicKey and keyImage",
   );
 }
 
@@ -42,15 +41,11 @@ function readKey(key: unknown, name: string): Uint8Array {
   throw new SdkError("InvalidPayment", `expected ${name} to be 32 bytes or 64 hex digits`);
 }
 
-function readReceiptKey(bytes: Uint8Array): Uint8Array {
-  try {
-    return receiptCodec.decode(bytes, { form: "wire", maxBytes: MAX_RECEIPT_LENGTH }).publicKey;
-  } catch (cause) {
-    if (!(cause instanceof WireError || cause instanceof TransactionError)) throw cause;
-    throw new SdkError(
-      "InvalidPayment",
-      "the receipt cannot be decoded; pass the `bytes` of a payment's receipt",
-      { cause },
-    );
-  }
+function readReceiptKey(encoded: Uint8Array | string): Uint8Array {
+  const receipt = decodeReceipt(encoded);
+  if (receipt !== undefined) return receipt.publicKey;
+  throw new SdkError(
+    "InvalidPayment",
+    "the receipt cannot be decoded; pass the `bytes` or `text` of a payment's receipt",
+  );
 }

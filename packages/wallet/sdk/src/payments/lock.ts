@@ -5,11 +5,17 @@
  * output public key only once, so two transactions with the same lock cannot both be confirmed. If a third party takes
  * a lock's key, the payment uses the next key in a sequence, called the next generation. See docs/adr/0009.
  */
-import { AccountKey, CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
+import {
+  AccountKey,
+  CHANGE_SUBADDRESS,
+  type PaymentRequest,
+  type ViewAccountKey,
+} from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes, hkdfSha512, utf8 } from "@mobilecoin-ts/crypto";
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
+import { formatRandomKey } from "./random-key.ts";
 import { canonicalLeg, canonicalTerms, type Leg, lockNameOf, type NamedTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
@@ -180,6 +186,15 @@ export function* listLocks(account: AccountKeys, key: string): Generator<Uint8Ar
 export function deriveSeriesLock(account: AccountKeys, name: string, position: number): LockKeyPair {
   const privateKey = Scalar.fromBytesWide(derive(account, 64, "series", position, name));
   return { privateKey, publicKey: changeSpendKeyOf(account).multiply(privateKey).encode() };
+}
+
+/**
+ * Returns the idempotency key with which an account pays a payment request. The key has the random format, so the change
+ * is its lock. It covers all terms, so a requester cannot cause builds with different terms under one key.
+ */
+export function deriveRequestKey(account: AccountKeys, request: PaymentRequest): string {
+  const leg = canonicalLeg({ recipient: request.address, amount: request });
+  return formatRandomKey(derive(account, 16, "request", leg, String(request.paymentId)));
 }
 
 /** Returns the transaction private key of a lock. See `PaymentKeys.lockKey`. */

@@ -156,7 +156,7 @@ export class Payment implements PaymentTerms {
 
   /**
    * Returns a receipt for each recipient, in the order of `recipients`. A recipient can use the receipt to identify the
-   * payment.
+   * payment. Its `text` is its `bytes` in base64, for use in messages.
    *
    * @example
    * ```ts
@@ -165,7 +165,7 @@ export class Payment implements PaymentTerms {
    * if (receipt) await writeFile("receipt.bin", receipt.bytes);
    * ```
    */
-  async receipts(): Promise<readonly PaymentReceipt[]> {
+  async receipts(): Promise<readonly (PaymentReceipt & { readonly text: string })[]> {
     return receiptsOf(await this.#owner.pipeline.journal.read(this.id), this);
   }
 

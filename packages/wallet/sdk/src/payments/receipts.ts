@@ -11,9 +11,11 @@ import {
   TransactionError,
 } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
+import { base64 } from "@scure/base";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AccountSource } from "../sync/account-source.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { prefixOf } from "./journal/attempt.ts";
 import { outputsOf, type PaymentRecord } from "./journal/state.ts";
 import { canonicalLeg, type PaymentTerms, payeesOf } from "./terms.ts";
@@ -27,7 +29,7 @@ interface Recipient {
 }
 
 /** The maximum size of a receipt in bytes. A typical receipt is about 150 bytes. */
-export const MAX_RECEIPT_LENGTH = 1024;
+const MAX_RECEIPT_LENGTH = 1024;
 
 /** A receipt that the payer gives to a recipient, so that the recipient can identify the payment. */
 export interface PaymentReceipt extends Amount {
@@ -42,7 +44,7 @@ export interface PaidOutput extends Amount {
   /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   /**
-   * The 32-byte confirmation number, which proves to the recipient that the payer created the output.
+   * The 32-byte confirmation number, which only the payer and the recipient can compute. Anyone can forward it.
    */
   readonly confirmationNumber: Uint8Array;
   /** The 32-byte shared secret, which decrypts the amount and the memo. Protect it like the recipient's view key. */
@@ -102,7 +104,10 @@ export function paidOutputsOf(record: PaymentRecord, terms: PaymentTerms): reado
 }
 
 /** Returns a receipt for each output returned by `paidOutputsOf`. */
-export function receiptsOf(record: PaymentRecord, terms: PaymentTerms): readonly PaymentReceipt[] {
+export function receiptsOf(
+  record: PaymentRecord,
+  terms: PaymentTerms,
+): readonly (PaymentReceipt & { readonly text: string })[] {
   const { attempts, state } = record;
   const built = attempts.at(-1)?.built;
   const version = (built && prefixOf(built).outputs[0]?.maskedAmount?.version) ?? 2;
@@ -111,22 +116,47 @@ export function receiptsOf(record: PaymentRecord, terms: PaymentTerms): readonly
     const { recipient, publicKey, sharedSecret, confirmationNumber: confirmation, value, tokenId } = output;
     const { maskedAmount } = maskAmount(version, output, sharedSecret);
     const bytes = receiptCodec.encode({ publicKey, confirmation, tombstoneBlock, maskedAmount }, "wire");
-    return { recipient, value, tokenId, bytes };
+    return { recipient, value, tokenId, bytes, text: base64.encode(bytes) };
   });
 }
 
 /** Implements `OpenWallet.verifyReceipt`. */
-export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise<ReceiptStatus> {
-  const claim = readReceipt(core, bytes);
+export async function verifyReceipt(core: Recipient, encoded: Uint8Array | string): Promise<ReceiptStatus> {
+  const claim = readReceipt(core.account, encoded);
   if ("why" in claim) return { state: "invalid", why: claim.why };
   await core.sync();
-  const { outputs, heights } = core.source;
-  const { receipt, amount } = claim;
-  const minBlockCount = receipt.tombstoneBlock - MAX_TOMBSTONE_BLOCKS;
+  const { heights } = core.source;
+  const minBlockCount = claim.receipt.tombstoneBlock - MAX_TOMBSTONE_BLOCKS;
   // The synced services may be behind, so check the node's block count before rejecting the receipt. This comes
   // first so that the request does not reveal whether the payment has arrived.
   const isPossible =
     minBlockCount <= heights.known || minBlockCount <= (await core.network.networkState()).blockCount;
+  const found = await findReceiptOutput(core.source, claim);
+  if (found.state === "pending" && !isPossible) return { state: "invalid", why: "tombstone" };
+  if (found.state !== "received") return found;
+  const {
+    amount: { value, tokenId },
+    blockIndex,
+    txOut,
+  } = found.output;
+  return { state: "received", value, tokenId, blockIndex, publicKey: txOut.publicKey };
+}
+
+/** A receipt for this account, and the amount that it states. Anyone who knows the address can create one. */
+interface ReceiptClaim {
+  readonly receipt: Receipt;
+  readonly amount: Amount;
+}
+
+/** Looks up a receipt's output in the synced state. */
+export async function findReceiptOutput(
+  { outputs }: AccountSource,
+  { receipt, amount }: ReceiptClaim,
+): Promise<
+  | { readonly state: "received"; readonly output: UnverifiedTxOut }
+  | { readonly state: "pending" | "expired" }
+  | { readonly state: "invalid"; readonly why: "confirmation" | "amount" }
+> {
   const output = (await outputs.load([receipt.publicKey])).received(receipt.publicKey);
   if (output !== undefined) {
     // A gift code reveals the spend key of the gift subaddress, so anyone who holds a code can take back an output sent
@@ -134,23 +164,44 @@ export async function verifyReceipt(core: Recipient, bytes: Uint8Array): Promise
     if (output.subaddressIndex === GIFT_CODE_SUBADDRESS) return { state: "invalid", why: "confirmation" };
     const { value, tokenId } = output.amount;
     if (value !== amount.value || tokenId !== amount.tokenId) return { state: "invalid", why: "amount" };
-    const { publicKey } = output.txOut;
-    return { state: "received", value, tokenId, blockIndex: output.blockIndex, publicKey };
+    return { state: "received", output };
   }
   // A missing Fog record could be this payment.
   if (receipt.tombstoneBlock <= outputs.blockCount)
     return { state: outputs.coverage.hasMissingRecords ? "pending" : "expired" };
-  return isPossible ? { state: "pending" } : { state: "invalid", why: "tombstone" };
+  return { state: "pending" };
 }
 
-function readReceipt(
-  { account }: Recipient,
-  bytes: Uint8Array,
-):
-  | { readonly receipt: Receipt; readonly amount: Amount }
-  | { readonly why: "encoding" | "confirmation" | "amount" } {
+/** Decodes a receipt's bytes or text. Returns undefined if the input is not a receipt. */
+export function decodeReceipt(encoded: Uint8Array | string): Receipt | undefined {
+  const bytes = typeof encoded === "string" ? decodeText(encoded) : encoded;
+  if (!ArrayBuffer.isView(bytes)) return undefined;
   try {
-    const receipt = receiptCodec.decode(bytes, { form: "wire", maxBytes: MAX_RECEIPT_LENGTH });
+    return receiptCodec.decode(bytes, { form: "wire", maxBytes: MAX_RECEIPT_LENGTH });
+  } catch (error) {
+    if (error instanceof WireError || error instanceof TransactionError) return undefined;
+    throw error;
+  }
+}
+
+function decodeText(text: string): Uint8Array | undefined {
+  if (text.length > 2 * MAX_RECEIPT_LENGTH) return undefined;
+  try {
+    return base64.decode(text.trim());
+  } catch {
+    // The decoder throws only if the text is not base64.
+    return undefined;
+  }
+}
+
+/** Decodes a receipt and decrypts its amount, or returns the reason why it is invalid. */
+export function readReceipt(
+  account: AccountKeys,
+  encoded: Uint8Array | string,
+): ReceiptClaim | { readonly why: "encoding" | "confirmation" | "amount" } {
+  const receipt = decodeReceipt(encoded);
+  if (receipt === undefined) return { why: "encoding" };
+  try {
     const check = checkReceipt(receipt, account.viewPrivateKey);
     return check.valid ? { receipt, amount: check.amount } : { why: check.reason };
   } catch (error) {

@@ -309,17 +309,25 @@ export class MemoReader {
     );
   }
 
-  #readSender({ memo, memoPayload, txOut, subaddressIndex }: UnverifiedTxOut): Counterparty | undefined {
+  #readSender(output: UnverifiedTxOut): Counterparty | undefined {
+    const { memo } = output;
     if (memo === undefined || !("senderHash" in memo)) return undefined;
     const claimed = this.identify(memo.senderHash);
     const address = claimed.contact === undefined ? undefined : this.#contacts.get(claimed.contact);
     if (address === undefined) return claimed;
     // View keys cannot verify the MAC, so do not attribute the payment to a contact.
     if (!(this.#account instanceof AccountKey)) return { ...claimed, contact: undefined };
-    const viewPrivateKey = this.#account.subaddressViewPrivateKey(subaddressIndex);
     // An invalid MAC means that the sender is impersonating a contact, so report neither the hash nor the name.
-    return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey) ? claimed : undefined;
+    return hasSenderMemo(this.#account, output, address) ? claimed : undefined;
   }
+}
+
+/** Returns whether an output's memo authenticates `sender`. */
+export function hasSenderMemo(account: AccountKey, output: UnverifiedTxOut, sender: PublicAddress): boolean {
+  const { memo, memoPayload, txOut, subaddressIndex } = output;
+  if (memo === undefined || !("senderHash" in memo)) return false;
+  const viewPrivateKey = account.subaddressViewPrivateKey(subaddressIndex);
+  return validateSenderMemo(memoPayload, sender, viewPrivateKey, txOut.publicKey);
 }
 
 /** Returns the combinations of claims that explain exactly `value`. If there are many claims, it tries only the full set. */
@@ -420,7 +428,7 @@ function isChange({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
 }
 
 /** Returns the outgoing payment described by a change output's memo, if any. */
-function statedPayment(memo: Memo | undefined) {
+export function statedPayment(memo: Memo | undefined) {
   switch (memo?.kind) {
     case "destination":
     case "destinationWithPaymentRequestId":
@@ -447,6 +455,7 @@ function statedPayment(memo: Memo | undefined) {
   }
 }
 
-function paymentRequestIdOf(memo: Memo | undefined): { readonly paymentRequestId?: bigint } {
+/** Returns the payment request id in a memo as an optional field. */
+export function paymentRequestIdOf(memo: Memo | undefined): { readonly paymentRequestId?: bigint } {
   return memo !== undefined && "paymentRequestId" in memo ? { paymentRequestId: memo.paymentRequestId } : {};
 }

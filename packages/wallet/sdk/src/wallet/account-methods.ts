@@ -1,5 +1,11 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { ReceiptInbox, type ReceiptMessage, type ReceiptMessageStatus } from "../messages/receipt-inbox.ts";
+import {
+  RequestChecker,
+  type RequestMessage,
+  type RequestMessageStatus,
+} from "../messages/request-checker.ts";
 import type { LedgerHeights } from "../network/ledger-access.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 import {
@@ -26,9 +32,13 @@ const BLOCKS_PER_READ = 2048;
 /** The members of `OpenWallet` that sync the account and report its addresses, funds and incoming payments. */
 export abstract class AccountMethods {
   readonly #core: WalletCore;
+  readonly #inbox: ReceiptInbox;
+  readonly #requests: RequestChecker;
 
   constructor(core: WalletCore) {
     this.#core = core;
+    this.#inbox = new ReceiptInbox(core.context, core.options.records, core.options.rescan === true);
+    this.#requests = new RequestChecker(core.context, () => this.receivedOutputs());
   }
 
   /** The account's default address. */
@@ -129,6 +139,7 @@ export abstract class AccountMethods {
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
     await this.#core.reload();
     await this.catchUp(options);
+    await this.#inbox.recordSync();
     return this.snapshot;
   }
 
@@ -220,7 +231,11 @@ export abstract class AccountMethods {
     return eventStream(
       {
         ...{ events, clock, closing: this.#core.pipeline.tracker.closing },
-        sync: (syncOptions) => this.#core.reload().then(() => this.#core.pipeline.sync(syncOptions)),
+        sync: async (syncOptions) => {
+          await this.#core.reload();
+          await this.#core.pipeline.sync(syncOptions);
+          await this.#inbox.recordSync();
+        },
         firstEvent: () => (this.blockCount > 0n ? { type: "snapshot", snapshot: this.snapshot } : undefined),
       },
       options,
@@ -229,7 +244,8 @@ export abstract class AccountMethods {
 
   /**
    * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one returns a status instead of
-   * throwing. Payments to a subaddress are recognized only if the wallet tracks it.
+   * throwing. Payments to a subaddress are recognized only if the wallet tracks it. This method does not check who paid,
+   * or whether the receipt was presented before. For a receipt in a message, use `acceptReceipt`.
    *
    * @throws SdkError The same errors as `sync`.
    * @example
@@ -238,11 +254,45 @@ export abstract class AccountMethods {
    * if (status.state === "received") console.log("The payment has arrived");
    * ```
    */
-  verifyReceipt(receipt: Uint8Array): Promise<ReceiptStatus> {
+  verifyReceipt(receipt: Uint8Array | string): Promise<ReceiptStatus> {
     return verifyReceipt(
       { ...this.#core.context, sync: () => this.#core.reload().then(this.#core.context.sync) },
       receipt,
     );
+  }
+
+  /**
+   * Checks that a message's receipt is for a payment from its author, and records the message so that no other can
+   * announce the same payment. Returns the status as of the last sync, and syncs only if the store never has. Call it
+   * again with the same message for an update. An invalid receipt returns a status instead of throwing.
+   *
+   * @throws SdkError `InvalidPayment` if `from` or `messageId` is invalid or the wallet is view-only, and any error from
+   * the store or `sync`.
+   * @example
+   * ```ts
+   * const status = await wallet.acceptReceipt({ receipt: receiptBytes, from: recipient, messageId: "message-42" });
+   * if (status.state === "received") console.log(formatAmount(status.amount));
+   * ```
+   */
+  acceptReceipt(message: ReceiptMessage): Promise<ReceiptMessageStatus> {
+    return this.#inbox.accept(message);
+  }
+
+  /**
+   * Returns the terms of a request between the user and a contact, and whether it was paid in full as of the last sync.
+   * For a contact's request, it also returns an idempotency key that is the same on all of the account's devices. An
+   * invalid request returns a status instead of throwing.
+   *
+   * @throws SdkError `InvalidPayment` if the contact's address is invalid or a view-only wallet would have to verify a
+   * sender, and any error from the store.
+   * @example
+   * ```ts
+   * const { code } = wallet.paymentRequest({ amount: "3.5 MOB" });
+   * console.log((await wallet.checkRequest({ request: code, to: recipient })).state);
+   * ```
+   */
+  checkRequest(message: RequestMessage): Promise<RequestMessageStatus> {
+    return this.#requests.check(message);
   }
 
   /**

@@ -149,6 +149,7 @@ export abstract class JournalMethods extends AccountMethods {
    * Returns a page of the account's history as of the last sync, newest first. It lists only events in the ledger. For open
    * and failed payments, see `openPayments` and `payments`.
    *
+   * @throws SdkError `InvalidPayment` if a contact's address is invalid.
    * @throws RangeError if `limit` or a cursor is invalid, or if both cursors are set. Network errors are possible only if a
    * block must be downloaded to verify that an offer was taken.
    * @example

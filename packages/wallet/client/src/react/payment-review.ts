@@ -1,0 +1,67 @@
+import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { ExternalStore, toError } from "./external-store.ts";
+
+type Pay = (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
+
+interface ReviewState {
+  readonly quote: Readonly<Record<"amount" | "fee" | "total", Amount>> | undefined;
+  readonly isReviewing: boolean;
+  readonly error: Error | undefined;
+}
+
+export const NO_REVIEW: ReviewState = { quote: undefined, isReviewing: false, error: undefined };
+
+/** A review belongs to one component, so that a quote for one contact never appears in another conversation. */
+export class PaymentReview extends ExternalStore<ReviewState> {
+  readonly #wallet: PageWallet;
+  readonly #pay: Pay;
+  #reviewed: Parameters<Pay> | undefined;
+  /** Increases with each review and dismissal, so that a late quote is dropped. */
+  #generation = 0;
+
+  constructor(wallet: PageWallet, pay: Pay) {
+    super(NO_REVIEW);
+    this.#wallet = wallet;
+    this.#pay = pay;
+  }
+
+  readonly review: Pay = (to, { ...options } = {}) => {
+    this.dismiss();
+    const generation = this.#generation;
+    // The copies keep later edits of a form's objects from changing what `confirm` pays.
+    const payees = [to].flat().map((payee) => ({ ...payee }));
+    this.update({ isReviewing: true });
+    this.#wallet.quote(payees, options).then(
+      ({ tokenId, amount, fee, total }) => {
+        if (generation !== this.#generation) return;
+        const inToken = (value: bigint) => ({ value, tokenId });
+        this.#reviewed = [payees, { ...options, maxFee: inToken(fee) }];
+        const quote = { amount: inToken(amount), fee: inToken(fee), total: inToken(total) };
+        this.update({ quote, isReviewing: false });
+      },
+      (error: unknown) => {
+        if (generation === this.#generation) this.update({ isReviewing: false, error: toError(error) });
+      },
+    );
+  };
+
+  readonly confirm = (): void => {
+    if (this.#reviewed) this.pay(...this.#reviewed);
+  };
+
+  readonly pay: Pay = (to, options) => {
+    this.dismiss();
+    this.#pay(to, options);
+  };
+
+  readonly dismiss = (): void => {
+    this.#generation++;
+    this.#reviewed = undefined;
+    this.update(NO_REVIEW);
+  };
+
+  protected start(): () => void {
+    return () => {};
+  }
+}

@@ -1,0 +1,45 @@
+import type { ReceiptMessage, ReceiptMessageStatus } from "@mobilecoin-ts/sdk";
+import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { useMemo } from "react";
+import { useStore } from "./external-store.ts";
+import { MessageCheck } from "./message-check.ts";
+import { useStable } from "./use-stable.ts";
+
+export interface UseReceiptResult {
+  /** `checking` until the wallet has a result, and then the state from `acceptReceipt`. Only `received` is new money. */
+  readonly status: "checking" | ReceiptMessageStatus["state"];
+  /** The verified amount. It is set only if the status is `received` or `earlier`. */
+  readonly amount?: Amount;
+  /** The time of the payment's block in Unix seconds, if known. */
+  readonly time?: bigint | undefined;
+  /** The request that the payment names. Use `useRequest` to check that it was paid in full. */
+  readonly paymentRequestId?: bigint;
+  /** The reason for the status `invalid`. */
+  readonly why?: Extract<ReceiptMessageStatus, { state: "invalid" }>["why"];
+  /** The reason why the last check failed. The hook retries after the next sync. */
+  readonly error: (Error & { readonly code?: string }) | undefined;
+}
+
+/**
+ * Verifies a receipt that a contact has sent, and follows it until the payment arrives. All hooks share one sync loop.
+ */
+export function useReceipt(
+  wallet: PageWallet | undefined,
+  { receipt, from, messageId }: ReceiptMessage,
+): UseReceiptResult {
+  const message = useStable({ receipt, from, messageId });
+  const check = useMemo(
+    () =>
+      wallet &&
+      new MessageCheck(
+        wallet,
+        () => wallet.acceptReceipt(message),
+        ({ state }) => state !== "pending" && state !== "expired",
+      ),
+    [wallet, message],
+  );
+  const { result, error } = useStore(check) ?? {};
+  if (result === undefined) return { status: "checking", error };
+  const { state: status, ...details } = result;
+  return { ...details, status, error };
+}

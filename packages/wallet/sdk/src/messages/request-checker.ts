@@ -1,0 +1,145 @@
+/** A request's status and idempotency key depend only on the account and the ledger, so all devices agree on them. */
+import {
+  AccountError,
+  addressesEqual,
+  CHANGE_SUBADDRESS,
+  type PaymentRequest,
+  type PublicAddress,
+  readPrintable,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import { deriveRequestKey } from "../payments/lock.ts";
+import { viewKeyOf } from "../signing/account-keys.ts";
+import { paymentRequestIdOf, statedPayment } from "../sync/activity.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
+import { isOwnAddress, readContact } from "./contacts.ts";
+import { isPaidBy } from "./sender.ts";
+
+/**
+ * A payment request in a conversation. `request` is its code or URI. Specify the contact's stored address as `from` if
+ * the contact sent the request, and as `to` if the user sent it.
+ */
+export type RequestMessage =
+  | { readonly request: string; readonly from: PublicAddress | string; readonly to?: undefined }
+  | { readonly request: string; readonly to: PublicAddress | string; readonly from?: undefined };
+
+/** The result of `checkRequest`. */
+export type RequestMessageStatus =
+  | {
+      /** The state is `paid` once the ledger shows payments of at least `amount` between the user and the contact. */
+      readonly state: "open" | "paid";
+      /** The requested amount. */
+      readonly amount: Amount;
+      /** The total that has been paid for the request, in its token. */
+      readonly paid: Amount;
+      readonly note: string;
+      /** The key with which to pay exactly this request. It is undefined for the user's own request. */
+      readonly idempotencyKey: string | undefined;
+    }
+  | {
+      readonly state: "invalid";
+      /**
+       * The reason why the request is invalid.
+       *
+       * - `encoding`: the text is not a payment request.
+       * - `incomplete`: the request has no amount or no id.
+       * - `address`: the request does not pay its author, or it asks the user to pay their own account.
+       */
+      readonly why: "encoding" | "incomplete" | "address";
+    };
+
+type OutputsByRequest = ReadonlyMap<bigint, readonly UnverifiedTxOut[]>;
+
+export class RequestChecker {
+  readonly #context: PaymentContext;
+  readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
+  /** All requests share one read of the history until the account's outputs change. */
+  #index: { readonly revision: number; readonly outputs: Promise<OutputsByRequest> } | undefined;
+
+  constructor(context: PaymentContext, readOutputs: () => AsyncIterable<UnverifiedTxOut>) {
+    this.#context = context;
+    this.#readOutputs = readOutputs;
+  }
+
+  /** Implements `OpenWallet.checkRequest`. */
+  async check({ request: code, from, to }: RequestMessage): Promise<RequestMessageStatus> {
+    const isOwn = to !== undefined;
+    if (isOwn === (from !== undefined))
+      throw new SdkError(
+        "InvalidPayment",
+        "expected the contact's address in exactly one of `from` and `to`",
+      );
+    const { account } = this.#context;
+    const contact = readContact(to ?? from, isOwn ? "`to`" : "`from`");
+    const request = decodeRequest(code);
+    if (request === undefined) return { state: "invalid", why: "encoding" };
+    const { address, value, tokenId, paymentId, memo: note } = request;
+    if (value === 0n || paymentId === 0n) return { state: "invalid", why: "incomplete" };
+    if (!isOwn && !addressesEqual(address, contact)) return { state: "invalid", why: "address" };
+    if (isOwnAddress(account, address) !== isOwn) return { state: "invalid", why: "address" };
+    const paid = ((await this.#loadIndex()).get(paymentId) ?? [])
+      .filter(({ amount }) => amount.tokenId === tokenId)
+      .map((output) => (isOwn ? this.#readReceived(output, contact, address) : readSent(output, contact)))
+      .reduce((sum, part) => sum + part, 0n);
+    return {
+      state: paid >= value ? "paid" : "open",
+      amount: { value, tokenId },
+      paid: { value: paid, tokenId },
+      note,
+      idempotencyKey: isOwn ? undefined : deriveRequestKey(account, request),
+    };
+  }
+
+  /** Returns an output's value if `sender` paid it to `address`, and otherwise 0. */
+  #readReceived(output: UnverifiedTxOut, sender: PublicAddress, address: PublicAddress): bigint {
+    const { account } = this.#context;
+    const spendKey = viewKeyOf(account).subaddressSpendPublicKey(output.subaddressIndex).encode();
+    if (!equalBytes(spendKey, address.spendPublicKey)) return 0n;
+    return isPaidBy(account, output, sender) ? output.amount.value : 0n;
+  }
+
+  #loadIndex(): Promise<OutputsByRequest> {
+    const { revision } = this.#context.source.outputs;
+    if (this.#index?.revision === revision) return this.#index.outputs;
+    const outputs = groupByRequest(this.#readOutputs()).catch((error: unknown) => {
+      this.#index = undefined;
+      throw error;
+    });
+    this.#index = { revision, outputs };
+    return outputs;
+  }
+}
+
+async function groupByRequest(outputs: AsyncIterable<UnverifiedTxOut>): Promise<OutputsByRequest> {
+  const groups = new Map<bigint, UnverifiedTxOut[]>();
+  for await (const output of outputs) {
+    const { paymentRequestId } = paymentRequestIdOf(output.memo);
+    if (paymentRequestId === undefined) continue;
+    const group = groups.get(paymentRequestId) ?? [];
+    group.push(output);
+    groups.set(paymentRequestId, group);
+  }
+  return groups;
+}
+
+/** Returns the amount paid if an output is the change of a payment to `payee` alone, and otherwise 0. */
+function readSent({ subaddressIndex, memo }: UnverifiedTxOut, payee: PublicAddress): bigint {
+  const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
+  if (stated?.recipients !== 1 || stated.recipientHash === undefined) return 0n;
+  return equalBytes(stated.recipientHash, shortAddressHash(payee)) ? stated.amount : 0n;
+}
+
+function decodeRequest(code: unknown): PaymentRequest | undefined {
+  if (typeof code !== "string") return undefined;
+  try {
+    const content = readPrintable(code);
+    return content.kind === "paymentRequest" ? content.request : undefined;
+  } catch (error) {
+    if (error instanceof AccountError) return undefined;
+    throw error;
+  }
+}
