@@ -144,6 +144,7 @@ export const SECTIONS: readonly Section[] = [
         entries: [
           "docs/reference/entry-points.md",
           "docs/reference/payments.md",
+          "docs/reference/amounts.md",
           "docs/reference/wallets.md",
           "docs/reference/history.md",
           "docs/reference/networks.md",

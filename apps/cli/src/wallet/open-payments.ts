@@ -1,5 +1,7 @@
 /** Describes the open payments of earlier commands. The ids of merges and cancellations are not keys that a user can pass. */
+
 import { formatAmount, type OpenWallet, type Payment } from "@mobilecoin-ts/sdk";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { isPayoutKey } from "./payout-keys.ts";
 import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
@@ -14,12 +16,17 @@ export function listUnfinished({ openPayments, abandonedPayments }: OpenWallet):
 }
 
 /** Returns a sentence that names an open payment, its progress, and the commands that finish or stop it. */
-export function describeOpenPayment(payment: Payment, account: string, options: WalletOptions): string {
+export function describeOpenPayment(
+  payment: Payment,
+  account: string,
+  options: WalletOptions,
+  network: TokenSource,
+): string {
   const { id, cancels, purpose } = payment;
   const cancel = formatCancelCommand(account, cancels ?? id, options);
   if (cancels !== undefined)
     return `the cancellation of an earlier payment is not confirmed, so that payment may still complete; to finish cancelling it, run: ${cancel}`;
-  const summary = `of ${formatAmount(payment)} ${describeProgress(payment)}`;
+  const summary = `of ${formatAmount(payment, network)} ${describeProgress(payment)}`;
   if (purpose === "merge")
     return `an earlier merge ${summary}; its funds stay in this account, except for one fee`;
   if (purpose !== "pay") return `an earlier transaction ${summary}`;

@@ -28,6 +28,7 @@ export function sessionLedger(
   const fogResolver = ledger.fogResolver?.bind(ledger);
   return {
     scanThreads: ledger.scanThreads,
+    tokens: ledger.tokens,
     revertibleBlockCount: ledger.revertibleBlockCount,
     networkState: (options) => ledger.networkState(options),
     blocks: (from, to) => ledger.blocks(from, to),

@@ -14,6 +14,7 @@ import {
   type SyncOptions,
 } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../core/cli-error.ts";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
 import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
@@ -58,6 +59,8 @@ export interface WalletSession {
   readonly wallet: OpenWallet;
   readonly account: NamedAccount;
   readonly access: LedgerAccess | FogAccess;
+  /** The network whose token list names amounts. */
+  readonly network: TokenSource;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;
   /** Lets the wallet submit transactions, including the pending ones of earlier commands. */
@@ -104,7 +107,8 @@ export async function withWallet<T>(
   const approve = () => {
     isApproved = canSubmit;
   };
-  const describe = (payment: Payment) => describeOpenPayment(payment, options.account, options);
+  const describe = (payment: Payment) =>
+    describeOpenPayment(payment, options.account, options, scope.network);
   accounts.requireOnNetwork(options.account);
   using _lock = accounts.lockForUse(options.account);
   const account = await accounts.open(options.account);
@@ -199,7 +203,15 @@ export async function withWallet<T>(
           await close(wallet);
           throw failure;
         }
-        return { wallet: cleanup.adopt(wallet, close), account, access: network, signal, approve, describe };
+        return {
+          wallet: cleanup.adopt(wallet, close),
+          account,
+          access: network,
+          network: scope.network,
+          signal,
+          approve,
+          describe,
+        };
       };
       const session = await open(access).catch((error: unknown) => {
         if (error instanceof SdkError && isReverted(error)) {
@@ -216,7 +228,7 @@ export async function withWallet<T>(
         const isOwn = payment.id === key || (payment.cancels ?? payment.id) === sending?.cancels;
         if (!isOwn) terminal.err.write(`note: ${describe(payment)}\n`);
       }
-      if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal);
+      if (sending === undefined) reportUnverified(wallet, signer?.failure, terminal, scope.network);
       try {
         return await use(session);
       } catch (error) {
@@ -247,10 +259,15 @@ function storeIn(directory: string | undefined, mustPersist: boolean): Store {
 }
 
 /** Warns about received funds that may have been spent, because the Ledger device did not supply their key images. */
-function reportUnverified({ snapshot }: OpenWallet, reason: unknown, terminal: Terminal): void {
+function reportUnverified(
+  { snapshot }: OpenWallet,
+  reason: unknown,
+  terminal: Terminal,
+  network: TokenSource,
+): void {
   const amounts = [...snapshot.balances]
     .filter(([, { unverified }]) => unverified > 0n)
-    .map(([tokenId, { unverified }]) => formatTokenAmount(unverified, tokenId));
+    .map(([tokenId, { unverified }]) => formatTokenAmount(unverified, tokenId, network));
   if (amounts.length === 0) return;
   terminal.err.write(
     `warning: the balance excludes ${amounts.join(" and ")}, and payments may be missing, until your Ledger has checked ` +

@@ -41,7 +41,7 @@ export function NewRequestPage({ onCreate }: NewRequestPageProps) {
       >
         <AmountField
           {...{ typed, token }}
-          tokens={network.tokens}
+          tokens={network.tokens.map(({ id }) => tokenOf(network, id))}
           onInput={setTyped}
           onToken={setTokenId}
           hint={messages.amountHint}

@@ -8,6 +8,7 @@ import type {
   SwapOffer,
   Token,
 } from "@mobilecoin-ts/sdk";
+import { findToken } from "@mobilecoin-ts/sdk/internal/values";
 import type { FromWorker, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import type { ReadonlySignal } from "@preact/signals";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
@@ -276,7 +277,7 @@ export interface Disclosures {
   readonly clear: () => Promise<void>;
 }
 
-/** Returns the network's description of a token. Unknown tokens are displayed in smallest units. */
-export function tokenOf({ tokens }: Network, id: bigint): Token {
-  return tokens.find((token) => token.id === id) ?? { id, symbol: `T${id}`, decimals: 0 };
+/** Returns a token's symbol and decimals. A network cannot redefine MOB or eUSD. Unknown tokens are displayed in smallest units. */
+export function tokenOf(network: Network, id: bigint): Token {
+  return findToken(id, network) ?? { id, symbol: `T${id}`, decimals: 0 };
 }

@@ -1,2 +1,2 @@
 export { CSV_BOM, formatCsvLine, formatTimeCells } from "./csv.ts";
-export { formatDecimal } from "./decimal.ts";
+export { formatDecimal, parseDecimal } from "./decimal.ts";

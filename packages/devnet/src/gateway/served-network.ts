@@ -1,17 +1,12 @@
 import type { FogInfo } from "@mobilecoin-ts/account";
-import type { Network, Token } from "@mobilecoin-ts/sdk";
+import type { Network } from "@mobilecoin-ts/sdk";
+import { findToken } from "@mobilecoin-ts/sdk/internal/values";
 import { fogUrisOf, readFogTrust } from "../fog/fog-access.ts";
 import { DEVNET_CHAIN_ID } from "../network-file.ts";
 import { clientResponderId } from "../network-plan.ts";
 import type { NetworkPlan } from "../plan-types.ts";
 import { readTokens } from "../tokens-file.ts";
 import { readTrustedEnclave } from "../trusted-enclave.ts";
-
-/** The tokens whose symbols and decimals the SDK knows. Other tokens are shown in their smallest unit. */
-const KNOWN_TOKENS: readonly Token[] = [
-  { id: 0n, symbol: "MOB", decimals: 12 },
-  { id: 1n, symbol: "eUSD", decimals: 6 },
-];
 
 /**
  * Returns the network description that apps need to connect to a local network with Fog. The description stays valid as
@@ -31,7 +26,7 @@ export async function servedNetwork(plan: NetworkPlan, fog: FogInfo): Promise<Ne
     fogLedger: [String(uris.ledger)],
     fog,
     tokens: [...readTokens(dataDir).fees.keys()].map(
-      (id) => KNOWN_TOKENS.find((token) => token.id === id) ?? { id, symbol: `T${id}`, decimals: 0 },
+      (id) => findToken(id, undefined) ?? { id, symbol: `T${id}`, decimals: 0 },
     ),
     trust: {
       consensus: [readTrustedEnclave(dataDir)],

@@ -1,6 +1,10 @@
+import { AccountKey } from "@mobilecoin-ts/account";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "./amounts.ts";
+import { testnet } from "./network/testnet.ts";
+import { readTarget } from "./payments/payee.ts";
+import { ledgerOfStrangers, walletOf } from "./testing/people.ts";
 
 describe("token amounts", () => {
   test.each([
@@ -70,4 +74,97 @@ test("parseAmount never guesses a token", () => {
   for (const text of ["2", "2 USD", ""]) expect(() => parseAmount(text)).toThrow("no known token symbol");
   expect(() => parseAmount("2 picoMOB")).toThrow("is not in MOB");
   expect(() => parseAmount("2 MOB", 1n)).toThrow("is not in eUSD");
+});
+
+test("accepts trailing zeros, but never rounds", () => {
+  expect(parseAmount("12.50000000 eUSD").value).toBe(12_500_000n);
+  expect(parseTokenAmount("100.000000000000000000")).toBe(10n ** 14n);
+  expect(parseTokenAmount("70.00", 5n)).toBe(70n);
+  expect(() => parseAmount("12.50000010 eUSD")).toThrow("allows at most 6");
+});
+
+test("formats negative amounts", () => {
+  expect(formatTokenAmount(-400_000_000n)).toBe("-0.0004 MOB");
+  expect(formatTokenAmount(-123_456_123_456n, 1n)).toBe("-123 456.123456 eUSD");
+});
+
+test("formats the wallet service's amounts", () => {
+  const amounts = [
+    { value: "10000000", token_id: "1" },
+    { amount: "-400000000", token_id: "0" },
+  ];
+  expect(amounts.map(formatAmount)).toEqual(["10 eUSD", "-0.0004 MOB"]);
+});
+
+test.each([
+  null,
+  undefined,
+  5n,
+  "5",
+  { value: 5n },
+  { value: "5" },
+  { value: 5n, tokenId: 1 },
+  { value: 1.5, tokenId: 1n },
+  { value: "", token_id: "1" },
+  { value: "1.5", token_id: "1" },
+  { value: "5", token_id: "" },
+  { value: "5", token_id: "1", tokenId: 0n },
+  { amount: { value: "5", token_id: "1" } },
+])("formatAmount rejects %o", (input) => {
+  expect(() => Reflect.apply(formatAmount, undefined, [input])).toThrow(
+    expect.objectContaining({ code: "AmountFormat" }),
+  );
+});
+
+describe("a network's token list", () => {
+  const amount = { value: 2_500_000n, tokenId: 8192n };
+
+  test.each(["FauxUSD", "wMOB", "T2"])("adds the symbol %s", (symbol) => {
+    const network = { tokens: [{ id: 8192n, symbol, decimals: 6 }] };
+    expect(formatAmount(amount, network)).toBe(`2.5 ${symbol}`);
+    expect(parseAmount(`2.5 ${symbol.toLowerCase()}`, network)).toEqual(amount);
+    expect(() => parseAmount(`2.5 ${symbol}`)).toThrow(expect.objectContaining({ code: "AmountFormat" }));
+    expect(() => parseTokenAmount(`2.5 ${symbol}`, 0n, network)).toThrow("is not in MOB");
+  });
+
+  test("does not change a number without the symbol", () => {
+    expect(parseTokenAmount("7", 8192n, testnet)).toBe(7n);
+    expect(parseAmount("7 units of token 8192", testnet).value).toBe(7n);
+    expect(() => parseTokenAmount("2.5", 8192n, testnet)).toThrow("write FauxUSD after the number");
+  });
+
+  test("cannot redefine MOB or eUSD", () => {
+    const network = {
+      tokens: [
+        { id: 0n, symbol: "Cent", decimals: 14 },
+        { id: 1n, symbol: "eUSD", decimals: 9 },
+      ],
+    };
+    expect(parseAmount("1 eUSD", network).value).toBe(1_000_000n);
+    expect(formatTokenAmount(10n ** 12n, 0n, network)).toBe("1 MOB");
+    expect(() => parseAmount("1 Cent", network)).toThrow("no known token symbol");
+  });
+
+  test.each(["mob", "EUSD", "M\u041eB", "MOB ", "000", "=A1", "units of token 5", "twin"])(
+    "ignores the symbol %j",
+    (symbol) => {
+      const tokens = [
+        { id: 8192n, symbol, decimals: 6 },
+        { id: 9n, symbol: "Twin", decimals: 2 },
+      ];
+      expect(formatAmount(amount, { tokens })).toBe("2 500 000 units of token 8192");
+    },
+  );
+
+  test("applies to the amounts that a wallet accepts", async () => {
+    const account = AccountKey.random();
+    await using wallet = await walletOf(
+      account,
+      Object.assign(ledgerOfStrangers(1), { tokens: testnet.tokens }),
+    );
+    await expect(
+      wallet.pay({ to: wallet.address, amount: "2.5 FauxUSD" }, { maxFee: "1 MOB" }),
+    ).rejects.toThrow("expected maxFee to be in token 8192");
+    expect(readTarget(wallet.paymentRequest({ amount: "2.5 FauxUSD" }).code)).toMatchObject(amount);
+  });
 });

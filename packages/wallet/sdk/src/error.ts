@@ -26,7 +26,7 @@ export type ClockFailure = {
  */
 export interface SdkErrorData {
   /**
-   * The string is not a valid amount of the token.
+   * The string is not a valid amount of the token, or the value passed to `formatAmount` is not an amount.
    * @remedy Show the message, which explains the expected format.
    * @retryable no
    */

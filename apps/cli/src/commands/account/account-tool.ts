@@ -188,8 +188,8 @@ export class AccountTool {
             ...rows.map(({ index, name: called = "", address = "", received, balances }) => [
               address === "" ? "" : `${index}`,
               called,
-              textOf(balances),
-              textOf(received),
+              textOf(balances, this.#scope.network),
+              textOf(received, this.#scope.network),
               address,
             ]),
           ]),
@@ -219,7 +219,8 @@ export class AccountTool {
       };
       this.#show(options, result, () => {
         if (balances.size === 0) this.#print(formatTokenAmount(0n));
-        for (const [tokenId, value] of sorted(balances)) this.#print(formatTokenAmount(value, tokenId));
+        for (const [tokenId, value] of sorted(balances))
+          this.#print(formatTokenAmount(value, tokenId, this.#scope.network));
       });
     });
   }

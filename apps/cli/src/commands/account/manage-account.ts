@@ -144,8 +144,9 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
       const { snapshot, openPayments } = wallet;
       const risks: string[] = [];
       const [funds, unverified] = [unspent(snapshot), totals(snapshot.unverified)];
-      if (funds.size > 0) risks.push(`the account still holds ${textOf(funds)}`);
-      if (unverified.size > 0) risks.push(`the account received ${textOf(unverified)} that may be unspent`);
+      if (funds.size > 0) risks.push(`the account still holds ${textOf(funds, scope.network)}`);
+      if (unverified.size > 0)
+        risks.push(`the account received ${textOf(unverified, scope.network)} that may be unspent`);
       if (snapshot.untrackedSubaddresses.length > 0)
         risks.push("the account may have funds at subaddresses that it does not track");
       const firstBlock = findFirstBlock(wallet);

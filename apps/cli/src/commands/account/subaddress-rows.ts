@@ -5,6 +5,7 @@ import {
   type PublicAddress,
 } from "@mobilecoin-ts/account";
 import { formatTokenAmount, type Snapshot, type UnverifiedTxOut } from "@mobilecoin-ts/sdk";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import type { NamedAccount } from "../../wallet/account-store.ts";
 import type { SubaddressStore } from "../../wallet/subaddress-store.ts";
 
@@ -87,10 +88,10 @@ export function jsonOf(balances: Balances): readonly object[] {
   return sorted(balances).map(([tokenId, value]) => ({ tokenId, value }));
 }
 
-export function textOf(balances: Balances): string {
+export function textOf(balances: Balances, network: TokenSource): string {
   if (balances.size === 0) return formatTokenAmount(0n);
   return sorted(balances)
-    .map(([tokenId, value]) => formatTokenAmount(value, tokenId))
+    .map(([tokenId, value]) => formatTokenAmount(value, tokenId, network))
     .join(", ");
 }
 

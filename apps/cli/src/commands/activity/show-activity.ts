@@ -40,7 +40,7 @@ export async function showActivity(
     const subaddresses = scope.accounts.subaddressesOf(account).list();
     printTable(
       context.terminal,
-      entries.map((entry) => toTextRow(entry, subaddresses)),
+      entries.map((entry) => toTextRow(entry, subaddresses, scope.network)),
     );
   });
 }

@@ -2,21 +2,32 @@ import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { formatAmount, type HistoryEntry } from "@mobilecoin-ts/sdk";
 import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import type { StoredSubaddress } from "../../wallet/subaddress-store.ts";
 
 type Cells = readonly [event: string, amount: string, party: string, detail: string];
 
 /** Returns the table cells that describe a history entry. */
-export function toTextRow(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]): string[] {
+export function toTextRow(
+  entry: HistoryEntry,
+  subaddresses: readonly StoredSubaddress[],
+  network?: TokenSource,
+): string[] {
   const time =
     entry.time === undefined ? "" : new Date(Number(entry.time) * 1000).toISOString().replace(".000Z", "Z");
-  const cells = entry.isIncomplete ? describeIncomplete(entry, subaddresses) : describe(entry, subaddresses);
+  const cells = entry.isIncomplete
+    ? describeIncomplete(entry, subaddresses, network)
+    : describe(entry, subaddresses, network);
   return [`block ${entry.blockIndex}`, time, ...cells];
 }
 
-function describe(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]): Cells {
-  const amount = formatAmount(entry.amount);
-  const fee = entry.fee === undefined ? "" : `fee ${formatAmount(entry.fee)}`;
+function describe(
+  entry: HistoryEntry,
+  subaddresses: readonly StoredSubaddress[],
+  network: TokenSource,
+): Cells {
+  const amount = formatAmount(entry.amount, network);
+  const fee = entry.fee === undefined ? "" : `fee ${formatAmount(entry.fee, network)}`;
   switch (entry.kind) {
     case "received":
       return ["received", amount, `from ${nameParty(entry, "sender")}`, describeArrival(entry, subaddresses)];
@@ -38,7 +49,7 @@ function describe(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]
     case "merge":
       return ["merged outputs", amount, "", fee];
     case "swap":
-      return ["swapped", amount, entry.proceeds ? `for ${formatAmount(entry.proceeds)}` : "", fee];
+      return ["swapped", amount, entry.proceeds ? `for ${formatAmount(entry.proceeds, network)}` : "", fee];
     case "swapCancelled":
       return ["swap offer cancelled", amount, "", fee];
     case "giftFunded":
@@ -54,9 +65,13 @@ function describe(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]
   }
 }
 
-function describeIncomplete(entry: HistoryEntry, subaddresses: readonly StoredSubaddress[]): Cells {
+function describeIncomplete(
+  entry: HistoryEntry,
+  subaddresses: readonly StoredSubaddress[],
+  network: TokenSource,
+): Cells {
   const changes = entry.balanceChanges.map(
-    (change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`,
+    (change) => `${change.value > 0n ? "+" : ""}${formatAmount(change, network)}`,
   );
   const amount = changes.join(", ") || "no change";
   // A payer can forge a change memo, so such an output is still listed as received.

@@ -6,6 +6,7 @@ import {
   parseTokenAmount,
   SdkError,
 } from "@mobilecoin-ts/sdk";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
@@ -67,9 +68,14 @@ export async function cancelPayment(context: CommandContext, options: CancelOpti
         isCancelRequested: isStored(stop) && outcome !== "paid",
       });
     if (error instanceof SdkError && error.is("IdempotencyKeyReused")) throw explainReuse(options, outcome);
-    throw explain(formatFees(error, stop.payment?.tokenId ?? 0n), outcome, stop, idempotencyKey);
+    throw explain(
+      formatFees(error, stop.payment?.tokenId ?? 0n, scope.network),
+      outcome,
+      stop,
+      idempotencyKey,
+    );
   });
-  reportPayment(terminal, payment, options);
+  reportPayment(terminal, payment, options, scope.network);
 }
 
 /** Continues after the stop with a synced wallet, and returns the payment once nothing remains to be done. */
@@ -101,10 +107,15 @@ function isStored({ action }: StopResult): boolean {
 }
 
 /** Prints the result. @throws CliError unless the payment is cancelled or discarded. */
-function reportPayment(terminal: Terminal, payment: Payment, options: CancelOptions): void {
+function reportPayment(
+  terminal: Terminal,
+  payment: Payment,
+  options: CancelOptions,
+  network: TokenSource,
+): void {
   const { id: idempotencyKey, outcome, status, isCancelled, isCancelRequested, tombstoneBlock } = payment;
   const blockIndex = status.state === "paid" ? status.blockIndex : undefined;
-  const amount = formatAmount(payment);
+  const amount = formatAmount(payment, network);
   if (options.json)
     printJson(terminal, { idempotencyKey, outcome, isCancelled, isCancelRequested, blockIndex });
   if (outcome === "paid") {
@@ -136,14 +147,14 @@ async function sendCancellation(
   { id, tokenId, outcome }: Payment,
   options: CancelOptions & StopRequest,
 ): Promise<Payment> {
-  const { wallet, signal } = session;
-  const format = (value: bigint) => formatTokenAmount(value, tokenId);
+  const { wallet, network, signal } = session;
+  const format = (value: bigint) => formatTokenAmount(value, tokenId, network);
   // A cancellation from an earlier command can still be confirmed, with the fee that it was built with.
   const fee = (findCancellation(wallet, id)?.attempts ?? []).reduce(
     (highest, { state, fee: { value } }) => (state === "open" && value > highest ? value : highest),
     await wallet.minimumFee(tokenId),
   );
-  const limit = options.maxFee === undefined ? fee : parseTokenAmount(options.maxFee, tokenId);
+  const limit = options.maxFee === undefined ? fee : parseTokenAmount(options.maxFee, tokenId, network);
   if (fee > limit) throw new CliError(`the fee is ${format(fee)}, but --max-fee is ${format(limit)}`);
   if (outcome === "unpaid")
     terminal.err.write("The payment has failed. A cancellation makes sure that its key can never pay.\n");
@@ -153,7 +164,7 @@ async function sendCancellation(
   // The cancellation may need the change of another pending payment.
   session.approve();
   terminal.err.write("Waiting for the network. If you press Ctrl-C, the payment stays stopped.\n");
-  const report = retryReporter(terminal, tokenId);
+  const report = retryReporter(terminal, tokenId, network);
   const feeRise = new AbortController();
   return wallet.cancel(id, {
     maxFee: fee,

@@ -93,7 +93,7 @@ function describePayment(
         ]
       : [
           ...payment.recipients.map((address) => ["To", encodePrintable({ kind: "publicAddress", address })]),
-          ["Amount", formatAmount(payment)],
+          ["Amount", formatAmount(payment, scope.network)],
           [
             "Status",
             payment.outcome === "unpaid" ? "failed, but its key can still pay" : "may still complete",

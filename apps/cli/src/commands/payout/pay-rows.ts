@@ -68,7 +68,7 @@ export async function payRows(payout: Payout): Promise<void> {
       const outcome =
         results.get(row)?.status === "unpaid" ? "was not paid" : "is not confirmed, and may be paid";
       throw new CliError(`the payout stopped, because row ${row.number} ${outcome}`, {
-        cause: formatFees(cause, row.amount.tokenId),
+        cause: formatFees(cause, row.amount.tokenId, session.network),
         advice: `${suggestMerge(cause, options)}${RESUME}`,
       });
     }
@@ -76,10 +76,13 @@ export async function payRows(payout: Payout): Promise<void> {
 }
 
 /** Pays a row and waits for its block. It retries for as long as it loses to another machine's payments of the run. */
-async function payRow({ session: { wallet, signal }, terminal, payments, totals }: Payout, row: PlannedRow) {
+async function payRow(
+  { session: { wallet, network, signal }, terminal, payments, totals }: Payout,
+  row: PlannedRow,
+) {
   const { to, amount } = row;
   const maxFee = totals.find(({ tokenId }) => tokenId === amount.tokenId)?.feePerRow ?? 0n;
-  const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId) };
+  const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId, network) };
   for (;;) {
     const { paidCount } = payments;
     try {

@@ -1,4 +1,6 @@
-import { type Amount, parseAmount } from "@mobilecoin-ts/sdk";
+import { formatDecimal } from "@mobilecoin-ts/documents/internal";
+import { type Amount, parseTokenAmount, type Token } from "@mobilecoin-ts/sdk";
+import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { quoteCell, RowError } from "./row-problems.ts";
 
 export type DecimalSeparator = "point" | "comma";
@@ -10,13 +12,13 @@ const FORMATS = {
 } as const;
 
 /** Returns the id of a token that is specified by its symbol or id. @throws RowError if the token is unknown. */
-export function readToken(text: string): bigint {
+export function readToken(text: string, network: TokenSource): bigint {
   if (/^\d{1,20}$/.test(text) && BigInt(text) < 1n << 64n) return BigInt(text);
-  try {
-    return parseAmount(`0 ${text}`).tokenId;
-  } catch {
-    throw new RowError(`unknown token ${quoteCell(text)}; expected MOB, eUSD or a token id`);
-  }
+  const unit = findUnit(text, network);
+  if (unit !== undefined) return unit.id;
+  throw new RowError(
+    `unknown token ${quoteCell(text)}; expected MOB, eUSD, a symbol that the network lists, or a token id`,
+  );
 }
 
 /** Separates the number in an amount cell from a token symbol before or after it. */
@@ -25,7 +27,8 @@ export function splitUnit(cell: string): { readonly number: string; readonly uni
   const text = cell.replace(/\P{No}+/gu, (part) => part.normalize("NFKC"));
   const parts =
     /^(?<unit>\p{L}{2,}) ?(?<number>\P{L}+)$/u.exec(text) ??
-    /^(?<number>\P{L}+?) ?(?<unit>\p{L}{2,})$/u.exec(text);
+    /^(?<number>\P{L}+?) ?(?<unit>\p{L}{2,})$/u.exec(text) ??
+    /^(?<number>\P{L}+) (?<unit>\p{L}[\w.-]*)$/u.exec(text);
   return { number: parts?.groups?.number ?? text, unit: parts?.groups?.unit ?? "" };
 }
 
@@ -34,7 +37,7 @@ export function splitUnit(cell: string): { readonly number: string; readonly uni
  *
  * @throws RowError if the number is invalid or has two readings. SdkError if the token cannot represent it.
  */
-export function readAmount(number: string, tokenId: bigint, separator: DecimalSeparator | undefined): Amount {
+export function readAmount(number: string, unit: Token, separator: DecimalSeparator | undefined): Amount {
   if (number === "") throw new RowError("the amount is missing");
   if (/\de[+-]?\d/i.test(number)) {
     throw new RowError(
@@ -54,16 +57,14 @@ export function readAmount(number: string, tokenId: bigint, separator: DecimalSe
       `the amount ${quoteCell(number)} is ambiguous: it is ${first} with --decimal-separator point, and ${second} with --decimal-separator comma`,
     );
   }
-  const amount = parseAmount(first, tokenId);
-  if (amount.value === 0n) throw new RowError("the amount is 0; enter a higher amount, or delete the row");
-  return amount;
+  const value = parseTokenAmount(`${first} ${unit.symbol}`, unit.id, { tokens: [unit] });
+  if (value === 0n) throw new RowError("the amount is 0; enter a higher amount, or delete the row");
+  return { value, tokenId: unit.id };
 }
 
 /** Returns a number with a decimal point, and without thousands separators or trailing zeros. */
 function readDecimal(number: string, format: RegExp): string | undefined {
   const { whole, fraction = "" } = format.exec(number)?.groups ?? {};
   if (whole === undefined) return undefined;
-  const digits = whole.replace(/\D/g, "") || "0";
-  const decimals = fraction.replace(/0+$/, "");
-  return decimals === "" ? digits : `${digits}.${decimals}`;
+  return formatDecimal(BigInt(whole.replace(/\D/g, "") + fraction), { decimals: fraction.length });
 }

@@ -2,6 +2,7 @@
  * Maps a header's cells to the columns of a payout. Only standard headings and those that the user names are used: a
  * guessed id column would change the idempotency keys of a run that has already started.
  */
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { findUnits } from "./find-units.ts";
 import { readToken } from "./read-amount.ts";
@@ -45,14 +46,19 @@ export function isHeader(headings: readonly string[], options: ColumnOptions): b
 }
 
 /** Reads a row that satisfies `isHeader`. @throws CliError if a heading is ambiguous. */
-export function readHeader(headings: readonly string[], row: number, options: ColumnOptions): Header {
+export function readHeader(
+  headings: readonly string[],
+  row: number,
+  options: ColumnOptions,
+  network: TokenSource,
+): Header {
   const [id, address, amount = 0, token, name] = COLUMNS.map((column) =>
     findColumn(headings, column, row, options),
   );
   const heading = headings[amount] ?? "";
   const tokens =
     options.amountColumn === undefined
-      ? readUnit(heading, row)
+      ? readUnit(heading, row, network)
       : findUnits(heading).flatMap(({ kind, text }) => (kind === "token" ? text : []));
   return { headings, columns: { id, address, amount, token, name }, tokens };
 }
@@ -165,11 +171,11 @@ function findColumn(
   return headings.indexOf(match);
 }
 
-function readUnit(heading: string, row: number): readonly string[] {
+function readUnit(heading: string, row: number, network: TokenSource): readonly string[] {
   const unit = HEADINGS.amount.exec(normalize(heading))?.groups?.unit;
   if (unit === undefined) return [];
   try {
-    readToken(unit);
+    readToken(unit, network);
     return [unit];
   } catch (error) {
     if (!(error instanceof RowError)) throw error;

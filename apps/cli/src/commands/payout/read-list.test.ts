@@ -1,4 +1,5 @@
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
+import { testnet } from "@mobilecoin-ts/sdk";
 import { describe, expect, test } from "vitest";
 import { type ListOptions, parseList } from "./read-list.ts";
 
@@ -258,5 +259,29 @@ describe.each([
     const flags = `--address-column "${addressColumn}" --amount-column "${amountColumn}"`;
     expect(() => read(content)).toThrow(expect.objectContaining({ advice: expect.stringContaining(flags) }));
     expect(read(content, { addressColumn, amountColumn })[0]?.amount.value).toBe(1250n * MOB + MOB / 2n);
+  });
+});
+
+describe("a token that the network lists", () => {
+  const readListed = (headings: string, cells: string, options?: ListOptions) =>
+    parseList(Buffer.from(`address,${headings}\n${ann},${cells}`), options, testnet).rows[0]?.amount;
+
+  test.each([
+    ["amount", "5.00000000 FauxUSD", 5_000_000n],
+    ["amount (FauxUSD )", "5", 5_000_000n],
+    ["amount,token", "5,fauxusd", 5_000_000n],
+    ["amount,token", "5,8192", 5n],
+    ["amount,token", "5,units of token 8192", 5n],
+    ["amount", "5", 5n],
+  ])("reads the columns %s with %s", (headings, cells, value) => {
+    expect(readListed(headings, cells, { token: 8192n })).toEqual({ value, tokenId: 8192n });
+  });
+
+  test.each([
+    ["amount,token", "5 FauxUSD,units of token 8192", "expected one unit"],
+    ["amount,note", "1,250 FauxUSD", "ambiguous"],
+    ["amount,note", "5,FauxUSD", "not the default token"],
+  ])("rejects the columns %s with %s", (headings, cells, reason) => {
+    expect(() => readListed(headings, cells)).toThrow(reason);
   });
 });

@@ -1,9 +1,11 @@
 /** Reads and validates a payout list. A row's identity never depends on its position or on how the file was saved. */
+
 import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type Amount, SdkError } from "@mobilecoin-ts/sdk";
+import { type Amount, SdkError, type Token } from "@mobilecoin-ts/sdk";
+import { findUnit, getDefaultUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { findUnits, readUnitCell } from "./find-units.ts";
 import { type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
@@ -42,7 +44,11 @@ export interface PayoutList {
 }
 
 /** Reads a list from a file. Throws the same errors as `parseList`, or a CliError if the file is too large or unreadable. */
-export async function readList(path: string, options: ListOptions): Promise<PayoutList> {
+export async function readList(
+  path: string,
+  options: ListOptions,
+  network?: TokenSource,
+): Promise<PayoutList> {
   const bytes = await buffer(createReadStream(path, { end: MAX_BYTES })).catch((cause: unknown) => {
     throw new CliError(`cannot read ${path}`, { cause, advice: "pass the path of a CSV file" });
   });
@@ -51,12 +57,12 @@ export async function readList(path: string, options: ListOptions): Promise<Payo
       advice: "split it into several files, and pay each with its own run name",
     });
   }
-  return parseList(bytes, options);
+  return parseList(bytes, options, network);
 }
 
 /** Returns the rows of a list. @throws CliError that names the invalid rows. */
-export function parseList(bytes: Uint8Array, options: ListOptions = {}): PayoutList {
-  const table = readTable(bytes, options);
+export function parseList(bytes: Uint8Array, options: ListOptions = {}, network?: TokenSource): PayoutList {
+  const table = readTable(bytes, options, network);
   const idOption = suggestIdOption(table);
   if (table.rows.length === 0) {
     throw new CliError("the file has no rows below its header", { advice: "add one row for each payment" });
@@ -65,7 +71,7 @@ export function parseList(bytes: Uint8Array, options: ListOptions = {}): PayoutL
   const problems: string[] = [];
   for (const { number, cells } of table.rows) {
     try {
-      const row = readRow(table, number, cells, options);
+      const row = readRow(table, number, cells, options, network);
       const first = rows.get(row.identity);
       if (first !== undefined) throw new RowError(describeRepeat(row, first, idOption));
       rows.set(row.identity, row);
@@ -84,19 +90,29 @@ function describeRepeat({ id }: PayoutRow, first: PayoutRow, idOption: string | 
     : `the id ${quoteCell(id)} is already used in row ${first.number}; give each row its own id`;
 }
 
-function readRow(table: Table, number: number, cells: readonly string[], options: ListOptions): PayoutRow {
+function readRow(
+  table: Table,
+  number: number,
+  cells: readonly string[],
+  options: ListOptions,
+  network: TokenSource,
+): PayoutRow {
   const cell = (column: Column) => {
     const index = table.columns[column];
     return index === undefined ? undefined : (cells[index] ?? "");
   };
-  requireAlignedCells(table, cells, options);
+  requireAlignedCells(table, cells, options, network);
   const to = readAddress(cell("address") ?? "");
   const amountCell = cell("amount") ?? "";
   if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
   const { number: digits, unit } = splitUnit(amountCell);
-  const tokenId =
-    readRowToken([cell("token"), unit, ...table.tokens]) ?? chooseDefaultToken(table, cells, options);
-  const amount = readAmount(digits, tokenId, options.decimalSeparator);
+  const names = [cell("token") ?? "", unit, ...table.tokens].filter((name) => name !== "");
+  const tokenId = readRowToken(names, network) ?? chooseDefaultToken(table, cells, options, network);
+  const amount = readAmount(
+    digits,
+    readRowUnit(names, network) ?? getDefaultUnit(tokenId),
+    options.decimalSeparator,
+  );
   const id = cell("id");
   const identity =
     id === undefined
@@ -110,6 +126,7 @@ function requireAlignedCells(
   { separator, headings, columns }: Table,
   cells: readonly string[],
   { decimalSeparator }: ListOptions,
+  network: TokenSource,
 ): void {
   const width = headings.length;
   const { amount = 0, id, token } = columns;
@@ -117,8 +134,9 @@ function requireAlignedCells(
   const fitsHeader = cells.length === width && headings[amount + 1] !== "";
   const isNumberExpected =
     fitsHeader && (decimalSeparator === "point" || id === amount + 1 || token === amount + 1);
-  const mayBeSplit =
-    /^(?:\p{L}+ ?)?\d[\d. '’]*$/u.test(whole) && /^\d+(?:\.\d+)?(?: ?(?:mob|eusd))?$/i.test(rest);
+  const restUnit = /^\d+(?:\.\d+)? ?(.*)$/.exec(rest)?.[1];
+  const endsAmount = restUnit === "" || findUnit(restUnit ?? "", network) !== undefined;
+  const mayBeSplit = /^(?:\p{L}+ ?)?\d[\d. '’]*$/u.test(whole) && endsAmount;
   const hasDecimals = /\.(?:\d{1,2}|\d{4,})$/.test(whole);
   if (separator === "," && mayBeSplit && !hasDecimals && !isNumberExpected) {
     throw new RowError(
@@ -155,29 +173,43 @@ function decodeAddress(text: string): Printable | undefined {
 }
 
 /** Returns the token that a row's cells and the amount's heading specify, if any. */
-function readRowToken(texts: readonly (string | undefined)[]): bigint | undefined {
-  const names = texts.map((text) => text ?? "").filter((name) => name !== "");
-  const [first, second] = new Set(names.map(readToken));
+function readRowToken(names: readonly string[], network: TokenSource): bigint | undefined {
+  const [first, second] = new Set(names.map((name) => readToken(name, network)));
   if (second !== undefined)
     throw new RowError(`expected one token, got ${names.map(quoteCell).join(" and ")}`);
   return first;
 }
 
+/** Returns the unit that a row names, if any. A token id is not a unit, so the network's decimals do not apply to it. */
+function readRowUnit(names: readonly string[], network: TokenSource): Token | undefined {
+  const [first, ...others] = names.flatMap((name) => findUnit(name, network) ?? []);
+  if (others.some(({ decimals }) => decimals !== first?.decimals))
+    throw new RowError(`expected one unit, got ${names.map(quoteCell).join(" and ")}`);
+  return first;
+}
+
 /** Returns the token for a row that specifies none. @throws RowError if text that is otherwise ignored contradicts it. */
-function chooseDefaultToken(table: Table, cells: readonly string[], { token }: ListOptions): bigint {
+function chooseDefaultToken(
+  table: Table,
+  cells: readonly string[],
+  { token }: ListOptions,
+  network: TokenSource,
+): bigint {
   if (token === undefined && table.columns.token !== undefined)
     throw new RowError("the token is missing; enter it, or add --token");
   const tokenId = token ?? 0n;
   const used = Object.values(table.columns);
   const inCells = cells.flatMap((text, index) => {
     if (used.includes(index)) return [];
+    const place = `column ${index + 1}`;
+    if (token === undefined && findUnit(text, network)) return [{ kind: "token", text, place }];
     const units = CURRENCY_HEADINGS.test(table.headings[index] ?? "")
       ? findUnits(text)
       : [readUnitCell(text)];
-    return units.flatMap((unit) => (unit ? { ...unit, place: `column ${index + 1}` } : []));
+    return units.flatMap((unit) => (unit ? { ...unit, place } : []));
   });
   for (const { place, kind, text } of [...table.remarks, ...inCells]) {
-    if (kind === "token" && readToken(text) !== tokenId) {
+    if (kind === "token" && readToken(text, network) !== tokenId) {
       throw new RowError(
         `${place} contains ${quoteCell(text)}, which is not the default token; add a "token" column, select one with --token-column, or write the token after the amount`,
       );

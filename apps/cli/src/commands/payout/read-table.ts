@@ -1,5 +1,7 @@
 /** Finds the table in a CSV file, whatever encoding and separator a spreadsheet has saved it with. */
+
 import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CsvError, parse } from "csv-parse/sync";
 import { CliError } from "../../core/cli-error.ts";
 import { findUnits, type Unit } from "./find-units.ts";
@@ -26,7 +28,7 @@ export interface Table extends Header {
 }
 
 /** Returns the table in a file. @throws CliError if there is no header, the quotes are invalid, or it has too many rows. */
-export function readTable(bytes: Uint8Array, options: ColumnOptions): Table {
+export function readTable(bytes: Uint8Array, options: ColumnOptions, network: TokenSource): Table {
   const text = decode(bytes);
   const lines = text.split(/(?<=\n|\r(?!\n))/, MAX_TITLE_LINES);
   const candidates: (readonly string[])[] = [];
@@ -39,7 +41,7 @@ export function readTable(bytes: Uint8Array, options: ColumnOptions): Table {
       if (!isHeader(headings, options)) continue;
       const title = text.slice(0, offset - line.length);
       const headerRow = countRows(title, separator) + 1;
-      const header = readHeader(headings, headerRow, options);
+      const header = readHeader(headings, headerRow, options, network);
       const rows = readRows(text.slice(offset), separator, headerRow);
       return { ...header, separator, remarks: findRemarks(title, header, rows), rows };
     }

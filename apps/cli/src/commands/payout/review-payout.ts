@@ -1,4 +1,5 @@
 import { formatTokenAmount, parseTokenAmount } from "@mobilecoin-ts/sdk";
+import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { tableLines } from "../../terminal/terminal.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
@@ -46,10 +47,14 @@ export async function sumTotals(
 }
 
 /** Checks the totals against the balances and `--max-fee`. @throws CliError if the payout cannot be completed. */
-export function requireAffordable(totals: readonly TokenTotal[], maxFee: string | undefined): void {
+export function requireAffordable(
+  totals: readonly TokenTotal[],
+  maxFee: string | undefined,
+  network: TokenSource,
+): void {
   for (const { tokenId, amount, feePerRow, fees, balance } of totals) {
-    const format = (value: bigint) => formatTokenAmount(value, tokenId);
-    const limit = maxFee === undefined ? feePerRow : parseTokenAmount(maxFee, tokenId);
+    const format = (value: bigint) => formatTokenAmount(value, tokenId, network);
+    const limit = maxFee === undefined ? feePerRow : parseTokenAmount(maxFee, tokenId, network);
     if (feePerRow > limit) {
       throw new CliError(`the fee is ${format(feePerRow)} per row, but --max-fee is ${format(limit)}`, {
         advice: `raise --max-fee or retry later, with the same run name; ${NOT_SENT}`,
@@ -70,6 +75,7 @@ export function describePlan(
   { rows, unlistedPayments, repeated }: PayoutPlan,
   totals: readonly TokenTotal[],
   idOption: string | undefined,
+  network: TokenSource,
 ): string {
   const {
     paid = [],
@@ -82,7 +88,7 @@ export function describePlan(
     ...(unknown.length > 0 ? [["Outcome unknown", describeRows(unknown)]] : []),
     ["New", describeRows(unpaid)],
     ...totals.map(({ tokenId, amount, fees, balance }) => {
-      const format = (value: bigint) => formatTokenAmount(value, tokenId);
+      const format = (value: bigint) => formatTokenAmount(value, tokenId, network);
       return [
         "To pay",
         `${format(amount)} + ${format(fees)} in fees = ${format(amount + fees)} (balance: ${format(balance)})`,

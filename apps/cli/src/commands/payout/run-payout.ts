@@ -32,8 +32,8 @@ export async function runPayout(
   const { terminal } = context;
   const { from: account, run, dryRun = false } = options;
   const { output = `${file.replace(/\.\w+$/, "")}.${run.toLowerCase()}.result.csv` } = options;
-  const list = await readList(file, options);
   const scope = await resolveScope(context, options);
+  const list = await readList(file, options, scope.network);
   scope.accounts.describe(account);
   const isConfirmed = dryRun || checkConfirmation(scope, options);
   const rule = { inputs: [file, options.passphraseFile], isOwn: isResultFile, overwrite: options.overwrite };
@@ -45,8 +45,8 @@ export async function runPayout(
     const totals = await sumTotals(session, plan);
     const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?");
     const heading = Object.entries({ Network: network, From: account, Run: run });
-    terminal.err.write(describePlan(heading, plan, totals, list.idOption));
-    requireAffordable(totals, options.maxFee);
+    terminal.err.write(describePlan(heading, plan, totals, list.idOption, scope.network));
+    requireAffordable(totals, options.maxFee, scope.network);
     if (
       !isConfirmed &&
       totals.length > 0 &&

@@ -21,7 +21,11 @@ export function addSendCommand(program: Command, context: CommandContext): void 
     )
     .addOption(new Option("--all", "send the token's whole balance, minus fees").conflicts("amount"))
     .option("--reserve <decimal>", "with --all, the amount that stays in the account after all fees")
-    .option("--token <id>", "token id (default: the payment request's, or 0, which is MOB)", parseTokenId)
+    .option(
+      "--token <id>",
+      "token id (default: the token of the payment request or of --amount, or MOB)",
+      parseTokenId,
+    )
     .option(
       "--idempotency-key <key>",
       "pay at most once for this key, even if the command is repeated (default: a new random key)",

@@ -66,7 +66,7 @@ export async function confirmCost(
 ): Promise<void> {
   const { account, signal } = session;
   const { tokenId } = order;
-  const format = (value: bigint) => formatTokenAmount(value, tokenId);
+  const format = (value: bigint) => formatTokenAmount(value, tokenId, scope.network);
   if (order.maxFee !== undefined && fee > order.maxFee) {
     throw new CliError(`the fee is ${format(fee)}, but --max-fee is ${format(order.maxFee)}`, {
       advice: `raise --max-fee or retry later, with the same idempotency key; ${NOT_SENT}`,

@@ -9,6 +9,7 @@ import {
   readOutcome,
   SdkError,
 } from "@mobilecoin-ts/sdk";
+import { findNamedToken, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
@@ -53,13 +54,15 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const { terminal } = context;
   const { from: account, idempotencyKey = createIdempotencyKey() } = options;
   const scope = await resolveScope(context, options);
+  const { network } = scope;
   scope.accounts.describe(account);
   const recipient = await readRecipient(options.to, scope.accounts);
   const { address: to, paymentRequestId } = recipient;
-  const { amount, tokenId } = amountToPay(options, recipient);
-  const maxFee = options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId);
+  const { amount, tokenId } = amountToPay(options, recipient, network);
+  const maxFee =
+    options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId, network);
   const reserve =
-    options.reserve === undefined ? {} : { reserve: parseTokenAmount(options.reserve, tokenId) };
+    options.reserve === undefined ? {} : { reserve: parseTokenAmount(options.reserve, tokenId, network) };
   const isConfirmed = checkConfirmation(scope, options);
   const order = {
     to,
@@ -80,13 +83,13 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       // The SDK rejects this too, but only after the review. `withWallet` adds the advice.
       if (isStoppedInFlight(await wallet.payment(idempotencyKey)))
         throw new CliError("the payment was stopped");
-      const waiting = { signal, onRetry: retryReporter(terminal, tokenId) };
+      const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
       // A cancel during the review also applies to this command.
       const call = { ...waiting, discardsAtStart: await wallet.countDiscards(idempotencyKey) };
       const syncedBlocks = wallet.blockCount;
       const request = paymentRequestId === undefined ? {} : { paymentRequestId };
       const fail = (cause: unknown): never => {
-        throw explain(formatFees(cause, tokenId), options, idempotencyKey);
+        throw explain(formatFees(cause, tokenId, network), options, idempotencyKey);
       };
       let payment: Payment;
       if (amount === "all") {
@@ -108,7 +111,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         payment = (await wallet.payment(idempotencyKey)) ?? payment;
         const result = { payment, blockIndex, alreadyPaid };
         if (options.json) printJson(terminal, await resultJson(wallet, result));
-        else printResult(terminal, result);
+        else printResult(terminal, result, network);
         if (!options.json && blockIndex === undefined)
           terminal.err.write(
             `note: to confirm this payment, repeat the command without --no-wait and with ${idempotencyKeyFlag(idempotencyKey)}\n`,
@@ -123,7 +126,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       if (isBehind() || wallet.snapshot.unverified.length > 0) await wallet.sync({ signal }).catch(() => {});
       const { total } = wallet.snapshot.balance(tokenId);
       if (sweepBlock !== undefined && !isBehind() && total > 0n)
-        terminal.err.write(`note: ${formatTokenAmount(total, tokenId)} remains in the account\n`);
+        terminal.err.write(`note: ${formatTokenAmount(total, tokenId, network)} remains in the account\n`);
     },
   );
 }
@@ -157,9 +160,13 @@ async function resultJson(
   };
 }
 
-function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: SendResult): void {
+function printResult(
+  terminal: Terminal,
+  { payment, blockIndex, alreadyPaid }: SendResult,
+  network: TokenSource,
+): void {
   const { amount, tokenId, fee, txHash } = payment;
-  const cost = `${formatTokenAmount(amount, tokenId)}${fee === undefined ? "" : `, fee ${formatTokenAmount(fee, tokenId)}`}`;
+  const cost = `${formatTokenAmount(amount, tokenId, network)}${fee === undefined ? "" : `, fee ${formatTokenAmount(fee, tokenId, network)}`}`;
   if (blockIndex === undefined) printLine(terminal, `Submitted ${cost}: accepted by the node.`);
   else if (alreadyPaid)
     printLine(terminal, `Already paid ${cost}: in block ${blockIndex}. No new payment was sent.`);
@@ -168,13 +175,14 @@ function printResult(terminal: Terminal, { payment, blockIndex, alreadyPaid }: S
 }
 
 /** Returns the amount and token from the options and the payment request. @throws CliError if they conflict */
-function amountToPay(
-  options: SendOptions,
-  request: Recipient,
+export function amountToPay(
+  options: Pick<SendOptions, "amount" | "token" | "all" | "reserve">,
+  request: Partial<Recipient>,
+  network: TokenSource,
 ): { readonly amount: bigint | "all"; readonly tokenId: bigint } {
-  const tokenId = request.tokenId ?? options.token ?? MOB;
+  const tokenId = request.tokenId ?? options.token ?? findNamedToken(options.amount ?? "", network) ?? MOB;
   const requested =
-    request.amount === undefined ? "" : `, for ${formatTokenAmount(request.amount, tokenId)},`;
+    request.amount === undefined ? "" : `, for ${formatTokenAmount(request.amount, tokenId, network)},`;
   if (options.token !== undefined && options.token !== tokenId) {
     throw new CliError(
       `the payment request${requested} uses a different token than --token ${options.token}`,
@@ -193,7 +201,8 @@ function amountToPay(
     throw new CliError("--reserve requires --all", {
       advice: `replace --amount with --all, or omit --reserve; ${NOT_SENT}`,
     });
-  const amount = options.amount === undefined ? request.amount : parseTokenAmount(options.amount, tokenId);
+  const amount =
+    options.amount === undefined ? request.amount : parseTokenAmount(options.amount, tokenId, network);
   if (amount === undefined) {
     throw new CliError("no amount was specified", {
       advice: "add --amount, such as --amount 12.5, or --all",
@@ -201,7 +210,7 @@ function amountToPay(
   }
   if (request.amount !== undefined && request.amount !== amount) {
     throw new CliError(
-      `the payment request is for ${formatTokenAmount(request.amount, tokenId)}, but --amount is ${formatTokenAmount(amount, tokenId)}`,
+      `the payment request is for ${formatTokenAmount(request.amount, tokenId, network)}, but --amount is ${formatTokenAmount(amount, tokenId, network)}`,
       { advice: `omit --amount to pay the requested amount; ${NOT_SENT}` },
     );
   }

@@ -55,7 +55,7 @@ export async function sweepBalance(
     if (!(error instanceof SdkError)) return fail(error);
     const { outcome } = readOutcome(error);
     const history = `mobilecoin activity ${account.name}${order.suggestedFlags}`;
-    const cause = formatFees(error, tokenId);
+    const cause = formatFees(error, tokenId, session.network);
     const isUnaffordable = error.code === "InsufficientFunds" || error.code === "FeeTooHigh";
     if (outcome === "unknown" && isUnaffordable) {
       throw new CliError("the outcome of the payment is not known yet", {
@@ -94,7 +94,7 @@ async function checkRepeatedSweep(
 ): Promise<void> {
   const { id, status, amount, tokenId, tombstoneBlock } = earlier;
   if (status.state === "paid") return;
-  const format = (value: bigint) => formatTokenAmount(value, tokenId);
+  const format = (value: bigint) => formatTokenAmount(value, tokenId, session.network);
   const networkFee = await session.wallet.minimumFee(tokenId);
   const { fee = networkFee } = earlier;
   const balance = sumFunds(session, tokenId);
@@ -136,7 +136,7 @@ async function announceWait(session: WalletSession, tokenId: bigint, { err }: Te
       const canRebuild = payment.purpose === "pay" && amount + networkFee <= sumFunds(session, tokenId);
       const rerun = canRebuild ? `${session.describe(payment)}; otherwise, ` : "";
       throw new CliError(
-        `--all is blocked by a pending transaction whose fee of ${formatTokenAmount(fee, tokenId)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId)}`,
+        `--all is blocked by a pending transaction whose fee of ${formatTokenAmount(fee, tokenId, session.network)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId, session.network)}`,
         {
           advice: `${rerun}wait until it expires at block ${tombstoneBlock}; ${NOT_SENT}`,
         },

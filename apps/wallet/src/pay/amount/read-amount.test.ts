@@ -1,4 +1,6 @@
+import { testnet } from "@mobilecoin-ts/sdk/worker";
 import { expect, test } from "vitest";
+import { tokenOf } from "../../session/session.ts";
 import { readAmount, typedAmount } from "./read-amount.ts";
 
 const MOB = { symbol: "MOB", decimals: 12 };
@@ -77,3 +79,15 @@ test.each(["arab", "arabext", "deva", "beng", "thai", "mymr", "adlm", "mathmono"
     expect(readAmount(text, { symbol: "MOB", decimals: 3 }, "de")).toEqual({ amount: 1_234_567_890_125n });
   },
 );
+
+test("accepts trailing zeros, but neither rounds nor reads superscripts", () => {
+  const token = { symbol: "eUSD", decimals: 6 };
+  expect(readAmount("12,50000000 eUSD", token, "de")).toEqual({ amount: 12_500_000n });
+  expect(readAmount("12.50000001", token, "en")).toEqual({ problem: "places" });
+  expect(readAmount("10²", token, "en")).toEqual({ problem: "form" });
+});
+
+test("a network cannot change the value of a typed amount of MOB", () => {
+  const token = tokenOf({ ...testnet, tokens: [{ id: 0n, symbol: "MOB", decimals: 15 }] }, 0n);
+  expect(readAmount("1", token, "en")).toEqual({ amount: 10n ** 12n });
+});

@@ -1,4 +1,4 @@
-import { formatDecimal } from "@mobilecoin-ts/documents/internal";
+import { formatDecimal, parseDecimal } from "@mobilecoin-ts/documents/internal";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { locale } from "@mobilecoin-ts/ui/i18n";
 import { toAsciiDigits } from "./digits.ts";
@@ -22,8 +22,8 @@ export function readAmount(
   { symbol, decimals }: Pick<Token, "symbol" | "decimals">,
   language: string,
 ): ReadAmount {
-  // Normalize Unicode spaces and digits to ASCII.
-  const plain = toAsciiDigits(text.normalize("NFKC"))
+  // Normalize Unicode spaces and digits to ASCII. Superscripts stay, so that 10² is not read as 102.
+  const plain = toAsciiDigits(text.replace(/\P{No}+/gu, (part) => part.normalize("NFKC")))
     // The Arabic thousands separator.
     .replaceAll("\u066c", " ")
     .replace(/\p{Cf}/gu, "")
@@ -43,9 +43,8 @@ export function readAmount(
   if (reading === undefined) {
     return { problem: "ambiguous", readings: readings.map((one) => formatReading(one, language)) };
   }
-  const { whole, fraction } = reading;
-  if (fraction.length > decimals) return { problem: "places" };
-  const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
+  const amount = parseDecimal(reading, { decimals });
+  if (amount === undefined) return { problem: "places" };
   if (amount >= U64_LIMIT) return { problem: "tooLarge" };
   return amount === 0n ? { problem: "nothing" } : { amount };
 }
@@ -88,6 +87,5 @@ function decimalSeparator(language: string): string {
 }
 
 function formatReading({ whole, fraction }: Reading, language: string): string {
-  const rest = fraction.replace(/0+$/, "");
-  return rest === "" ? whole : `${whole}${decimalSeparator(language)}${rest}`;
+  return typedAmount(BigInt(whole + fraction), { decimals: fraction.length }, language);
 }

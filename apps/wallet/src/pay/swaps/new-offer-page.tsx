@@ -120,7 +120,7 @@ export function NewOfferPage() {
           label={messages.youReceive}
           typed={want.typed}
           token={wantToken}
-          tokens={network.tokens}
+          tokens={network.tokens.map(({ id }) => tokenOf(network, id))}
           onInput={(typed) => setWant({ ...want, typed })}
           onToken={(tokenId) => setWant({ ...want, tokenId })}
           error={isSameToken ? messages.sameToken : undefined}

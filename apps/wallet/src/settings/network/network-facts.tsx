@@ -1,6 +1,7 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { Code, date, Facts, list } from "@mobilecoin-ts/ui";
 import { hostOf } from "../../session/enclave-log.ts";
+import { tokenOf } from "../../session/session.ts";
 import { messages } from "./messages.ts";
 import "./network.css";
 
@@ -28,7 +29,7 @@ export function NetworkFacts({ network, signers = [] }: NetworkFactsProps) {
           name: messages.fog,
           value: fogView.length === 0 ? messages.noFog : hosts([...fogView, ...fogLedger]),
         },
-        { name: messages.tokens, value: list(tokens.map(({ symbol }) => symbol)) },
+        { name: messages.tokens, value: list(tokens.map(({ id }) => tokenOf(network, id).symbol)) },
         { name: messages.asOf, value: date(new Date(asOf)) },
         ...signers.map((signer) => ({
           name: messages.signedBy,

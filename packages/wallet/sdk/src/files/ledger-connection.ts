@@ -76,6 +76,8 @@ export function connectLedger(
 /** A connection to a local ledger and to consensus nodes. Create one with `connectLedger`. */
 export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly store: LedgerStore;
+  /** @internal */
+  readonly tokens: Network["tokens"];
   /** @internal Identifies the network by its chain id and its nodes. */
   readonly networkId: string;
   /** @internal The block count in the last result of `networkState`. */
@@ -102,6 +104,7 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     super(scanThreads);
     this.store = store;
     this.#nodes = nodes;
+    this.tokens = nodes.tokens;
     this.revertibleBlockCount = nodes.revertibleBlockCount;
     this.#ownsStore = ownsStore;
     this.#quorumBlockCount = quorumBlockCount ?? (() => 0n);

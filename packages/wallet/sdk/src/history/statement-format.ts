@@ -2,7 +2,8 @@ import { encodePrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "@mobilecoin-ts/documents/internal";
 import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
-import { tokenFormat } from "../amounts.ts";
+import type { Token } from "../network/network.ts";
+import { findToken, getDefaultUnit } from "../tokens.ts";
 import { isCancellationEntry } from "./entry.ts";
 import type { Movement, Statement } from "./statement.ts";
 
@@ -22,6 +23,12 @@ const COLUMNS = [
   "comment",
   "id",
 ] as const;
+
+/** The columns that are appended if the statement has a token that only the network's token list names. */
+const DISPLAY_COLUMNS = ["display_token", "display_amount", "display_fee", "display_balance"];
+
+/** The cells of a CSV row. Each bigint is an amount of the row's token. */
+type Cells = Partial<Record<(typeof COLUMNS)[number], string | bigint | null>>;
 
 /** Yields a statement as text. The closing balances come last, so an interrupted statement lacks them. */
 export function formatStatement(statement: Statement, format: "csv" | "json"): AsyncGenerator<string> {
@@ -65,21 +72,36 @@ async function* formatJson({ start, end, balances, pages }: Statement): AsyncGen
   yield `\n],"closing_balances":${formatBalances("closing")}}\n`;
 }
 
-async function* formatCsv({ balances, pages }: Statement): AsyncGenerator<string> {
+async function* formatCsv({ balances, tokens, pages }: Statement): AsyncGenerator<string> {
+  const hasListedToken = balances.some(
+    ({ tokenId }) => findToken(tokenId, { tokens }) !== findToken(tokenId, undefined),
+  );
+  const formatRow = (tokenId: bigint, cells: Cells) => {
+    const unit = getDefaultUnit(tokenId);
+    const row = { ...cells, token: unit.symbol, token_id: String(tokenId) };
+    const token = findToken(tokenId, { tokens }) ?? unit;
+    const display = hasListedToken ? [token.symbol, row.amount, row.fee, row.balance] : [];
+    return formatCsvLine([
+      ...COLUMNS.map((column) => formatCell(row[column], unit)),
+      ...display.map((cell) => formatCell(cell, token)),
+    ]);
+  };
   const formatBalances = (side: "opening" | "closing") =>
     balances
       .map((token) => formatRow(token.tokenId, { type: `${side}_balance`, balance: token[side] }))
       .join("");
-  yield CSV_BOM + formatCsvLine(COLUMNS) + formatBalances("opening");
-  for await (const page of pages) yield page.map(formatMovement).join("");
+  const header = hasListedToken ? [...COLUMNS, ...DISPLAY_COLUMNS] : COLUMNS;
+  yield CSV_BOM + formatCsvLine(header) + formatBalances("opening");
+  for await (const page of pages)
+    yield page.map((movement) => formatRow(movement.tokenId, toCells(movement))).join("");
   yield formatBalances("closing");
 }
 
-function formatMovement(movement: Movement): string {
-  const { entry, tokenId, amount, fee, balance, comment } = movement;
+function toCells(movement: Movement): Cells {
+  const { entry, amount, fee, balance, comment } = movement;
   const json = toMovementJson(movement);
   const [date, time] = formatTimeCells(entry.time === undefined ? undefined : Number(entry.time) * 1000);
-  return formatRow(tokenId, {
+  return {
     ...json,
     date,
     time,
@@ -90,19 +112,9 @@ function formatMovement(movement: Movement): string {
     idempotency_key: textCell(entry.paymentId ?? ""),
     comment: textCell(comment),
     id: textCell(entry.id),
-  });
+  };
 }
 
-/** Formats a CSV row. Each bigint is an amount of the token. */
-function formatRow(
-  tokenId: bigint,
-  cells: Partial<Record<(typeof COLUMNS)[number], string | bigint | null>>,
-): string {
-  const token = tokenFormat(tokenId);
-  const row = { ...cells, token: token.symbol, token_id: String(tokenId) };
-  return formatCsvLine(
-    COLUMNS.map((column) => row[column] ?? "").map((cell) =>
-      typeof cell === "bigint" ? formatDecimal(cell, token) : cell,
-    ),
-  );
+function formatCell(cell: Cells["amount"], unit: Token): string {
+  return typeof cell === "bigint" ? formatDecimal(cell, unit) : (cell ?? "");
 }

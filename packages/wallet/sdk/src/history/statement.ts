@@ -2,6 +2,7 @@
  * A statement's balances come from the account's outputs, and its movements come from the history. The two are compared
  * after the last movement, so a statement that ends without an error adds up exactly.
  */
+import type { Token } from "../network/network.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
@@ -28,6 +29,8 @@ export interface Statement {
   readonly end: bigint;
   /** The balances of every token that the account held during the range, in order of token id. */
   readonly balances: readonly TokenBalances[];
+  /** The network's token list. */
+  readonly tokens?: readonly Token[] | undefined;
   /** The movements in pages, oldest first. They can be read once. */
   readonly pages: AsyncIterable<readonly Movement[]>;
 }
@@ -91,6 +94,7 @@ export async function openStatement(wallet: StatementWallet, options: StatementO
     start,
     end,
     balances,
+    tokens: options.network.tokens,
     pages: listMovements(listEntries(wallet, start, end, options), balances, options),
   };
 }

@@ -1,11 +1,13 @@
 /**
  * Validates the arguments of payments, gifts and swaps at run time, because JavaScript callers have no type checking.
  */
+
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { parseAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
+import type { TokenSource } from "../tokens.ts";
 
 /**
  * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of
@@ -23,11 +25,12 @@ const U64_LIMIT = 1n << 64n;
  * @throws SdkError `InvalidPayment`.
  */
 export function amountWithToken(
+  network: TokenSource,
   input: AmountLike | undefined,
   tokenId?: bigint,
   defaultTokenId = 0n,
 ): Amount {
-  const amount = toAmount(input) ?? { value: input, tokenId };
+  const amount = toAmount(input, network) ?? { value: input, tokenId };
   const value = nonNegative(amount.value, "the amount", 'a string such as "12.5 MOB" or ');
   const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
   if (token === (tokenId ?? token)) return { value, tokenId: token };
@@ -49,8 +52,13 @@ export function positiveAmount(...input: Parameters<typeof amountWithToken>): Am
  *
  * @throws SdkError `InvalidPayment`.
  */
-export function readValue(input: AmountLike | undefined, tokenId: bigint, name: string): bigint | undefined {
-  const amount = toAmount(input);
+export function readValue(
+  network: TokenSource,
+  input: AmountLike | undefined,
+  tokenId: bigint,
+  name: string,
+): bigint | undefined {
+  const amount = toAmount(input, network);
   if (!amount) return optionalU64(input, name);
   if (u64(amount.tokenId, `${name}.tokenId`) === tokenId) return u64(amount.value, name);
   throw new SdkError(
@@ -60,10 +68,10 @@ export function readValue(input: AmountLike | undefined, tokenId: bigint, name: 
 }
 
 /** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
-function toAmount(input: AmountLike | undefined): Amount | undefined {
+function toAmount(input: AmountLike | undefined, network: TokenSource): Amount | undefined {
   if (typeof input !== "string") return typeof input === "object" ? input : undefined;
   try {
-    return parseAmount(input);
+    return parseAmount(input, network);
   } catch (cause) {
     if (!(cause instanceof SdkError)) throw cause;
     throw new SdkError("InvalidPayment", cause.message, { cause });

@@ -136,7 +136,7 @@ async function sendCancellation<Result>(
   pipeline.requireSigner("cancel a payment");
   const intent = {
     ...(await createCancellation(core, record, tokenId)),
-    maxFee: readValue(maxFee, tokenId, "maxFee"),
+    maxFee: readValue(core.network, maxFee, tokenId, "maxFee"),
     authorize,
   };
   let failure: unknown = outcomeUnknown("the ledger does not show the cancellation yet");

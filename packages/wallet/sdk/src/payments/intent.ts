@@ -4,6 +4,7 @@ import { decryptMemo, type MemoBuilder, RthMemoBuilder } from "@mobilecoin-ts/tr
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { OwnedOutputs } from "../sync/owned-outputs.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { TokenSource } from "../tokens.ts";
 import { type AmountLike, readValue } from "./arguments.ts";
 import { prefixOf, spentKeyImages } from "./journal/attempt.ts";
 import type { PaymentRecord } from "./journal/state.ts";
@@ -112,6 +113,7 @@ export function hasRequestedMemos(
  * value.
  */
 export function sweepIntent(
+  network: TokenSource,
   purpose: PaymentPurpose,
   input: WalletTxOut | GiftOutput,
   maxFee: AmountLike | undefined,
@@ -122,7 +124,7 @@ export function sweepIntent(
     id: idOfSpending(purpose, input.keyImage),
     keyImage: input.keyImage,
     terms: { purpose, tokenId, amount: value, recipients: [], detail: "" },
-    maxFee: readValue(maxFee, tokenId, "maxFee"),
+    maxFee: readValue(network, maxFee, tokenId, "maxFee"),
     inputs: () => [input],
     memoBuilder,
   };

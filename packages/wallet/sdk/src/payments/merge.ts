@@ -114,8 +114,8 @@ interface MergeOptions {
  * the value that merging adds.
  */
 export function planMerge(core: PaymentContext, goal: MergeGoal, options: MergeOptions) {
-  const { value: amount, tokenId } = amountWithToken(goal.amount, goal.tokenId);
-  const maxFee = readValue(options.maxFee, tokenId, "maxFee");
+  const { value: amount, tokenId } = amountWithToken(core.network, goal.amount, goal.tokenId);
+  const maxFee = readValue(core.network, options.maxFee, tokenId, "maxFee");
   const { drafter, planner } = core.pipeline;
   return drafter.exclusively(async (): Promise<NextMerge | undefined> => {
     const { blockCount } = core.source.outputs;

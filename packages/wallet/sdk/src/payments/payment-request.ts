@@ -2,6 +2,7 @@ import { DEFAULT_SUBADDRESS, encodePrintable, type PublicAddress } from "@mobile
 import { readU64le } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { formatMobUri } from "@mobilecoin-ts/wire";
+import type { TokenSource } from "../tokens.ts";
 import { type AmountLike, amountWithToken, requireFitsOutput } from "./arguments.ts";
 
 export interface PaymentRequestOptions {
@@ -31,8 +32,9 @@ export function requestPayment(
   addressAt: (index: bigint) => PublicAddress,
   random: RandomBytes,
   options: PaymentRequestOptions,
+  network: TokenSource,
 ): RequestedPayment {
-  const { value, tokenId } = amountWithToken(options.amount ?? 0n, options.tokenId);
+  const { value, tokenId } = amountWithToken(network, options.amount ?? 0n, options.tokenId);
   requireFitsOutput(value);
   const { note = "", subaddress = DEFAULT_SUBADDRESS } = options;
   // An id of 0 means that the request has no id.

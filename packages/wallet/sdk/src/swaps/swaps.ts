@@ -15,6 +15,7 @@ import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import type { FeeOptions, WaitOptions } from "../payments/prepared-payment.ts";
 import { idOfSpending } from "../payments/terms.ts";
+import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
@@ -102,11 +103,14 @@ export class Swaps {
     requestAmount: AmountLike,
     options: OfferOptions = {},
   ): Promise<SwapOffer> {
-    const [give, want] = [positiveAmount(offerAmount), positiveAmount(requestAmount)];
+    const [give, want] = [
+      positiveAmount(this.#core.network, offerAmount),
+      positiveAmount(this.#core.network, requestAmount),
+    ];
     requireFitsOutput(want.value);
     const { partial, payTo = this.#core.account.defaultSubaddress } = options;
     const { tombstoneDistance = TOMBSTONE_DISTANCE } = options;
-    const minFill = readValue(partial?.minFill, give.tokenId, "minFill");
+    const minFill = readValue(this.#core.network, partial?.minFill, give.tokenId, "minFill");
     if (give.tokenId === want.tokenId) {
       throw new SdkError("InvalidPayment", "a swap must exchange two different tokens");
     }
@@ -180,7 +184,10 @@ export class Swaps {
   async inspect(bytes: Uint8Array, { fill }: { readonly fill?: AmountLike } = {}): Promise<SwapStatus> {
     try {
       const offer = readOffer(bytes);
-      const terms = termsOf(offer, typeof fill === "bigint" ? fill : readFill(offer, fill));
+      const terms = termsOf(
+        offer,
+        typeof fill === "bigint" ? fill : readFill(offer, fill, this.#core.network),
+      );
       await this.#core.sync();
       return { state: await offerStateOf(this.#core, offer, terms), terms };
     } catch (error) {
@@ -217,9 +224,9 @@ export class Swaps {
     { fill: wanted, maxFee, ...waiting }: FeeOptions & WaitOptions & { readonly fill?: AmountLike },
   ): Promise<Payment> {
     const taken = readOffer(bytesOf(offer));
-    const fill = readFill(taken, wanted);
+    const fill = readFill(taken, wanted, this.#core.network);
     const terms = termsOf(taken, fill);
-    const feeLimit = readValue(maxFee, terms.gives.tokenId, "maxFee");
+    const feeLimit = readValue(this.#core.network, maxFee, terms.gives.tokenId, "maxFee");
     const { sync, pay, pipeline } = this.#core;
     await sync();
     const intent = { ...acceptanceIntent(taken, terms, fill), maxFee: feeLimit };
@@ -279,7 +286,7 @@ export class Swaps {
     await this.#earmarks.refresh();
     if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
     const intent = {
-      ...sweepIntent("cancelSwap", own, maxFee, () => historyMemos(account)),
+      ...sweepIntent(this.#core.network, "cancelSwap", own, maxFee, () => historyMemos(account)),
       offerTombstone: readTombstone(withdrawn),
     };
     return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
@@ -304,7 +311,7 @@ export class Swaps {
   ): Promise<string> {
     const input = readOffer(bytesOf(offer));
     if (purpose === "cancelSwap") return idOfSpending(purpose, sciKeyImage(input));
-    const fill = readFill(input, options.fill);
+    const fill = readFill(input, options.fill, this.#core.network);
     return acceptanceIntent(input, termsOf(input, fill), fill).id;
   }
 
@@ -332,8 +339,12 @@ export class Swaps {
   }
 }
 
-function readFill(offer: SignedContingentInput, fill: AmountLike | undefined): bigint | undefined {
-  return readValue(fill, offer.pseudoOutputAmount.tokenId, "fill");
+function readFill(
+  offer: SignedContingentInput,
+  fill: AmountLike | undefined,
+  network: TokenSource,
+): bigint | undefined {
+  return readValue(network, fill, offer.pseudoOutputAmount.tokenId, "fill");
 }
 
 function offerOf(offer: SignedContingentInput): SwapOffer {

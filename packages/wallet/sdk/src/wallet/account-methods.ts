@@ -317,7 +317,12 @@ export abstract class AccountMethods {
    * ```
    */
   paymentRequest(options: PaymentRequestOptions = {}): RequestedPayment {
-    return requestPayment((index) => this.addressAt(index), this.#core.options.random, options);
+    return requestPayment(
+      (index) => this.addressAt(index),
+      this.#core.options.random,
+      options,
+      this.#core.options.access,
+    );
   }
 
   /**

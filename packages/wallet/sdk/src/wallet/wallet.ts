@@ -56,6 +56,7 @@ export interface WalletOptions {
  */
 export class Wallet {
   readonly #account: AccountKey;
+  readonly #network: LedgerAccess | FogAccess;
   readonly #source: AccountSource;
   readonly #pipeline: Pipeline;
   readonly #submitted = new WeakMap<Tx, Submission>();
@@ -71,6 +72,7 @@ export class Wallet {
     const { account, ledger, subaddresses = [], gapLimit, stored } = options;
     requireSameCopy({ account, ledger });
     this.#account = account;
+    this.#network = ledger;
     this.#source = openSource(ledger, { account, subaddresses, gapLimit, stored });
     const random = options.random ?? systemRandom;
     const { clock = systemClock, tombstoneDistance } = options;
@@ -195,14 +197,14 @@ export class Wallet {
   }
 
   #intentOf({ to, amount, tokenId: token, fee, maxFee, paymentRequestId }: PaymentOptions): Intent {
-    const { value, tokenId } = amountWithToken(amount, token);
+    const { value, tokenId } = amountWithToken(this.#network, amount, token);
     return {
       id: String(this.#paymentCount++),
       terms: { purpose: "pay", tokenId, amount: value, recipients: [to], detail: "" },
       isUnkeyed: true,
       hasGeneratedId: true,
-      fee: readValue(fee, tokenId, "fee"),
-      maxFee: readValue(maxFee, tokenId, "maxFee"),
+      fee: readValue(this.#network, fee, tokenId, "fee"),
+      maxFee: readValue(this.#network, maxFee, tokenId, "maxFee"),
       memoBuilder: () => historyMemos(this.#account, { paymentRequestId }),
     };
   }

@@ -1,6 +1,8 @@
 /** The text of the app's screens. It shares no code with the signer's prediction of them. */
+
 import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { formatDecimal } from "@mobilecoin-ts/documents/internal";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { Screen } from "./firmware.ts";
 
@@ -94,12 +96,7 @@ function addUp(items: readonly SummaryItem[]): SummaryItem[] {
 
 function formatValue({ value, tokenId }: Amount): string {
   const [decimals, unit] = tokenId === 0n ? [12, "MOB"] : tokenId === 1n ? [6, "eUSD"] : [0, `(${tokenId})`];
-  const digits = String(value < 0n ? -value : value).padStart(decimals + 1, "0");
-  const point = digits.length - decimals;
-  const number = `${value < 0n ? "-" : ""}${digits.slice(0, point)}.${digits.slice(point)}`.replace(
-    /\.?0*$/,
-    "",
-  );
+  const number = formatDecimal(value, { decimals });
   const text = `${number.length > 14 ? `${number.slice(0, 14)}..` : number} ${unit}`;
   return text.length > 20 ? "ENCODE_ERR" : text;
 }

@@ -82,6 +82,8 @@ export function connectNetwork(network: Network, options: ConnectOptions = {}): 
  */
 export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly network: Network;
+  /** @internal */
+  readonly tokens: Network["tokens"];
   readonly #services: NetworkServices;
   /** @internal */
   readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
@@ -100,6 +102,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   ) {
     bindToCopy(this);
     this.network = network;
+    this.tokens = network.tokens;
     this.#services = new NetworkServices(network, options);
     this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));
     this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;

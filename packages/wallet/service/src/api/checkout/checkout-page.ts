@@ -1,4 +1,4 @@
-import { formatAmount } from "@mobilecoin-ts/sdk";
+import { formatAmount, type Token } from "@mobilecoin-ts/sdk";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 import { html, raw } from "hono/html";
 import { encodeQR } from "qr";
@@ -21,6 +21,7 @@ export type Notice = "missing" | "unavailable";
 export interface PageContext {
   readonly language: Language;
   readonly chainId: string;
+  readonly tokens?: readonly Token[] | undefined;
   readonly shopName?: string | undefined;
   readonly walletUrl?: string | undefined;
   /** The service's time, in Unix seconds. The countdown does not rely on the payer's clock. */
@@ -46,9 +47,9 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, con
   const { amount, received, reference, deposits, returnUrl } = invoice;
   const text = MESSAGES[language];
   const { title, detail } = text.states[state];
-  const { figure, unit } = describeAmount(invoice, amount.value, language);
+  const { figure, unit } = describeAmount(invoice, amount.value, context);
   const renderAmount = (name: string, value: bigint) =>
-    html`<dt>${name}</dt><dd>${describeAmount(invoice, value, language).figure} ${unit}</dd>`;
+    html`<dt>${name}</dt><dd>${describeAmount(invoice, value, context).figure} ${unit}</dd>`;
   const isPayable = state === "open" || state === "partly_paid";
   const isPaid = state === "paid" || state === "overpaid";
   const hasOtherToken = deposits.some((deposit) => deposit.amount.tokenId !== amount.tokenId);
@@ -90,8 +91,12 @@ export function renderNotice(notice: Notice, { language, shopName }: PageContext
 }
 
 /** Returns an amount of an invoice's token, both as a plain decimal number and in a language's format. */
-function describeAmount({ amount: { tokenId } }: InvoiceStatus, value: bigint, language: Language) {
-  const [, grouped = "", unit] = /^([\d .]+) (.+)$/.exec(formatAmount({ value, tokenId })) ?? [];
+function describeAmount(
+  { amount: { tokenId } }: InvoiceStatus,
+  value: bigint,
+  { language, tokens }: PageContext,
+) {
+  const [, grouped = "", unit] = /^([\d .]+) (.+)$/.exec(formatAmount({ value, tokenId }, { tokens })) ?? [];
   // Digits are grouped by spaces in every language, because a point or a comma could be read as a decimal separator.
   const figure = language === "en" ? grouped : grouped.replace(".", ",");
   return { plain: grouped.replaceAll(" ", ""), figure, unit };
@@ -107,7 +112,8 @@ function renderExpiry({ expiresAt }: InvoiceStatus, { language, now }: PageConte
     <dt class="scripted">${text.timeLeft}</dt><dd class="scripted"><span id="countdown" role="timer" data-seconds="${expiresAt - now}"></span></dd>`;
 }
 
-function renderRequest(invoice: InvoiceStatus, { language, walletUrl }: PageContext): Html {
+function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
+  const { language, walletUrl } = context;
   const text = MESSAGES[language];
   const remaining = invoice.amount.value - invoice.received;
   const code = encodeRequest(invoice, remaining);
@@ -128,7 +134,7 @@ function renderRequest(invoice: InvoiceStatus, { language, walletUrl }: PageCont
     <button class="button scripted" data-copy="code" data-done="${text.copied}" aria-live="polite">${text.copyCode}</button>
     <details>
       <summary>${text.details}</summary>
-      ${renderField("amount", describeAmount(invoice, remaining, language).plain)}
+      ${renderField("amount", describeAmount(invoice, remaining, context).plain)}
       ${renderField("address", printableAddress(invoice.address))}
       ${renderField("code", code)}
       <a class="back desktop" href="${link}">${text.openApp}</a>

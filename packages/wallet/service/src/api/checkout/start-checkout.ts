@@ -42,6 +42,7 @@ export interface CheckoutSettings {
 
 interface CheckoutOptions extends CheckoutSettings {
   readonly chainId: string;
+  readonly tokens: PageContext["tokens"];
   readonly logger: Logger;
 }
 
@@ -62,6 +63,7 @@ export async function startCheckout(invoices: Invoices, options: CheckoutOptions
   const readContext = (c: HttpContext): PageContext => ({
     language: chooseLanguage(c),
     chainId,
+    tokens: options.tokens,
     shopName,
     walletUrl,
     now: invoices.now,

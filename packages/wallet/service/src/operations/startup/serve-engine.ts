@@ -67,7 +67,12 @@ export async function serveEngine(
   const invoices = new Invoices(engine, options.clock ?? wallClock);
   if (options.checkout !== undefined) {
     const checkout = keep(
-      await startCheckout(invoices, { ...options.checkout, chainId: facts.chainId ?? "", logger }),
+      await startCheckout(invoices, {
+        ...options.checkout,
+        chainId: facts.chainId ?? "",
+        tokens: engine.network.tokens,
+        logger,
+      }),
     );
     invoices.checkoutUrl = options.checkout.publicUrl?.replace(/\/+$/, "") ?? checkout.url;
   }
