@@ -147,6 +147,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/amounts.md",
           "docs/reference/wallets.md",
           "docs/reference/history.md",
+          "docs/reference/messages.md",
           "docs/reference/networks.md",
           "docs/reference/react-native.md",
           "docs/reference/ledger-device.md",

@@ -8,7 +8,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { renderToString } from "react-dom/server";
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { useBalance, useHistory, usePayment, useWallet } from "./index.ts";
+import { useBalance, useHistory, usePayment, useReceipt, useRequest, useWallet } from "./index.ts";
 
 const MOB = 10n ** 12n;
 const mnemonic = generateMnemonic();
@@ -301,3 +301,91 @@ test.each([false, true])(
     expect(await countPayments()).toBe(1n);
   },
 );
+
+async function openSynced(account: string) {
+  const wallet = await open(account);
+  onTestFinished(() => wallet.close());
+  await wallet.sync();
+  return wallet;
+}
+
+test("confirm pays the last review once, and the key returns the receipt after a restart", async () => {
+  const key = createIdempotencyKey();
+  const app = await mountApp(key);
+  app.now.send.review({ ...invoice, amount: "99 MOB" });
+  await poll(() => app.now.send.error?.code).toBe("InsufficientFunds");
+  app.now.send.review({ ...invoice, amount: "2 MOB" });
+  app.now.send.confirm();
+  app.now.send.review(invoice);
+  await poll(() => app.now.send.quote).toBeDefined();
+  expect(app.now.send).toMatchObject({ status: "idle", error: undefined, receipt: undefined });
+  expect(app.now.send.quote?.total).toEqual({ value: MOB + 400_000_000n, tokenId: 0n });
+  app.now.send.confirm();
+  app.now.send.confirm();
+  await poll(() => app.now.send.status === "paid" && app.now.send.receipt).toBeTypeOf("string");
+  expect([await countPayments(), app.now.send.payment?.amount]).toEqual([1n, MOB]);
+  app.unmount();
+  const restarted = await mountApp(key);
+  await poll(() => restarted.now.send.receipt).toBe(app.now.send.receipt);
+});
+
+test("confirm never pays more than the reviewed fee", async () => {
+  const app = await mountApp();
+  app.now.send.review(invoice);
+  await poll(() => app.now.send.quote).toBeDefined();
+  ledger.minimumFees = new Map([[0n, 500_000_000n]]);
+  app.now.send.confirm();
+  await poll(() => app.now.send.error !== undefined || app.now.send.status === "paid").toBe(true);
+  expect(await countPayments()).toBe(0n);
+});
+
+test("a hundred bubbles share one sync loop, and only the first shows the amount", async () => {
+  const [payer, payee] = [await openSynced(mnemonic), await openSynced(generateMnemonic())];
+  const payment = await payer.prepare({ to: payee.address, amount: "1 MOB" });
+  const receipt = (await payment.receipts())[0]!.text;
+  const reads = vi.spyOn(ledger, "blocks");
+  const bubbles = Array.from({ length: 100 }, (_, id) =>
+    mount(() => useReceipt(payee, { receipt, from: { ...alice }, messageId: String(id) })),
+  );
+  await poll(() => bubbles.some(({ now }) => now.status === "checking")).toBe(false);
+  expect(bubbles.map(({ now }) => now)).toEqual([
+    { status: "pending" },
+    ...Array(99).fill({ status: "repeated" }),
+  ]);
+  expect(reads.mock.calls.length).toBeGreaterThan(0);
+  expect(reads.mock.calls.length).toBeLessThan(20);
+  await (await payer.submit(payment)).confirmed();
+  await payee.sync();
+  await poll(() => bubbles[0]!.now.status).toBe("received");
+  expect(bubbles.flatMap(({ now }) => now.amount ?? [])).toEqual([{ value: MOB, tokenId: 0n }]);
+});
+
+test("both sides see a request become paid, and the history follows the contact's name", async () => {
+  const [wallet, requester] = [await openSynced(mnemonic), await openSynced(generateMnemonic())];
+  const from = await wallet.encodePrintable({ kind: "publicAddress", address: requester.address });
+  const { code: request } = await requester.paymentRequest({ amount: "2 MOB", note: "Lunch" });
+  const own = mount(() => useRequest(requester, { request, to: alice }));
+  const bubble = mount(() => useRequest(wallet, { request, from }));
+  await poll(() => [own.now.status, bubble.now.status]).toEqual(["open", "open"]);
+  expect([own.now.payer, bubble.now.note]).toEqual([undefined, "Lunch"]);
+  bubble.now.payer!.review();
+  await poll(() => bubble.now.payer?.quote?.amount.value).toBe(2n * MOB);
+  bubble.now.payer!.confirm();
+  await poll(() => bubble.now.status).toBe("paid");
+  await requester.sync();
+  await poll(() => own.now.status).toBe("paid");
+  expect(await wallet.checkRequest({ request, from })).toMatchObject({
+    idempotencyKey: bubble.now.payer?.payment?.id,
+  });
+
+  switchDevice();
+  const restored = await openSynced(mnemonic);
+  const again = mount(() => useRequest(restored, { request, from }));
+  await poll(() => again.now.payer?.status).toBe("paid");
+  let name = "Bob";
+  const history = mount(() => useHistory(restored, { contacts: new Map([[name, from]]) }));
+  await poll(() => history.now.entries?.[0]?.counterparties[0]?.contact).toBe("Bob");
+  name = "Robert";
+  history.render();
+  await poll(() => history.now.entries?.[0]?.counterparties[0]?.contact).toBe("Robert");
+});
