@@ -343,7 +343,7 @@ test("a hundred bubbles share one sync loop, and only the first shows the amount
   const [payer, payee] = [await openSynced(mnemonic), await openSynced(generateMnemonic())];
   const payment = await payer.prepare({ to: payee.address, amount: "1 MOB" });
   const receipt = (await payment.receipts())[0]!.text;
-  const reads = vi.spyOn(ledger, "blocks");
+  const reads = vi.spyOn(ledger, "networkState");
   const bubbles = Array.from({ length: 100 }, (_, id) =>
     mount(() => useReceipt(payee, { receipt, from: { ...alice }, messageId: String(id) })),
   );
@@ -388,4 +388,16 @@ test("both sides see a request become paid, and the history follows the contact'
   name = "Robert";
   history.render();
   await poll(() => history.now.entries?.[0]?.counterparties[0]?.contact).toBe("Robert");
+});
+
+test("the receipt is available while the node has not responded", async () => {
+  const app = await mountApp();
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const propose = ledger.propose.bind(ledger);
+  vi.spyOn(ledger, "propose").mockImplementation((tx) => promise.then(() => propose(tx)));
+  app.now.send.pay(invoice);
+  await poll(() => app.now.send.receipt).toBeDefined();
+  expect(app.now.send.status).toBe("pending");
+  resolve();
+  await poll(() => app.now.send.status).toBe("paid");
 });

@@ -10,17 +10,20 @@ export type PaymentQuery =
   | { readonly tx: Tx }
   /** A transaction hash or an attempt id. */
   | { readonly txHash: Uint8Array | string }
-  /** A receipt's bytes or text. It is not verified. */
-  | { readonly receipt: Uint8Array | string }
+  /** A serialized receipt. It is not verified. */
+  | { readonly receipt: Uint8Array }
   | { readonly outputPublicKey: Uint8Array | string }
   | { readonly keyImage: Uint8Array | string };
 
 /** Returns the best match for a query. @throws SdkError `InvalidPayment` if the query is malformed. */
-export async function findMatch(journal: Journal, query: PaymentQuery): Promise<KeyMatch | undefined> {
+export async function findMatch(
+  journal: Journal,
+  query: PaymentQuery | { readonly receipt: string },
+): Promise<KeyMatch | undefined> {
   return (await journal.findByKeys(readKeys(query))).flat().sort(compareMatches)[0];
 }
 
-function readKeys(query: PaymentQuery): readonly Uint8Array[] {
+function readKeys(query: PaymentQuery | { readonly receipt: string }): readonly Uint8Array[] {
   if (typeof query === "object" && query !== null && Object.keys(query).length === 1) {
     // An attempt that was exported for signing is known by its prefix hash.
     if ("tx" in query && query.tx?.prefix) return [txHash(query.tx), txPrefixHash(query.tx.prefix)];

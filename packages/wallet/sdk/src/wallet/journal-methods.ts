@@ -65,7 +65,7 @@ export abstract class JournalMethods extends AccountMethods {
    * console.log(found?.payment.id, found?.payment.status.state);
    * ```
    */
-  async findPayment(query: PaymentQuery): Promise<FoundPayment | undefined> {
+  async findPayment(query: PaymentQuery | { readonly receipt: string }): Promise<FoundPayment | undefined> {
     const match = await findMatch(this.#core.pipeline.journal, query);
     if (match === undefined) return undefined;
     const payment = this.#core.toPayment(match.record);
