@@ -84,6 +84,8 @@ async function bundleScripts(
       ...replaceable.map((path) => [path, join(built, path)]),
     ]),
     platform: "neutral",
+    // hash-wasm has no `exports` field.
+    resolve: { mainFields: ["module"] },
     preserveEntrySignatures: "strict",
     treeshake: { moduleSideEffects: false },
     // Entry points keep their `"use client"` directive, and no other module needs one.

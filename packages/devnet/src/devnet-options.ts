@@ -25,6 +25,8 @@ export interface DevnetOptions {
    * to the network's previous setting.
    */
   readonly fog?: boolean;
+  /** A secret of 64 hex digits. If it is set, Fog view and Fog ledger require client tokens that are derived from it. */
+  readonly fogTokenSecret?: string | undefined;
   /**
    * Whether a network with Fog also runs a wallet service with a funded account. Defaults to the network's previous
    * setting.

@@ -425,7 +425,12 @@ export class Devnet implements AsyncDisposable {
   async connectFog(): Promise<FogAccess & AsyncDisposable> {
     const { dataDir, services } = this.plan;
     if (services === undefined) throw noFog();
-    const connection = openFog(fogUrisOf(services), await readFogTrust(dataDir), DEVNET_CHAIN_ID);
+    const connection = openFog(
+      fogUrisOf(services),
+      await readFogTrust(dataDir),
+      DEVNET_CHAIN_ID,
+      this.fog?.credentials,
+    );
     const access = fogAccessOf(connection, this.ledger);
     return Object.assign(access, { [Symbol.asyncDispose]: () => connection[Symbol.asyncDispose]() });
   }

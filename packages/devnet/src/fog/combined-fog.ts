@@ -56,7 +56,7 @@ function relay(router: ConnectRouter, { methods }: DescService, server: OnDemand
   for (const method of methods.filter((one): one is DescMethodUnary => one.methodKind === "unary")) {
     router.rpc(method, async (request, { signal, requestHeader }) => {
       const transport = await server.connect(signal);
-      const headers = [...requestHeader].filter(([name]) => name === "chain-id");
+      const headers = [...requestHeader].filter(([name]) => name === "chain-id" || name === "authorization");
       try {
         return (await transport.unary(method, signal, undefined, headers, request)).message;
       } catch (error) {

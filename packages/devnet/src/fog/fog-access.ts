@@ -6,7 +6,7 @@ import type { FogError } from "@mobilecoin-ts/fog";
 import { connectFog, type FogServices } from "@mobilecoin-ts/fog/client";
 import type { FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
-import { grpcTransport } from "@mobilecoin-ts/service/client";
+import { type ClientCredentials, grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { authorityFolder } from "../data-directory.ts";
 import { DevnetError } from "../error.ts";
@@ -47,9 +47,17 @@ export async function readFogTrust(dataDir: string): Promise<FogTrust> {
  *
  * @param chainId The network's chain id, or an empty string to skip the check.
  */
-export function openFog(uris: FogUris, trust: FogTrust, chainId: string): FogConnection {
+export function openFog(
+  uris: FogUris,
+  trust: FogTrust,
+  chainId: string,
+  credentials?: ClientCredentials,
+): FogConnection {
   const endpointOf = (service: "view" | "ledger") => ({
-    transport: grpcTransport(uris[service], chainId === "" ? {} : { chainId }),
+    transport: grpcTransport(uris[service], {
+      ...(chainId !== "" && { chainId }),
+      ...(credentials && { credentials }),
+    }),
     responderId: uris[service].responderId,
     verify: localEvidenceVerifier({
       identities: trust[service],

@@ -11,7 +11,7 @@ import type { ServiceUrls } from "./service-urls.ts";
 /** The polling interval, in milliseconds. */
 const POLL_INTERVAL_MS = 20;
 
-type FogState = Pick<DevnetFog, "info" | "holdsBlocksBack">;
+type FogState = Pick<DevnetFog, "info" | "holdsBlocksBack" | "credentials">;
 
 interface UntilOptions {
   readonly signal?: AbortSignal;
@@ -33,7 +33,12 @@ export class SeenBlocks implements AsyncDisposable {
   }
 
   static async open(services: ServiceUrls, ledger: NetworkAccess, dataDir: string, fog: FogState) {
-    const connection = openFog(fogUrisOf(services), await readFogTrust(dataDir), DEVNET_CHAIN_ID);
+    const connection = openFog(
+      fogUrisOf(services),
+      await readFogTrust(dataDir),
+      DEVNET_CHAIN_ID,
+      fog.credentials,
+    );
     const account = AccountKey.random(systemRandom, fog.info);
     const source = fogAccessOf(connection, ledger).openAccount({
       account,

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
+import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
@@ -37,7 +38,7 @@ export async function startFog(
   plan: NetworkPlan,
   ledger: NetworkAccess,
   database: RecoveryDatabase,
-  { onNodeFailure }: DevnetOptions,
+  { onNodeFailure, fogTokenSecret }: DevnetOptions,
 ): Promise<DevnetFog> {
   const { dataDir, services } = plan;
   if (services === undefined) throw new Error("the network plan has no URLs for the Fog services");
@@ -54,6 +55,7 @@ export async function startFog(
       ledger: () => ledger.store,
       onFailure: (service, error) => onNodeFailure?.(service, error),
       database,
+      tokenSecret: fogTokenSecret === undefined ? undefined : hexToBytes(fogTokenSecret),
     });
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause);

@@ -10,6 +10,8 @@ export interface TestNetworkOptions {
   readonly topology?: string;
   /** The initial block version. */
   readonly blockVersion?: number;
+  /** A secret of 64 hex digits. If it is set, Fog view and Fog ledger require client tokens that are derived from it. */
+  readonly fogTokenSecret?: string | undefined;
 }
 
 /**

@@ -22,12 +22,18 @@ function reply(message: NetworkProcessReply): Promise<void> {
   });
 }
 
-async function start({ folder, topology, blockVersion: version }: NetworkProcessOptions): Promise<Devnet> {
+async function start({
+  folder,
+  topology,
+  blockVersion: version,
+  fogTokenSecret,
+}: NetworkProcessOptions): Promise<Devnet> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await Devnet.start(dataFolderIn(folder), {
         topology,
         fog: true,
+        fogTokenSecret,
         anyPorts: true,
         ...(version === undefined ? {} : { blockVersion: blockVersion(version) }),
         onNodeFailure: (node, error) => process.stderr.write(`${node} has stopped: ${reasonOf(error)}\n`),

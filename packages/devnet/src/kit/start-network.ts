@@ -9,6 +9,7 @@ export interface NetworkProcessOptions {
   readonly folder: string;
   readonly topology: string;
   readonly blockVersion?: number;
+  readonly fogTokenSecret?: string | undefined;
   /** The id of the owner process. The network stops when that process exits. Defaults to the calling process. */
   readonly owner?: number;
 }

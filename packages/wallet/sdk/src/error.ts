@@ -184,9 +184,9 @@ export interface SdkErrorData {
    */
   readonly ServiceUnavailable: ServiceFailure & ClockFailure;
   /**
-   * A service rejected the app's credentials, even after they were refreshed.
-   * @remedy Sign in again.
-   * @retryable no
+   * A service rejected the app's credentials, even after they were refreshed, or the `credentials` callback failed.
+   * @remedy Sign in again, or retry if the callback failed.
+   * @retryable if the `credentials` callback failed
    */
   readonly Unauthenticated: ServiceFailure;
   /**
@@ -273,6 +273,12 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly RecoveryPhraseExists: ErrorData;
+  /**
+   * The password does not decrypt the browser key store.
+   * @remedy Ask for the password again. If the user has forgotten it, call `delete`, and restore the wallet from its recovery phrase.
+   * @retryable no
+   */
+  readonly WrongPassword: ErrorData;
   /**
    * The operation requires the spend key, but the wallet is view-only.
    * @remedy Follow the advice in the message: pass a `signer`, sign offline, or use a wallet that has the spend key.

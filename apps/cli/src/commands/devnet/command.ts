@@ -53,6 +53,7 @@ interface DevnetCommandOptions extends SharedOptions, SimulationOptions {
   readonly blockVersion?: BlockVersion;
   readonly processes?: boolean;
   readonly fog: boolean;
+  readonly fogTokenSecret?: string;
   readonly walletService: boolean;
   readonly database?: string;
   /** The address to listen on, or true for the default. */
@@ -87,6 +88,11 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
       "run each node in its own process, logging to its directory (default: one process for all nodes)",
     )
     .option("--no-fog", "do not run Fog, the services that let mobile wallets find their payments")
+    .option(
+      "--fog-token-secret <hex>",
+      "32-byte test secret; if set, Fog requires client tokens derived from it",
+      parseTokenSecret,
+    )
     .option("--no-wallet-service", "do not run the wallet service, which otherwise starts with Fog")
     .option(
       "--database <url>",
@@ -144,6 +150,7 @@ Other terminals can run the full commands, which find the running network throug
         ...simulation,
         processes: options.processes === true,
         fog: options.fog,
+        fogTokenSecret: options.fogTokenSecret,
         walletService: options.walletService,
         ...(existsSync(WEB_APPS) ? { webApps: WEB_APPS } : {}),
         ...(options.database === undefined ? {} : { databaseUrl: options.database }),
@@ -201,6 +208,11 @@ function topologyOption({ nodes, topology }: DevnetCommandOptions): string | und
   const name = nodes === "1" ? "single" : `dense${nodes}`;
   topologyOf(name);
   return name;
+}
+
+function parseTokenSecret(text: string): string {
+  if (/^[0-9a-f]{64}$/i.test(text)) return text;
+  throw new InvalidArgumentError("Expected 64 hex digits. Generate them with: openssl rand -hex 32");
 }
 
 function parseBlockVersion(text: string): BlockVersion {

@@ -29,6 +29,7 @@ export async function startPhoneGateway({
   const { url, close } = await startGateway({
     ...{ host, port, reportServers: [], trustedProxies: 0, allowedOrigins: ["*"] },
     network: await localNetwork({ url: `${devnetUrl}/network.json` }),
+    forwardsCredentials: true,
     // Emulators share one address, and an app under development reconnects on every reload.
     limits: { ...DEFAULT_LIMITS, clientHandshakeLimit: DEFAULT_LIMITS.clientRateLimit },
     logger: createLogger({ name: "mc_gateway", level: process.env.MC_LOG ?? "error" }),

@@ -19,6 +19,8 @@ const IDLE_MS = 30_000;
 export interface RelayOptions {
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
+  /** Whether to forward a client's `Authorization` header. Only a devnet does, because it runs every upstream server. */
+  readonly forwardsCredentials?: boolean;
   readonly timeoutMs?: number;
   readonly maxResponseBytes?: number;
 }
@@ -87,10 +89,12 @@ export class Relay {
     this.#options.logger.warn({ server, reason }, "a call to an upstream server failed");
   }
 
-  /** Sends the request. The server's own cookies are the only header that is taken from the client. */
+  /** Sends the request. By default, the server's own cookies are the only header that is taken from the client. */
   #send(route: Route, body: Buffer, client: IncomingMessage, signal: AbortSignal): Promise<IncomingMessage> {
     const cookie = cookiesForUpstream(route.cookiePrefix, client.headers.cookie);
+    const authorization = this.#options.forwardsCredentials ? client.headers.authorization : undefined;
     const headers = {
+      ...(authorization === undefined ? {} : { authorization }),
       ...route.headers,
       "content-type": PROTOBUF,
       accept: PROTOBUF,

@@ -1,86 +1,26 @@
-import { aesGcm, concat } from "@mobilecoin-ts/crypto";
-import { systemRandom } from "@mobilecoin-ts/curve";
-import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
-import { argon2id } from "hash-wasm";
+import { SdkError } from "@mobilecoin-ts/sdk";
+import { openSecret } from "@mobilecoin-ts/sdk/internal/keyring";
 import { VaultError } from "../error.ts";
 
-/** The Argon2id parameters (with one lane) that determine the cost of a password guess. */
-export interface HashCost {
-  readonly memoryKib: number;
-  readonly passes: number;
-}
+export { HASH_COST, type HashCost, sealSecret as sealKey } from "@mobilecoin-ts/sdk/internal/keyring";
 
-/** The vault's key, encrypted with a key derived from the password. */
-interface Keyring extends HashCost {
-  readonly version: number;
-  readonly salt: Uint8Array;
-  /** The AES-256-GCM nonce, ciphertext and tag. */
-  readonly sealedKey: Uint8Array;
-}
-
-const keyringCodec: Codec<Keyring> = message("Keyring", {
-  version: f.uint32(1),
-  memoryKib: f.uint32(2),
-  passes: f.uint32(3),
-  salt: f.bytes(4),
-  sealedKey: f.bytes(5),
-});
-
-const VERSION = 1;
 const KEY_LENGTH = 32;
-const SALT_LENGTH = 16;
-const NONCE_LENGTH = 12;
-
-/** OWASP's recommended cost, which takes a third of a second on a slow phone. */
-export const HASH_COST: HashCost = { memoryKib: 19 * 1024, passes: 2 };
-
-/** The maximum accepted cost. This app never writes higher values, and they could exceed a phone's resources. */
-const MAX_COST: HashCost = { memoryKib: 256 * 1024, passes: 16 };
-
-/** Encrypts the 32-byte vault key with a password and returns the encoded keyring. */
-export async function sealKey(key: Uint8Array, password: string, cost: HashCost): Promise<Uint8Array> {
-  const salt = systemRandom(SALT_LENGTH);
-  const nonce = systemRandom(NONCE_LENGTH);
-  const sealed = aesGcm.encrypt(await passwordKey(password, salt, cost), nonce, salt, key);
-  return keyringCodec.encode({ version: VERSION, ...cost, salt, sealedKey: concat(nonce, sealed) });
-}
 
 /** Decrypts the vault key from a keyring. @throws VaultError `WrongPassphrase`, `Damaged`, `TooNew` */
 export async function openKey(bytes: Uint8Array, password: string): Promise<Uint8Array> {
-  const { salt, sealedKey, ...cost } = readKeyring(bytes);
-  // Argon2id rejects an empty password with its own error.
-  if (password === "") throw wrongPassword();
-  const key = await passwordKey(password, salt, cost);
   try {
-    return aesGcm.decrypt(key, sealedKey.subarray(0, NONCE_LENGTH), salt, sealedKey.subarray(NONCE_LENGTH));
-  } catch {
-    throw wrongPassword();
+    return await openSecret(bytes, password, KEY_LENGTH);
+  } catch (error) {
+    if (!(error instanceof SdkError)) throw error;
+    if (error.code === "WrongPassword") throw wrongPassword();
+    if (error.code === "StoreTooNew")
+      throw tooNew("vault", Number(error.data.version), Number(error.data.known));
+    throw damaged();
   }
 }
 
 export function wrongPassword(): VaultError {
   return new VaultError("WrongPassphrase", "incorrect password; nothing was changed");
-}
-
-function readKeyring(bytes: Uint8Array): Keyring {
-  let keyring: Keyring;
-  try {
-    keyring = keyringCodec.decode(bytes);
-  } catch (cause) {
-    if (!(cause instanceof WireError)) throw cause;
-    throw damaged();
-  }
-  if (keyring.version > VERSION) throw tooNew("vault", keyring.version, VERSION);
-  const isValid =
-    keyring.version === VERSION &&
-    keyring.memoryKib >= 8 &&
-    keyring.memoryKib <= MAX_COST.memoryKib &&
-    keyring.passes >= 1 &&
-    keyring.passes <= MAX_COST.passes &&
-    keyring.salt.length === SALT_LENGTH &&
-    keyring.sealedKey.length === NONCE_LENGTH + KEY_LENGTH + 16;
-  if (!isValid) throw damaged();
-  return keyring;
 }
 
 function damaged(): VaultError {
@@ -98,21 +38,4 @@ export function tooNew(what: string, version: number, known: number): VaultError
     `this ${what} was written by a newer version of the wallet (format ${version}, supported up to ${known}): reload the page to update; nothing was changed`,
     { data: { version, known } },
   );
-}
-
-/** Derives a key from the password, normalized so that equivalent Unicode sequences match. */
-function passwordKey(
-  password: string,
-  salt: Uint8Array,
-  { memoryKib, passes }: HashCost,
-): Promise<Uint8Array> {
-  return argon2id({
-    password: password.normalize("NFKC"),
-    salt,
-    parallelism: 1,
-    iterations: passes,
-    memorySize: memoryKib,
-    hashLength: KEY_LENGTH,
-    outputType: "binary",
-  });
 }

@@ -3,7 +3,8 @@ import { normalizeOrigin } from "./request-policy.ts";
 
 const DEFAULT_HEADERS = {
   "access-control-allow-methods": "GET, HEAD, POST, DELETE, OPTIONS",
-  "access-control-allow-headers": "*",
+  // The wildcard does not cover `Authorization`.
+  "access-control-allow-headers": "*, Authorization",
 };
 
 /** Returns a function that sets the CORS headers for requests from allowed origins. */

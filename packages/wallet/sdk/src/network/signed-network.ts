@@ -131,6 +131,22 @@ export function updatedNetwork(
   keys: readonly Uint8Array[],
   { time = new Date() }: UpdatedNetworkOptions = {},
 ): Network {
+  const { network: replacement, expires } = verifySignedNetwork(network, signedFile, keys);
+  if (expires < time.toISOString().slice(0, 10)) {
+    throw notTrustedError(
+      "expired",
+      `it was valid until ${expires}; ask its publisher for a new one, or correct this device's clock if it is ahead`,
+    );
+  }
+  return replacement.asOf > network.asOf ? replacement : network;
+}
+
+/** Returns a file's contents after checking its signer and chain, but not its expiry date. Throws like `updatedNetwork`. */
+export function verifySignedNetwork(
+  network: Network,
+  signedFile: string,
+  keys: readonly Uint8Array[],
+): SignedNetwork {
   const { network: replacement, expires, signers } = readSignedNetwork(signedFile);
   if (!signers.some((signer) => keys.some((pinned) => equalBytes(pinned, signer)))) {
     throw notTrustedError("signature", "it is not signed by a key that this app trusts");
@@ -141,13 +157,7 @@ export function updatedNetwork(
       `it is for chain "${replacement.chainId}", but this app uses chain "${network.chainId}"`,
     );
   }
-  if (expires < time.toISOString().slice(0, 10)) {
-    throw notTrustedError(
-      "expired",
-      `it was valid until ${expires}; ask its publisher for a new one, or correct this device's clock if it is ahead`,
-    );
-  }
-  return replacement.asOf > network.asOf ? replacement : network;
+  return { network: replacement, expires, signers };
 }
 
 function messageOf(signed: string): Uint8Array {

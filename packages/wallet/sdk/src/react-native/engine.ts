@@ -1,3 +1,5 @@
+import type { Network } from "../network/network.ts";
+import type { NetworkUpdate } from "../network/stored-network.ts";
 import type { Store } from "../store/store.ts";
 import type { SwappingStorage } from "../store/swapping-update.ts";
 import type { ChannelEnd } from "../worker/link.ts";
@@ -24,6 +26,7 @@ export interface EngineServices {
     store: RemoteStore,
     onState: (state: ReceivedState) => void,
   ): Promise<ServedWallet>;
+  updateNetwork(update: NetworkUpdate, store: RemoteStore): Promise<Network>;
   generateMnemonic(): Promise<string>;
   generateIdempotencyKey(): Promise<string>;
 }

@@ -16,7 +16,13 @@ export type * from "../worker/result-types.ts";
 export type { EngineChoice, EngineKind } from "./choose-engine.ts";
 export { type KeyStore, type KeyStoreOptions, secureKeyStore } from "./key-store.ts";
 export { createIdempotencyKey } from "./native-random.ts";
-export { generateMnemonic, type NativeWallet, type NativeWalletOptions, openWallet } from "./open-wallet.ts";
+export {
+  generateMnemonic,
+  type NativeWallet,
+  type NativeWalletOptions,
+  openWallet,
+  updatedNetwork,
+} from "./open-wallet.ts";
 export type { SecureStoreLibrary, SqliteDatabase, SqliteLibrary } from "./peer-types.ts";
 export { sqliteStore } from "./sqlite-store.ts";
 export { WalletHost } from "./wallet-host.ts";

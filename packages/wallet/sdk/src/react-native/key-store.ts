@@ -48,7 +48,7 @@ export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
       if (library === undefined)
         throw new SdkError(
           "StoreUnavailable",
-          "expo-secure-store is not available: install it, and run on iOS or Android",
+          "expo-secure-store is not available: install it, and run on iOS or Android; on the web, use browserKeyStore",
         );
       try {
         // The library returns null for an entry whose key was invalidated. The marker shows that it existed.

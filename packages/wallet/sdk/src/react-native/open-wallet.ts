@@ -1,5 +1,8 @@
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
+import type { Network } from "../network/network.ts";
+import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
+import type { NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
@@ -12,7 +15,7 @@ import { startInApp } from "./in-app-engine.ts";
 import { peers } from "./peers.ts";
 import { restartableMethods } from "./restartable-methods.ts";
 import { makeRestartable } from "./restartable-objects.ts";
-import { Session } from "./session.ts";
+import { Session, unlessInterrupted } from "./session.ts";
 import { sqliteStore } from "./sqlite-store.ts";
 import { Supervisor } from "./supervisor.ts";
 import { startHostedWebView } from "./wallet-host.ts";
@@ -71,6 +74,52 @@ export async function generateMnemonic(): Promise<string> {
     throw new SdkError("WorkerUnavailable", "cannot generate a recovery phrase; retry", { cause });
   } finally {
     await session.end(undefined);
+  }
+}
+
+/**
+ * Verifies a signed network description in the fastest available engine. Returns whichever of `network`, the stored file and
+ * `signedFile` has the latest `asOf`. Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
+ *
+ * @param network The description that is built into the app, or the URL of a devnet.
+ * @param signedFile The downloaded file, or undefined to use only the stored one.
+ * @param keys The pinned Ed25519 public keys, 32 bytes each.
+ * @throws SdkError `InvalidNetwork` if `signedFile` is malformed. `NetworkNotTrusted` if no pinned key signed it, it is
+ * for a different chain, or it has expired. Also throws `WorkerUnavailable` and the store's errors.
+ * @example
+ * ```ts
+ * import { mainnet, updatedNetwork } from "mobilecoin-ts/sdk/react-native";
+ *
+ * function loadNetwork(download: Promise<string>, key: Uint8Array) {
+ *   const apply = (file?: string) => updatedNetwork(mainnet, file, [key], { store: "network" });
+ *   return download.then(apply).catch(() => apply());
+ * }
+ * ```
+ */
+export async function updatedNetwork(
+  network: Network | string,
+  signedFile: string | undefined,
+  keys: readonly Uint8Array[],
+  { store, ...options }: UpdatedNetworkOptions & Pick<NativeWalletOptions, "store"> = {},
+): Promise<Network> {
+  return updateNetworkOn(THIS_PLATFORM, { network, signedFile, keys, options }, store);
+}
+
+export async function updateNetworkOn(
+  platform: Platform,
+  update: NetworkUpdate,
+  given: string | Store = memoryStore(),
+): Promise<Network> {
+  const store = typeof given === "string" ? namedStore(given) : given;
+  const session = new Session((await chooseEngine(platform)).first);
+  try {
+    return await (await session.services).updateNetwork(update, session.share(store));
+  } catch (cause) {
+    unlessInterrupted(cause);
+    throw new SdkError("WorkerUnavailable", "the WebView stopped during a network update; retry", { cause });
+  } finally {
+    await session.end(undefined);
+    if (store !== given) await store.close();
   }
 }
 

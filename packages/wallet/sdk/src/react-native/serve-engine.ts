@@ -1,5 +1,6 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
 import { idempotencyKeyOf } from "../payments/arguments.ts";
 import type { Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
@@ -25,6 +26,8 @@ export function serveEngine(channel: ChannelEnd, { onRelay, isInApp, own }: Serv
     return {
       open: (wanted: PageWalletOptions, store: RemoteStore, onState: (state: unknown) => void) =>
         serveWallet(wanted, { ...own, store: storeOf(store) }, onState, !isInApp),
+      updateNetwork: (update: NetworkUpdate, store: RemoteStore) =>
+        applyNetworkUpdate(update, storeOf(store)),
       generateMnemonic: () => generateMnemonic(),
       generateIdempotencyKey: () => idempotencyKeyOf(undefined, systemRandom),
     };

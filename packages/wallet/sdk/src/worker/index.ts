@@ -8,7 +8,7 @@ export type { Network, Token } from "../network/network.ts";
 export { testnet } from "../network/testnet.ts";
 export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/outcome.ts";
 export { createIdempotencyKey } from "../payments/random-key.ts";
-export { openWallet } from "./open-wallet.ts";
+export { openWallet, updatedNetwork } from "./open-wallet.ts";
 export type { PageSnapshot } from "./page-snapshot.ts";
 export type { FromWorker, PageWallet, PageWalletOptions } from "./page-wallet.ts";
 export type { ReadCode } from "./read-code.ts";

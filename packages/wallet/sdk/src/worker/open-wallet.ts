@@ -1,9 +1,12 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
+import type { Network } from "../network/network.ts";
+import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
+import type { NetworkUpdate } from "../network/stored-network.ts";
 import { Link } from "./link.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
-import { type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
+import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
 import { closed, walletBehind } from "./wallet-behind.ts";
 
 /**
@@ -31,11 +34,64 @@ export async function openWallet({
     ("proxy" in connect && connect.proxy !== undefined) ||
     (providedWorker === undefined && getDefaultProxy() !== undefined)
   ) {
-    throw new SdkError(
-      "WorkerUnavailable",
-      "the wallet's worker would bypass the proxy; use openWallet from the SDK's main entry point, or set up the proxy in your own worker",
-    );
+    throw proxyBypassed();
   }
+  const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
+  // `begin` calls `serveWallet` in the worker, and resolves with its return value.
+  return connectWorker(providedWorker, WALLET_WANTED, (link, end) =>
+    walletBehind((onState) => link.begin(wanted, onState) as Promise<ServedWallet>, end),
+  );
+}
+
+/**
+ * Verifies a signed network description in a web worker. Returns whichever of `network`, the stored file and
+ * `signedFile` has the latest `asOf`. Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
+ *
+ * @param network The description that is built into the app, or the URL of a devnet.
+ * @param signedFile The downloaded file, or undefined to use only the stored one.
+ * @param keys The pinned Ed25519 public keys, 32 bytes each.
+ * @throws SdkError `InvalidNetwork` if `signedFile` is malformed. `NetworkNotTrusted` if no pinned key signed it, it is
+ * for a different chain, or it has expired. Also throws `WorkerUnavailable` and the store's errors.
+ * @example
+ * ```ts
+ * import { mainnet, updatedNetwork } from "mobilecoin-ts/sdk/worker";
+ *
+ * function loadNetwork(download: Promise<string>, key: Uint8Array) {
+ *   const apply = (file?: string) => updatedNetwork(mainnet, file, [key], { store: "network" });
+ *   return download.then(apply).catch(() => apply());
+ * }
+ * ```
+ */
+export async function updatedNetwork(
+  network: Network | string,
+  signedFile: string | undefined,
+  keys: readonly Uint8Array[],
+  { store, worker, ...options }: UpdatedNetworkOptions & Pick<PageWalletOptions, "store" | "worker"> = {},
+): Promise<Network> {
+  if (typeof network === "string" && worker === undefined && getDefaultProxy() !== undefined)
+    throw proxyBypassed();
+  const update: NetworkUpdate = { network, signedFile, keys, options };
+  return connectWorker(worker, NETWORK_WANTED, async (link, end) => {
+    // `begin` calls `serveNetworkUpdate` in the worker.
+    const newest = (await link.begin(update, store)) as Network;
+    end(closed());
+    return newest;
+  });
+}
+
+function proxyBypassed(): SdkError {
+  return new SdkError(
+    "WorkerUnavailable",
+    "the wallet's worker would bypass the proxy; use openWallet from the SDK's main entry point, or set up the proxy in your own worker",
+  );
+}
+
+/** Links to the provided worker or a dedicated one, and returns the result of `begin`. Ends the link if `begin` fails. */
+async function connectWorker<T>(
+  providedWorker: PageWalletOptions["worker"],
+  message: string,
+  begin: (link: Link, end: (reason: SdkError) => void) => Promise<T>,
+): Promise<T> {
   const own = providedWorker === undefined ? await startOwn() : undefined;
   const { port1, port2 } = new MessageChannel();
   const link = new Link(port1);
@@ -43,15 +99,13 @@ export async function openWallet({
     link.close(reason);
     own?.terminate();
   };
-  const fail = ({ message }: ErrorEvent) => end(notStarted(message));
+  const fail = (event: ErrorEvent) => end(notStarted(event.message));
   own?.addEventListener("error", fail);
-  (own ?? providedWorker)?.postMessage(WALLET_WANTED, [port2]);
+  (own ?? providedWorker)?.postMessage(message, [port2]);
   try {
-    const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
-    // `begin` calls `serveWallet` in the worker, and resolves with its return value.
-    const wallet = await walletBehind((onState) => link.begin(wanted, onState) as Promise<ServedWallet>, end);
+    const result = await begin(link, end);
     own?.removeEventListener("error", fail);
-    return wallet;
+    return result;
   } catch (error) {
     end(closed());
     throw error;

@@ -1,6 +1,9 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { localNetwork } from "../network/local-network.ts";
+import type { Network } from "../network/network.ts";
+import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import type { Snapshot } from "../sync/snapshot.ts";
 import { type OpenWalletOptions, openWalletWith } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
@@ -10,7 +13,7 @@ import { type ChannelEnd, Link } from "./link.ts";
 import type { PageWalletOptions } from "./page-wallet.ts";
 import { readCode } from "./read-code.ts";
 import type { PageTxOut, SentSnapshot } from "./sent-snapshot.ts";
-import { type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
+import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
 
 /** The event target that receives a page's messages, normally the worker's global scope. */
 export interface MessageTarget {
@@ -45,11 +48,26 @@ export function serveWallets(
 ): void {
   const ownFor = typeof own === "function" ? own : async () => own;
   scope.addEventListener("message", ({ data, ports: [port] }) => {
-    if (data !== WALLET_WANTED || port === undefined) return;
+    if (port === undefined) return;
+    if (data === NETWORK_WANTED) {
+      const store = typeof own === "function" ? undefined : own.store;
+      new Link(
+        port,
+        store === undefined
+          ? serveNetworkUpdate
+          : (update: NetworkUpdate) => applyNetworkUpdate(update, store),
+      );
+    }
+    if (data !== WALLET_WANTED) return;
     new Link(port, async (wanted: PageWalletOptions, sendState: (state: Fields) => void) =>
       serveWallet(wanted, await ownFor(wanted), sendState),
     );
   });
+}
+
+async function serveNetworkUpdate(update: NetworkUpdate, name: string | undefined): Promise<Network> {
+  const store = name === undefined ? memoryStore() : indexedDbStore(name);
+  return applyNetworkUpdate(update, store).finally(() => store.close());
 }
 
 /**

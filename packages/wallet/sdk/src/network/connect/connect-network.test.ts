@@ -287,6 +287,25 @@ describe("a network connection", () => {
     expect([requested.length, handshakes()]).toEqual([3, before]);
   });
 
+  test("recovers from a failed credentials callback, and does not send empty credentials", async () => {
+    const headers = new Set<string | null>();
+    first.onCall = (_method, { requestHeader }) => void headers.add(requestHeader.get("authorization"));
+    let isOnline = false;
+    const credentials = async () => {
+      if (!isOnline) throw new Error("offline");
+      return { username: "", password: "" };
+    };
+    await using connection = connect({ credentials }, [first]);
+    expect(await rejectionOf(connection.provenTxOuts([0n]))).toMatchObject({
+      code: "Unauthenticated",
+      message: expect.stringMatching(/callback failed: offline$/),
+      retryable: true,
+    });
+    isOnline = true;
+    await connection.networkState();
+    expect([...headers]).toEqual([null]);
+  });
+
   test("reports each failure with its fix", async () => {
     await using connection = connect({}, [first]);
     first.onCall = failWith(Code.Unauthenticated);

@@ -36,7 +36,7 @@ export interface ServicesOptions {
   readonly proxy?: ConnectionProxy;
   /**
    * Returns the credentials for a service. It is called before the first request, and again if the service rejects
-   * them. Defaults to the credentials in each server's URI.
+   * them. If it is omitted or returns two empty strings, only the credentials in each server's URI are sent.
    */
   readonly credentials?: (service: ServiceName) => Credentials | Promise<Credentials>;
   /**
@@ -95,7 +95,7 @@ export class NetworkServices {
     const { chainId, trust } = this.#network;
     const uris = this.#network[name].map((uri) => new ServiceUri(KINDS[name], uri));
     const { credentials: ask, onEndpoint } = this.#options;
-    const credentials = ask === undefined ? undefined : new CredentialCache(() => ask(name));
+    const credentials = ask === undefined ? undefined : new CredentialCache(() => ask(name), systemClock);
     const trusted = { identities: trust[name], root: this.#root, chainId };
     const endpoints = uris.map((uri) => {
       const server = { service: name, uri: String(uri) };

@@ -3,6 +3,7 @@ import { AttestationError } from "@mobilecoin-ts/attestation";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../../error.ts";
 import { explainWrongClock } from "../wrong-clock.ts";
+import { CredentialsUnavailable } from "./credentials.ts";
 import { isBlocked } from "./http-response.ts";
 import { mayNeedGrpc } from "./http-transport.ts";
 
@@ -109,6 +110,8 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
     return failure("ServiceUnavailable", `is not responding over HTTP: ${reason}`, true);
   switch (code) {
     case Code.Unauthenticated:
+      if (error.cause instanceof CredentialsUnavailable)
+        return failure("Unauthenticated", `needs credentials, but ${reason}`, true);
       return failure("Unauthenticated", `rejected the credentials: ${reason}; sign in again`, false);
     case Code.ResourceExhausted: {
       const retryAfterMs = requestedRetryDelay(error);

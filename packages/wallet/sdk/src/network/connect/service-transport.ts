@@ -55,7 +55,7 @@ export function watchedTransport(transport: ServiceTransport, options: WatchOpti
           throw error;
         }
       };
-      return credentials === undefined ? call() : credentials.use(call);
+      return credentials === undefined ? call() : credentials.use(call, signal);
     },
     stream: (...call) => transport.stream(...call),
     clearCookies: () => transport.clearCookies?.(),

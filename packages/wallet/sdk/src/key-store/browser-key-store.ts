@@ -1,0 +1,128 @@
+/**
+ * The phrase is a single record, and each write checks the current record in the same transaction. Tabs therefore cannot
+ * overwrite each other's phrase, and an interrupted write leaves either the old record or the new one.
+ */
+import { SdkError } from "../error.ts";
+import { indexedDbStore } from "../store/indexed-db-store.ts";
+import type { Store } from "../store/store.ts";
+
+/**
+ * Stores one recovery phrase, encrypted with a password. All methods throw SdkError `StoreUnavailable` if the browser
+ * blocks storage.
+ */
+export interface BrowserKeyStore {
+  /** Returns whether a phrase is stored, even if it is damaged. */
+  exists(): Promise<boolean>;
+  /**
+   * Returns the phrase, or undefined if none was saved.
+   *
+   * @throws SdkError `WrongPassword`, `StoreDamaged` or `StoreTooNew`.
+   */
+  load(password: string): Promise<string | undefined>;
+  /**
+   * Saves a phrase. Saving the same phrase with the same password again has no effect.
+   *
+   * @throws SdkError `RecoveryPhraseExists` if the stored phrase or its password differs, `StoreDamaged` or `StoreTooNew`.
+   * RangeError if the phrase is empty or the password has fewer than 8 characters.
+   */
+  save(phrase: string, password: string): Promise<void>;
+  /**
+   * Encrypts the stored phrase with a new password.
+   *
+   * @throws The same errors as `load`. SdkError `StoreUnavailable` if no phrase is stored, or if another tab changes it
+   * during the call. RangeError if the new password has fewer than 8 characters.
+   */
+  changePassword(current: string, next: string): Promise<void>;
+  /** Deletes the phrase, without requiring the password. Without a backup, the account's funds are lost. */
+  delete(): Promise<void>;
+}
+
+const RECORD = "keyring";
+const MIN_PASSWORD_LENGTH = 8;
+/** Phrases are padded with zeros to this number of bytes, because their length reveals information about their words. */
+const PADDED_LENGTH = 512;
+
+/**
+ * Returns a password-protected store for a recovery phrase in IndexedDB. Browsers can clear their storage, so users must
+ * still write the phrase down.
+ *
+ * @param options `name` identifies the phrase, and defaults to `wallet`.
+ * @example
+ * ```ts
+ * import { browserKeyStore, generateMnemonic } from "@mobilecoin-ts/client/worker";
+ *
+ * async function unlock(password: string) {
+ *   const keys = browserKeyStore();
+ *   if (!(await keys.exists())) await keys.save(generateMnemonic(), password);
+ *   return keys.load(password);
+ * }
+ * ```
+ */
+export function browserKeyStore(options: { readonly name?: string } = {}): BrowserKeyStore {
+  return createKeyStore(indexedDbStore(`mobilecoin-ts.phrase.${options.name ?? "wallet"}`));
+}
+
+/** Returns a key store whose record is in `store`. */
+export function createKeyStore(store: Store): BrowserKeyStore {
+  return {
+    exists: async () => (await store.get(RECORD)) !== undefined,
+    async load(password) {
+      const stored = await store.get(RECORD);
+      return stored && decrypt(stored, password);
+    },
+    async save(phrase, password) {
+      const sealed = await encrypt(phrase, password);
+      const stored = await store.update(RECORD, (existing) => existing ?? sealed);
+      try {
+        if (stored !== undefined && (await decrypt(stored, password)) === phrase) return;
+      } catch (error) {
+        if (!(error instanceof SdkError && error.code === "WrongPassword")) throw error;
+      }
+      throw new SdkError(
+        "RecoveryPhraseExists",
+        "the key store already holds a recovery phrase: unlock it, or delete it after the user has backed it up",
+      );
+    },
+    async changePassword(current, next) {
+      const stored = await store.get(RECORD);
+      if (stored === undefined)
+        throw new SdkError("StoreUnavailable", "the key store is empty: save a recovery phrase first");
+      const sealed = await encrypt(await decrypt(stored, current), next);
+      await store.update(RECORD, (latest) => {
+        if (latest?.join() === stored.join()) return sealed;
+        throw new SdkError("StoreUnavailable", "another tab has changed the key store: unlock it again");
+      });
+    },
+    async delete() {
+      await store.update(RECORD, () => undefined);
+    },
+  };
+}
+
+async function encrypt(phrase: string, password: string): Promise<Uint8Array> {
+  requireString("recovery phrase", phrase);
+  requireString("password", password);
+  if ([...password].length < MIN_PASSWORD_LENGTH) {
+    throw new RangeError(`the password is too short: use at least ${MIN_PASSWORD_LENGTH} characters`);
+  }
+  const bytes = new TextEncoder().encode(phrase);
+  if (bytes.length === 0 || bytes.length > PADDED_LENGTH || bytes.includes(0)) {
+    throw new RangeError(`invalid recovery phrase: expected 1 to ${PADDED_LENGTH} bytes of text`);
+  }
+  const padded = new Uint8Array(PADDED_LENGTH);
+  padded.set(bytes);
+  const { HASH_COST, sealSecret } = await import("./keyring.ts");
+  return sealSecret(padded, password, HASH_COST);
+}
+
+async function decrypt(record: Uint8Array, password: string): Promise<string> {
+  requireString("password", password);
+  const { openSecret } = await import("./keyring.ts");
+  const padded = await openSecret(record, password, PADDED_LENGTH);
+  return new TextDecoder("utf-8", { ignoreBOM: true }).decode(padded.filter((byte) => byte !== 0));
+}
+
+function requireString(name: string, value: unknown): void {
+  if (typeof value !== "string")
+    throw new TypeError(`expected the ${name} to be a string, got ${typeof value}`);
+}
