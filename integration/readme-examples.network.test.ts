@@ -38,7 +38,7 @@ const guides = [
 ];
 /** The pages whose examples are independent programs. */
 const independent: readonly Page[] = [
-  ...["browser", "ledger", "local-ledger", "offline-signing", "recover", "testing"].map(
+  ...["browser", "ledger", "local-ledger", "offline-signing", "recover", "release", "testing"].map(
     (name) => `sdk/${name}`,
   ),
   ...["low-level-wallet", "networks", "payments", "wallets"].map((name) => `reference/${name}`),

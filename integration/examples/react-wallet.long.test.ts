@@ -7,6 +7,7 @@ import { launchChromium } from "../../testkit/browser/chromium.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { installExample } from "../../testkit/package/installed-package.ts";
 
+const PASSWORD = "correct horse";
 const chromiumPath = findChromium();
 
 /** Replaces the example's page with the first page of the guide. */
@@ -49,6 +50,8 @@ test.skipIf(chromiumPath === undefined)(
       const page = await browser.newPage();
       page.setDefaultTimeout(200_000);
       page.on("pageerror", (error) => errors.push(error));
+      // The guide's page prompts for its password.
+      page.on("dialog", (dialog) => dialog.accept(PASSWORD));
       await page.goto(url);
       return {
         page,
@@ -59,7 +62,7 @@ test.skipIf(chromiumPath === undefined)(
     const [{ page, button, waitForBalance }, guide] = await Promise.all([visit("preview"), visit("dev")]);
 
     await button("Create wallet").click();
-    const phrase = (await page.textContent("code")) ?? "";
+    await page.getByLabel("Password").fill(PASSWORD);
     await button("Open wallet").click();
     await waitForBalance("0 MOB");
     await button("Get test MOB").click();
@@ -84,7 +87,10 @@ test.skipIf(chromiumPath === undefined)(
     expect(await guide.page.getByLabel("Recipient").inputValue()).toBe(await page.textContent("code"));
 
     await page.reload();
-    await page.getByLabel("Recovery phrase").fill(phrase);
+    await page.getByLabel("Password").fill("wrong password");
+    await button("Open wallet").click();
+    await page.getByText("incorrect password").waitFor();
+    await page.getByLabel("Password").fill(PASSWORD);
     await button("Open wallet").click();
     await waitForBalance("109.9996 MOB");
     await page.getByText("+12.5 MOB").waitFor();

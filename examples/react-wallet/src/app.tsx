@@ -3,24 +3,34 @@ import { LOCAL_NETWORK, openWallet } from "@mobilecoin-ts/client/worker";
 import { useState } from "react";
 import { Activity } from "./activity";
 import { Balance } from "./balance";
+import { keys } from "./keys";
 import { Receive } from "./receive";
 import { Send } from "./send";
-import { Welcome } from "./welcome";
+import { type Login, Welcome } from "./welcome";
 
 /** To use real funds, pass `mainnet` as the network, choose another store name, and remove "Get test MOB". */
 const network: string = import.meta.env.VITE_NETWORK ?? LOCAL_NETWORK;
 
-export function App() {
-  // The recovery phrase is never stored, so the user enters it again after a reload.
-  const [account, setAccount] = useState<string>();
-  const open =
-    account === undefined ? undefined : () => openWallet({ network, account, store: "devnet-wallet" });
-  const { wallet, status, error, retry } = useWallet(open, [account]);
-
-  if (wallet === undefined) {
-    const onOpen = (phrase: string) => (phrase === account ? retry() : setAccount(phrase));
-    return <Welcome isOpening={status === "opening"} error={error} onOpen={onOpen} />;
+async function unlock({ phrase, password }: Login) {
+  const account = phrase ?? (await keys.load(password));
+  if (account === undefined) throw new Error("The wallet was removed from this browser.");
+  const wallet = await openWallet({ network, account, store: "devnet-wallet" });
+  try {
+    // Save a new phrase after `openWallet` has validated it, and before the app shows its address.
+    if (phrase !== undefined) await keys.save(phrase, password);
+    return wallet;
+  } catch (error) {
+    await wallet.close();
+    throw error;
   }
+}
+
+export function App() {
+  const [login, setLogin] = useState<Login>();
+  const { wallet, status, error } = useWallet(login && (() => unlock(login)), [login]);
+
+  if (wallet === undefined)
+    return <Welcome isOpening={status === "opening"} error={error} onOpen={setLogin} />;
   return (
     <>
       <Balance wallet={wallet} />

@@ -1,50 +1,91 @@
 import { generateMnemonic } from "@mobilecoin-ts/client/worker";
-import { useState } from "react";
+import { useEffect, useState } from "react";
+import { keys } from "./keys";
+
+export interface Login {
+  /** A new or restored phrase, or undefined to unlock the stored one. */
+  phrase: string | undefined;
+  password: string;
+}
 
 interface WelcomeProps {
   isOpening: boolean;
   error: Error | undefined;
-  onOpen: (phrase: string) => void;
+  onOpen: (login: Login) => void;
 }
 
 export function Welcome({ isOpening, error, onOpen }: WelcomeProps) {
+  const [isStored, setIsStored] = useState<boolean>();
+  const [storeError, setStoreError] = useState<Error>();
   const [phrase, setPhrase] = useState("");
+  const [password, setPassword] = useState("");
   const [created, setCreated] = useState<string>();
+  // Check again after each attempt, because another tab may have created or removed the wallet.
+  useEffect(() => {
+    if (!isOpening) keys.exists().then(setIsStored, setStoreError);
+  }, [isOpening]);
+
   function create() {
     const words = generateMnemonic();
     setCreated(words);
     setPhrase(words);
   }
+  function remove() {
+    if (!confirm("Remove the wallet from this browser? You need its recovery phrase to restore it.")) return;
+    keys.delete().then(() => location.reload(), setStoreError);
+  }
+
+  if (storeError) return <p role="alert">{storeError.message}</p>;
+  if (isStored === undefined) return null;
   return (
-    <form action={() => onOpen(phrase.trim())}>
+    <form action={() => onOpen({ phrase: isStored ? undefined : phrase.trim(), password })}>
       <h1>Devnet wallet</h1>
-      {/* Password managers offer to save the phrase under this username. */}
+      {!isStored &&
+        (phrase === created ? (
+          <>
+            <p>
+              Write down these words. Anyone who has them can spend your funds, and you need them if you
+              forget your password or clear this browser's data.
+            </p>
+            <code>{created}</code>
+          </>
+        ) : (
+          <label>
+            Recovery phrase
+            <input
+              autoComplete="off"
+              autoCapitalize="none"
+              spellCheck={false}
+              required
+              value={phrase}
+              onChange={(event) => setPhrase(event.target.value)}
+            />
+          </label>
+        ))}
+      {/* Password managers offer to save the password under this username. */}
       <input autoComplete="username" defaultValue="wallet" hidden />
       <label>
-        Recovery phrase
+        Password
         <input
           type="password"
-          autoComplete="current-password"
+          autoComplete={isStored ? "current-password" : "new-password"}
           required
-          value={phrase}
-          onChange={(event) => setPhrase(event.target.value)}
+          minLength={8}
+          value={password}
+          onChange={(event) => setPassword(event.target.value)}
         />
       </label>
-      {phrase === created && (
-        <>
-          <p>
-            Write down these words. Anyone who has them can spend your funds, and you need them each time you
-            open this page.
-          </p>
-          <code>{created}</code>
-        </>
-      )}
       {error && <p role="alert">{error.message}</p>}
       <div className="buttons">
         <button type="submit" disabled={isOpening}>
           {isOpening ? "Opening…" : "Open wallet"}
         </button>
-        {phrase !== created && (
+        {isStored && (
+          <button type="button" disabled={isOpening} onClick={remove}>
+            Forgot password
+          </button>
+        )}
+        {!isStored && phrase !== created && (
           <button type="button" disabled={isOpening} onClick={create}>
             Create wallet
           </button>

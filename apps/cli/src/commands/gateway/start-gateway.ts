@@ -133,6 +133,10 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const server = await startHttpServer({
     ...{ host, port, tls, app, logger, maxConnections: 10_000, requestTimeoutMs: 30_000 },
     ...{ allowedHosts: ["*"], allowedOrigins, allowsOwnOrigin: true },
+    // The wildcard does not cover `Authorization`.
+    corsHeaders: options.forwardsCredentials
+      ? { "access-control-allow-headers": "*, Authorization" }
+      : undefined,
   });
   return {
     url: server.url,

@@ -3,8 +3,7 @@ import { normalizeOrigin } from "./request-policy.ts";
 
 const DEFAULT_HEADERS = {
   "access-control-allow-methods": "GET, HEAD, POST, DELETE, OPTIONS",
-  // The wildcard does not cover `Authorization`.
-  "access-control-allow-headers": "*, Authorization",
+  "access-control-allow-headers": "*",
 };
 
 /** Returns a function that sets the CORS headers for requests from allowed origins. */

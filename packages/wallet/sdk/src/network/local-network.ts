@@ -34,7 +34,7 @@ export interface LocalNetworkOptions {
  * ```ts
  * import { localNetwork, openWallet } from "mobilecoin-ts/sdk";
  *
- * // Start the devnet first: npx mobilecoin devnet
+ * // Start the devnet first, in the clone: npm run devnet
  * const network = await localNetwork({ url: "http://localhost:3100" });
  * await using wallet = await openWallet({ network, account: mnemonic });
  * ```
