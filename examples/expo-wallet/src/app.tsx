@@ -1,56 +1,84 @@
-import { type NativeWallet, openWallet, WalletHost } from "@mobilecoin-ts/client/react-native";
+import { useWallet } from "@mobilecoin-ts/client/react";
+import { WalletHost } from "@mobilecoin-ts/client/react-native";
 import { useEffect, useState } from "react";
 import { initialWindowMetrics, SafeAreaProvider } from "react-native-safe-area-context";
-import { DEVNET_URL } from "./devnet";
-import { Home } from "./home";
-import { keys } from "./keys";
-import { Setup } from "./setup";
-import { Button, Note, Problem, Screen, useAction } from "./ui";
+import { connectBackend } from "./chat/backend";
+import { Chat } from "./chat/chat";
+import { readItems, writeItem } from "./chat/storage";
+import { Messenger } from "./messenger";
+import { openChatWallet } from "./payments/open-wallet";
+import { Button, Caption, Field, Intro, Problem, Screen, useAction } from "./ui";
+import { Setup } from "./wallet/setup";
 
 export function App() {
   return (
     <SafeAreaProvider initialMetrics={initialWindowMetrics}>
-      <Start />
+      <SignIn />
       {/* Hosts the hidden WebView that runs the wallet's cryptography. */}
       <WalletHost />
     </SafeAreaProvider>
   );
 }
 
-/** To use real funds, import `mainnet` and pass it as the network, with a different store name. */
-function open(phrase: string): Promise<NativeWallet> {
-  return openWallet({ network: DEVNET_URL, account: phrase, store: "devnet-wallet" });
+function SignIn() {
+  const [chat, setChat] = useState<Chat | "signedOut">();
+  const [name, setName] = useState("");
+  const { run, isBusy, error } = useAction();
+
+  async function resume() {
+    const [user] = await readItems("user");
+    setChat(user ? await Chat.open(connectBackend(user)) : "signedOut");
+  }
+  useEffect(() => void run(resume), []);
+
+  const signIn = () =>
+    run(async () => {
+      // The backend validates the name.
+      await connectBackend(name.trim()).fetchInbox();
+      await writeItem("user", name.trim());
+      await resume();
+    });
+
+  if (chat === undefined)
+    return (
+      <Screen>
+        <Problem error={error} />
+      </Screen>
+    );
+  if (chat !== "signedOut") return <Session chat={chat} onSignOut={() => setChat("signedOut")} />;
+  return (
+    <Screen
+      footer={<Button primary label="Continue" disabled={isBusy || name.trim() === ""} onPress={signIn} />}
+    >
+      <Intro title="MobileCoin chat" text="A small messenger with private payments." />
+      <Field
+        label="Your name"
+        autoCapitalize="words"
+        maxLength={40}
+        value={name}
+        onChangeText={setName}
+        onSubmitEditing={signIn}
+      />
+      <Caption>
+        This demo has no accounts. Its backend stands in for a messenger's authenticated channel, and can read
+        your messages.
+      </Caption>
+      <Problem error={error} />
+    </Screen>
+  );
 }
 
-function Start() {
-  const [wallet, setWallet] = useState<NativeWallet | "none">();
-  const { run, error } = useAction();
+function Session({ chat, onSignOut }: { chat: Chat; onSignOut: () => void }) {
+  const { backend } = chat;
+  const [phrase, setPhrase] = useState<string>();
+  const open = phrase ? () => openChatWallet(phrase, backend) : undefined;
+  const { wallet, error, retry } = useWallet(open, [phrase, backend]);
 
-  // If the stored phrase cannot be read, this shows the error. It never offers to create a new wallet in its place.
-  const load = () =>
-    run(async () => {
-      const phrase = await keys.load();
-      setWallet(phrase === undefined ? "none" : await open(phrase));
-    });
-  useEffect(() => void load(), []);
-
-  async function setUp(phrase: string) {
-    // Opening validates the phrase, so a mistyped one is never saved.
-    const opened = await open(phrase);
-    try {
-      await keys.save(phrase);
-    } catch (failure) {
-      await opened.close();
-      throw failure;
-    }
-    setWallet(opened);
-  }
-
-  if (wallet === "none") return <Setup onPhrase={setUp} />;
-  if (wallet !== undefined) return <Home wallet={wallet} />;
+  if (phrase === undefined) return <Setup backend={backend} onPhrase={setPhrase} />;
+  if (wallet) return <Messenger wallet={wallet} chat={chat} onSignOut={onSignOut} />;
   return (
-    <Screen title="Wallet" actions={error !== undefined && <Button primary label="Retry" onPress={load} />}>
-      {error === undefined ? <Note>Opening your wallet…</Note> : <Problem error={error} />}
+    <Screen title="Chats" footer={error && <Button primary label="Retry" onPress={retry} />}>
+      {error ? <Problem error={error} /> : <Caption>Opening your wallet…</Caption>}
     </Screen>
   );
 }

@@ -1,0 +1,117 @@
+import { type ReactNode, useState } from "react";
+import { StyleSheet, TextInput, View } from "react-native";
+import {
+  Avatar,
+  Body,
+  Caption,
+  Columns,
+  formatTime,
+  IconButton,
+  Problem,
+  Screen,
+  useAction,
+  useColors,
+} from "../ui";
+import type { Message } from "./backend";
+
+interface ConversationProps {
+  name: string;
+  messages: readonly Message[];
+  warning?: string;
+  /** Renders a message that is not text. */
+  renderAttachment: (message: Message) => ReactNode;
+  /** The control beside the text field. */
+  accessory: ReactNode;
+  onSend: (text: string) => Promise<void>;
+  onBack: () => void;
+}
+
+export function Conversation(props: ConversationProps) {
+  const { name, messages, warning, renderAttachment, accessory, onSend, onBack } = props;
+  const { ink, muted, line, surface, tint } = useColors();
+  const [text, setText] = useState("");
+  const { run, error } = useAction();
+  const theirs = [styles.theirs, { backgroundColor: surface, borderColor: line }];
+  const mine = [styles.mine, { backgroundColor: tint, borderColor: tint }];
+  const formatDay = ({ time }: Message) =>
+    new Date(time).toLocaleDateString(undefined, { month: "long", day: "numeric" });
+  const send = () =>
+    run(async () => {
+      if (text.trim() !== "") await onSend(text.trim());
+      setText("");
+    });
+
+  return (
+    <Screen
+      followsEnd
+      title={name}
+      leading={<Avatar name={name} size={36} />}
+      warning={warning}
+      onBack={onBack}
+      footer={
+        <Columns>
+          {accessory}
+          <TextInput
+            aria-label="Message"
+            placeholder="Message"
+            placeholderTextColor={muted}
+            maxLength={2000}
+            value={text}
+            onChangeText={setText}
+            onSubmitEditing={send}
+            blurOnSubmit={false}
+            style={[styles.input, { color: ink, borderColor: line, backgroundColor: surface }]}
+          />
+          <IconButton primary icon="send" label="Send message" disabled={text.trim() === ""} onPress={send} />
+        </Columns>
+      }
+    >
+      {messages.length === 0 && (
+        <Caption style={styles.day}>Write a message, or press + to send money.</Caption>
+      )}
+      {messages.map((message, index) => (
+        <View key={message.id}>
+          {(index === 0 || formatDay(messages[index - 1]) !== formatDay(message)) && (
+            <Caption style={styles.day}>{formatDay(message)}</Caption>
+          )}
+          <View
+            style={[
+              styles.bubble,
+              message.from === name ? theirs : mine,
+              message.kind === "text" && styles.inline,
+            ]}
+          >
+            {message.kind === "text" ? (
+              <Body selectable style={styles.text}>
+                {message.content}
+              </Body>
+            ) : (
+              renderAttachment(message)
+            )}
+            <Caption style={styles.time}>{formatTime(message.time)}</Caption>
+          </View>
+        </View>
+      ))}
+      <Problem error={error} />
+    </Screen>
+  );
+}
+
+const styles = StyleSheet.create({
+  bubble: { maxWidth: "84%", paddingVertical: 8, paddingHorizontal: 12, borderRadius: 16, borderWidth: 1 },
+  inline: { flexDirection: "row", flexWrap: "wrap", columnGap: 8 },
+  mine: { alignSelf: "flex-end", borderBottomRightRadius: 4 },
+  theirs: { alignSelf: "flex-start", borderBottomLeftRadius: 4 },
+  text: { maxWidth: "100%" },
+  time: { marginLeft: "auto", marginTop: 4, fontSize: 11 },
+  day: { textAlign: "center", marginBottom: 12 },
+  input: {
+    flex: 1,
+    minWidth: 0,
+    height: 44,
+    paddingHorizontal: 16,
+    borderRadius: 22,
+    borderWidth: 1,
+    fontSize: 15,
+  },
+});

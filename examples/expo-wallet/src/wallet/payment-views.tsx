@@ -1,0 +1,109 @@
+/** The appearance of payments. These components display their props, and never call the wallet. */
+import type { UsePaymentResult } from "@mobilecoin-ts/client/react";
+import { formatAmount, SdkError } from "@mobilecoin-ts/client/react-native";
+import { View } from "react-native";
+import { Body, Button, Caption, Figure, formatDate, Note, Problem, Row, type Tone, useAction } from "../ui";
+
+type Status = [label: string, tone: Tone, hint?: string];
+
+const STATUSES = {
+  checking: ["Checking…", "muted"],
+  pending: ["Pending", "amber"],
+  received: ["Received", "green"],
+  earlier: ["Received earlier", "muted"],
+  repeated: ["Duplicate", "muted", "Another message already shows this payment."],
+  expired: ["Not received", "muted", "This payment expired or was canceled."],
+  invalid: ["Not verified", "red", "Your wallet cannot verify this message."],
+  open: ["Not paid yet", "muted"],
+  idle: ["Not sent", "muted"],
+  paid: ["Paid", "green"],
+  unpaid: ["Failed", "red", "No money has moved."],
+  unknown: ["Not confirmed", "amber", "It may still go through, so do not send another."],
+  cancelling: ["Canceling…", "amber", "It may still go through."],
+  cancelled: ["Canceled", "muted"],
+  elsewhere: ["From another device", "muted", "See the activity in your wallet."],
+} satisfies Record<string, Status>;
+
+interface BubbleProps {
+  title: string;
+  status: keyof typeof STATUSES;
+  amount?: Parameters<typeof formatAmount>[0];
+  note?: string;
+  /** The block's timestamp in Unix seconds. */
+  time?: bigint;
+  error?: Error;
+  onPay?: () => void;
+  onRetry?: () => void;
+  onCancel?: () => Promise<unknown>;
+}
+
+export function Bubble({ title, status, amount, note, time, error, onPay, onRetry, onCancel }: BubbleProps) {
+  const [label, tone, hint]: Status = STATUSES[status];
+  const cancellation = useAction();
+  const isVoid = status === "cancelled" || status === "unpaid";
+  return (
+    <View testID="payment" style={{ minWidth: 200, gap: 4 }}>
+      <View style={{ flexDirection: "row", justifyContent: "space-between", gap: 16 }}>
+        <Caption>{title}</Caption>
+        <Caption tone={tone} bold>
+          {label}
+        </Caption>
+      </View>
+      {amount !== undefined && <Figure size={24} text={formatAmount(amount)} isStruck={isVoid} />}
+      {note ? <Body numberOfLines={3}>{note}</Body> : null}
+      {hint !== undefined && <Caption>{hint}</Caption>}
+      {status === "earlier" && time !== undefined && <Caption>Arrived {formatDate(time)}</Caption>}
+      <Problem error={explain(error ?? (onCancel && cancellation.error))} />
+      {onPay && <Button primary label="Pay" onPress={onPay} />}
+      {onRetry && <Button label="Retry" onPress={onRetry} />}
+      {onCancel && !cancellation.isBusy && (
+        <>
+          <Button label="Cancel payment" onPress={() => cancellation.run(onCancel)} />
+          <Caption>Canceling costs one network fee.</Caption>
+        </>
+      )}
+    </View>
+  );
+}
+
+export function Review(props: {
+  quote: UsePaymentResult["quote"];
+  error?: Error;
+  onConfirm: () => unknown;
+  onClose: () => void;
+}) {
+  const { quote, error, onConfirm, onClose } = props;
+  const action = useAction();
+  return (
+    <View style={{ minWidth: 224, gap: 8 }}>
+      {error === undefined && (
+        <>
+          <View>
+            <Row label="Amount" value={quote ? formatAmount(quote.amount) : "…"} />
+            <Row label="Network fee" value={quote ? formatAmount(quote.fee) : "…"} />
+            <Row label="Total" value={quote ? formatAmount(quote.total) : "…"} />
+          </View>
+          <Note>Confirmed payments are final.</Note>
+          <Button
+            primary
+            label="Send now"
+            disabled={!quote || action.isBusy}
+            onPress={() => action.run(async () => onConfirm())}
+          />
+        </>
+      )}
+      <Problem error={explain(error ?? action.error)} />
+      <Button label="Not now" disabled={action.isBusy} onPress={onClose} />
+    </View>
+  );
+}
+
+/** Rewrites an error for users. The SDK's messages are written for developers. */
+function explain(error: unknown): unknown {
+  if (!(error instanceof SdkError && error.is("InsufficientFunds"))) return error;
+  const { required, available, tokenId } = error.data;
+  return `You need ${formatAmount({ value: required, tokenId })} with the fee, but ${formatAmount({ value: available, tokenId })} is available.`;
+}
+
+/** Returns a typed number as an amount of MOB. Decimal keyboards have a comma instead of a point in many regions. */
+export const toMob = (typed: string) => `${typed.trim().replace(",", ".")} MOB`;

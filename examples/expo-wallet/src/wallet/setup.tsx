@@ -1,0 +1,145 @@
+import { generateMnemonic, SdkError } from "@mobilecoin-ts/client/react-native";
+import { useEffect, useState } from "react";
+import { View } from "react-native";
+import type { Backend } from "../chat/backend";
+import { openChatWallet } from "../payments/open-wallet";
+import { Body, Button, Field, Intro, Note, Problem, Screen, useAction } from "../ui";
+import { isLocked, keys, NEEDS_PASSWORD } from "./keys";
+
+/** Loads the stored recovery phrase. If there is none, creates one or asks for an existing one. */
+export function Setup({ backend, onPhrase }: { backend: Backend; onPhrase: (phrase: string) => void }) {
+  const [step, setStep] = useState<"unlock" | "welcome" | "backUp" | "restore">("unlock");
+  const [phrase, setPhrase] = useState("");
+  const [password, setPassword] = useState("");
+  const { run, isBusy, error, clearError } = useAction();
+
+  function show(next: typeof step, words = "") {
+    clearError();
+    setPhrase(words);
+    setStep(next);
+  }
+
+  async function finish() {
+    const words = phrase.trim().toLowerCase().split(/\s+/).join(" ");
+    // Opening validates the phrase, so a mistyped one is never saved.
+    if (step === "restore") await (await openChatWallet(words, backend)).close();
+    await keys.save(words, password);
+    onPhrase(words);
+  }
+
+  if (step === "unlock") return <Unlock onLoad={(stored) => (stored ? onPhrase(stored) : show("welcome"))} />;
+  if (step === "welcome") {
+    const create = () => run(async () => show("backUp", await generateMnemonic()));
+    return (
+      <Screen
+        footer={
+          <>
+            <Button primary label="Create wallet" disabled={isBusy} onPress={create} />
+            <Button label="Restore wallet" disabled={isBusy} onPress={() => show("restore")} />
+          </>
+        }
+      >
+        <Intro
+          title="Set up payments"
+          text="Send and request money in any chat. Your keys never leave this device."
+        />
+        <Problem error={error} />
+      </Screen>
+    );
+  }
+
+  const label = step === "backUp" ? "I have written it down" : "Restore";
+  const isDisabled = isBusy || (NEEDS_PASSWORD && password.length < 8);
+  return (
+    <Screen
+      title={step === "backUp" ? "Your recovery phrase" : "Restore wallet"}
+      onBack={() => show("welcome")}
+      footer={
+        <Button
+          primary
+          label={isBusy ? "Opening…" : label}
+          disabled={isDisabled}
+          onPress={() => run(finish)}
+        />
+      }
+    >
+      {step === "backUp" ? (
+        <Words phrase={phrase} />
+      ) : (
+        <Field label="Recovery phrase" multiline value={phrase} onChangeText={setPhrase} />
+      )}
+      {NEEDS_PASSWORD && (
+        <Field
+          label="New password"
+          placeholder="At least 8 characters"
+          secureTextEntry
+          value={password}
+          onChangeText={setPassword}
+        />
+      )}
+      <Problem error={error} />
+    </Screen>
+  );
+}
+
+/** Reads the key store. If that fails, it shows the error, and never offers to create a new wallet instead. */
+function Unlock({ onLoad, onBack }: { onLoad: (phrase: string | undefined) => void; onBack?: () => void }) {
+  const [asksPassword, setAsksPassword] = useState(false);
+  const [password, setPassword] = useState("");
+  const { run, isBusy, error } = useAction();
+  const load = () =>
+    run(async () => {
+      if (!asksPassword && (await isLocked())) setAsksPassword(true);
+      else onLoad(await keys.load(password));
+    });
+  useEffect(() => void load(), []);
+
+  if (!asksPassword && error === undefined) return <Screen />;
+  return (
+    <Screen onBack={onBack} footer={<Button primary label="Unlock" disabled={isBusy} onPress={load} />}>
+      <Intro title="Unlock your wallet" text="Your recovery phrase is encrypted on this device." />
+      {asksPassword && (
+        <Field
+          label="Password"
+          secureTextEntry
+          value={password}
+          onChangeText={setPassword}
+          onSubmitEditing={load}
+        />
+      )}
+      <Problem
+        error={error instanceof SdkError && error.is("WrongPassword") ? "Incorrect password." : error}
+      />
+    </Screen>
+  );
+}
+
+export function Backup({ onBack }: { onBack: () => void }) {
+  const [phrase, setPhrase] = useState<string>();
+  if (phrase === undefined)
+    return <Unlock onLoad={(stored) => (stored ? setPhrase(stored) : onBack())} onBack={onBack} />;
+  return (
+    <Screen title="Your recovery phrase" onBack={onBack}>
+      <Words phrase={phrase} />
+    </Screen>
+  );
+}
+
+function Words({ phrase }: { phrase: string }) {
+  const words = phrase.split(" ").map((word, index) => ({ word, number: index + 1 }));
+  return (
+    <>
+      <Note>
+        Write these words down in order. Anyone who has them can spend your funds, and you cannot recover your
+        wallet without them.
+      </Note>
+      <View style={{ flexDirection: "row", flexWrap: "wrap", rowGap: 8 }}>
+        {words.map(({ word, number }) => (
+          <Body key={number} bold style={{ width: "50%" }}>
+            <Note>{number}.</Note> {word}
+          </Body>
+        ))}
+      </View>
+    </>
+  );
+}

@@ -1,0 +1,122 @@
+import { useBalance, useHistory } from "@mobilecoin-ts/client/react";
+import { formatAmount, type HistoryEntry, type NativeWallet } from "@mobilecoin-ts/client/react-native";
+import { useState } from "react";
+import { View } from "react-native";
+import type { Contact } from "../chat/backend";
+import { DEVNET_URL } from "../config";
+import {
+  Button,
+  Caption,
+  Columns,
+  Figure,
+  formatDate,
+  Heading,
+  Note,
+  Problem,
+  Row,
+  Screen,
+  useAction,
+} from "../ui";
+import { Receive } from "./receive";
+import { SendToAddress } from "./send-to-address";
+import { Backup } from "./setup";
+
+const LABELS = {
+  received: "Received",
+  sent: "Sent",
+  selfTransfer: "Sent to yourself",
+  burn: "Burned",
+  merge: "Merged funds",
+  swap: "Swapped",
+  swapCancelled: "Offer canceled",
+  giftFunded: "Gift created",
+  giftClaimed: "Gift claimed",
+  giftCancelled: "Gift canceled",
+  giftReceived: "Gift received",
+};
+
+export function WalletScreen(props: {
+  wallet: NativeWallet;
+  people: readonly Contact[];
+  onBack: () => void;
+}) {
+  const { wallet, people, onBack } = props;
+  const { balance, isLagging, error } = useBalance(wallet);
+  const contacts = new Map(
+    people.flatMap(({ name, address }) => (address ? [[name, address] as const] : [])),
+  );
+  const history = useHistory(wallet, { contacts });
+  const [page, setPage] = useState<"send" | "receive" | "backup">();
+  const faucet = useAction();
+  const address = String(wallet.address);
+  const close = () => setPage(undefined);
+
+  async function getTestFunds() {
+    const response = await fetch(`${DEVNET_URL}/faucet`, {
+      method: "POST",
+      body: JSON.stringify({ address }),
+    });
+    if (!response.ok) throw new Error(`The faucet failed: ${await response.text()}`);
+    await wallet.sync();
+  }
+
+  if (page === "send") return <SendToAddress wallet={wallet} onBack={close} />;
+  if (page === "receive") return <Receive address={address} onBack={close} />;
+  if (page === "backup") return <Backup onBack={close} />;
+  return (
+    <Screen
+      title="Wallet"
+      onBack={onBack}
+      footer={
+        <Columns>
+          <Button wide label="Recovery phrase" onPress={() => setPage("backup")} />
+          <Button
+            wide
+            label="Get test MOB"
+            disabled={faucet.isBusy}
+            onPress={() => faucet.run(getTestFunds)}
+          />
+        </Columns>
+      }
+    >
+      <View style={{ paddingVertical: 16, gap: 4 }}>
+        <Caption>Devnet balance</Caption>
+        {balance ? <Figure size={40} text={formatAmount(balance.total)} /> : <Note>Syncing…</Note>}
+        {balance && balance.spendable.value < balance.total.value && (
+          <Note>{formatAmount(balance.spendable)} available to send</Note>
+        )}
+        {error && <Note tone="amber">Cannot sync. The wallet will keep retrying.</Note>}
+        {isLagging && <Note tone="amber">Catching up. Recent payments may be missing.</Note>}
+      </View>
+      <Columns>
+        <Button wide primary label="Send" onPress={() => setPage("send")} />
+        <Button wide label="Receive" onPress={() => setPage("receive")} />
+      </Columns>
+      <Problem error={faucet.error ?? history.error} />
+      <View style={{ marginTop: 8 }}>
+        <Heading>Activity</Heading>
+        {history.entries?.length === 0 && <Note>No payments yet. Get test MOB to start.</Note>}
+        {history.entries?.map((entry) => (
+          <Row
+            key={entry.id}
+            label={describeEntry(entry)}
+            detail={entry.time === undefined ? `Block ${entry.blockIndex}` : formatDate(entry.time)}
+            value={entry.balanceChanges
+              .map((change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`)
+              .join(", ")}
+            tone={!entry.isIncomplete && entry.kind === "received" ? "green" : "ink"}
+          />
+        ))}
+      </View>
+      {history.hasMore && <Button label="Show more" onPress={history.loadMore} />}
+    </Screen>
+  );
+}
+
+function describeEntry({ kind, amount, counterparties, isIncomplete }: HistoryEntry): string {
+  const contact = counterparties[0]?.contact;
+  if (isIncomplete) return "Balance changed";
+  if (kind === "selfTransfer" && amount.value === 0n) return "Cancellation fee";
+  if (contact === undefined) return LABELS[kind];
+  return `${kind === "received" ? "From" : "To"} ${contact}`;
+}
