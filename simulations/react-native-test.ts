@@ -1,11 +1,13 @@
 /** `npm run simulate -- react-native`: tests the packed SDK and the Expo example as close to a phone as a computer allows. */
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findChromium, findProgram } from "../scripts/find-program.ts";
 import { startChromium } from "../testkit/browser/chromium.ts";
 import { startWebKit } from "../testkit/browser/webkit.ts";
 import { buildPackages } from "../testkit/package/installed-package.ts";
+import { startChatBackend } from "../testkit/react-native/chat-backend.ts";
 import { DEVNET_URLS, Phone, type PhoneOptions } from "../testkit/react-native/phone.ts";
 import { startPhoneDevnet } from "../testkit/react-native/phone-devnet.ts";
 import {
@@ -20,6 +22,7 @@ import {
 import { runStep, STEPS_APP } from "../testkit/react-native/run-step.ts";
 import { Browser } from "../testkit/react-native/web-views.ts";
 import { firstPayment, INTERRUPTIONS } from "./react-native/example-scenarios.ts";
+import { twoUsers } from "./react-native/two-users.ts";
 import { inWebPreview } from "./react-native/web-preview.ts";
 
 const USAGE = `usage: npm run -s simulate -- react-native [--only PATTERN] [--package FILE]
@@ -29,7 +32,8 @@ against a devnet, with their WebViews in Chromium and WebKit. Checks whose progr
 CHROMIUM_PATH, WEBKIT_DRIVER_PATH and XVFB_PATH.
 
   --only PATTERN  run only the checks whose names match this regular expression
-  --package FILE  test this tarball of the client package instead of packing the repository
+  --package FILE  test this tarball of the client package instead of packing the repository; the full package's
+                  tarball must be in the same directory
 `;
 
 const { values } = parseArgs({
@@ -83,6 +87,10 @@ process.stdout.write("Installing the SDK and the example's dependencies…\n");
 await installProject(resolve(values.package ?? (await buildPackages()).client));
 const parts = new AsyncDisposableStack();
 const devnet = lazy(async () => parts.use(await startPhoneDevnet()));
+const fogTokenSecret = randomBytes(32).toString("hex");
+/** The example's devnet, whose Fog requires credentials. The test apps have no backend, so they use the other one. */
+const chatDevnet = lazy(async () => parts.use(await startPhoneDevnet(fogTokenSecret)));
+const startBackend = async () => startChatBackend((await chatDevnet()).gateway, fogTokenSecret);
 const nativeSide = lazy(compileNativeSide);
 const DEVICES = {
   ios: {
@@ -99,11 +107,11 @@ const DEVICES = {
   },
 } as const;
 
-async function launch(options: Pick<PhoneOptions, "app" | "platform" | "browser">): Promise<Phone> {
-  const { gateway } = await devnet();
+async function launch(
+  options: Pick<PhoneOptions, "app" | "platform" | "browser" | "gateway" | "backend">,
+): Promise<Phone> {
   const phone = new Phone({
     ...options,
-    gateway,
     hermes: programs.HERMES_PATH!,
     nativeSide: await nativeSide(),
   });
@@ -120,7 +128,7 @@ async function payWith(
 ): Promise<void> {
   const [sender, payee] = [await (await devnet()).account(), await (await devnet()).account()];
   await sender.fund();
-  await using phone = await launch({ app, browser, platform: "ios" });
+  await using phone = await launch({ app, browser, platform: "ios", gateway: (await devnet()).gateway });
   const step = async (name: string, argument?: object) => (await runStep(phone, name, argument)).value;
   await step("load");
   assert.equal(await step("open", { network: DEVNET_URLS.ios, account: sender.phrase, ...options }), engine);
@@ -139,8 +147,16 @@ try {
     await check(`the example bundles and compiles for ${platform}`, [], app);
     for (const [story, scenario] of Object.entries({ "first payment": firstPayment, ...INTERRUPTIONS })) {
       await check(`${name}: ${story}`, needs, async () => {
-        await using phone = await launch({ platform, app: await app(), browser: await browser() });
-        await scenario(phone, await devnet());
+        const network = await chatDevnet();
+        await using backend = await startBackend();
+        await using phone = await launch({
+          platform,
+          gateway: network.gateway,
+          backend: backend.url,
+          app: await app(),
+          browser: await browser(),
+        });
+        await scenario(phone, network, backend);
       });
     }
   }
@@ -163,16 +179,21 @@ try {
     payWith("javascript", await withoutPeers(), undefined),
   );
 
-  await check("react-native-web, Chromium: first payment", ["CHROMIUM_PATH"], async () => {
-    const [site, network] = [await exportForWeb(), await devnet()];
-    const options = {
-      site,
-      chromium: programs.CHROMIUM_PATH!,
-      gateway: network.gateway,
-      screenshots: SCREENSHOTS,
-    };
-    await inWebPreview(options, (user) => firstPayment(user, network));
-  });
+  const site = lazy(exportForWeb);
+  const webScenarios: Record<string, typeof twoUsers> = {
+    "first payment": async (openDevice, ...servers) => firstPayment(await openDevice(), ...servers),
+    "two users": twoUsers,
+  };
+  for (const [story, scenario] of Object.entries(webScenarios)) {
+    await check(`react-native-web, Chromium: ${story}`, ["CHROMIUM_PATH"], async () => {
+      const options = { site: await site(), chromium: programs.CHROMIUM_PATH!, screenshots: SCREENSHOTS };
+      const network = await chatDevnet();
+      await using backend = await startBackend();
+      await inWebPreview({ ...options, gateway: network.gateway, backend: backend.url }, (openDevice) =>
+        scenario(openDevice, network, backend),
+      );
+    });
+  }
 } finally {
   await parts.disposeAsync();
 }

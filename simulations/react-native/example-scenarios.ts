@@ -1,90 +1,156 @@
 /** What a user does with examples/expo-wallet, and what goes wrong meanwhile. The ledger confirms each outcome. */
 import assert from "node:assert/strict";
-import { encodePrintable, readPrintable } from "@mobilecoin-ts/account";
-import type { AppUser, Phone } from "../../testkit/react-native/phone.ts";
-import type { PhoneDevnet } from "../../testkit/react-native/phone-devnet.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ChatBackend } from "../../testkit/react-native/chat-backend.ts";
+import { type AppUser, type Phone, TIMEOUT_MS } from "../../testkit/react-native/phone.ts";
+import type { PhoneDevnet, TestAccount } from "../../testkit/react-native/phone-devnet.ts";
 
 const PHRASE_LENGTH = 24;
 const AMOUNT = "12.5";
 /** 100 MOB, less one payment and its fee. */
 const REMAINING = "87.4996 MOB";
 
-async function review(user: AppUser, to: string, amount = AMOUNT): Promise<void> {
-  await user.type("Address", to);
-  await user.type("Amount in MOB", amount);
-  await user.press("Review");
+export async function signIn(user: AppUser, name: string): Promise<void> {
+  await user.type("Your name", name);
+  await user.press("Continue");
 }
 
-/** Returns a request for a token other than MOB. */
-function paymentRequestTo(code: string): string {
-  const content = readPrintable(code);
-  assert.equal(content.kind, "publicAddress");
-  const request = { address: content.address, value: 5n, tokenId: 1n, memo: "", paymentId: 0n };
-  return encodePrintable({ kind: "paymentRequest", request });
-}
-
-/** Mistypes a phrase, creates a wallet, funds it, corrects three mistakes, cancels one payment and sends another. */
-export async function firstPayment(user: AppUser, devnet: PhoneDevnet): Promise<void> {
+export async function restoreWallet(user: AppUser, phrase: string): Promise<void> {
   await user.press("Restore wallet");
-  await user.type("Recovery phrase", "abandon ".repeat(PHRASE_LENGTH));
+  await user.type("Recovery phrase", phrase);
+  if (user.password) await user.type("New password", user.password);
   await user.press("Restore");
-  await user.see(/checksum does not match/);
-  await user.press("Back");
-  await user.press("Create wallet");
+}
+
+async function readPhrase(user: AppUser): Promise<string> {
   const words: string[] = [];
   for (let n = 1; n <= PHRASE_LENGTH; n++)
     words.push((await user.see(new RegExp(`^${n}\\. `))).split(" ")[1]!);
-  const [sender, payee] = [await devnet.account(words.join(" ")), await devnet.account()];
+  return words.join(" ");
+}
+
+export async function createWallet(user: AppUser, devnet: PhoneDevnet): Promise<TestAccount> {
+  await user.press("Create wallet");
+  const phrase = await readPhrase(user);
+  if (user.password) await user.type("New password", user.password);
   await user.press("I have written it down");
   await user.see("0 MOB");
+  return devnet.account(phrase);
+}
+
+/** Opens the review of a payment in the current conversation. */
+export async function review(user: AppUser, amount = AMOUNT): Promise<void> {
+  await user.press("Send or request money");
+  await user.type("Amount in MOB", amount);
+  await user.press("Send");
+}
+
+/** Waits for the payee's only message, and checks that it proves the payment. */
+async function checkMessage(backend: ChatBackend, sender: TestAccount, payee: TestAccount): Promise<void> {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const read = async () =>
+    (await backend.call<{ messages: { id: string; content: string }[] }>("Bob", "/inbox")).messages;
+  while ((await read()).length === 0) await sleep(200, undefined, { signal });
+  const [message, ...others] = await read();
+  assert.deepEqual(others, []);
+  const { state } = await payee.wallet.acceptReceipt({
+    receipt: message!.content,
+    from: sender.address,
+    messageId: message!.id,
+  });
+  assert.equal(state, "received");
+}
+
+async function addBob(devnet: PhoneDevnet, backend: ChatBackend): Promise<TestAccount> {
+  const bob = await devnet.account();
+  await bob.wallet.sync();
+  await backend.call("Bob", "/address", bob.address);
+  return bob;
+}
+
+/** Mistypes a phrase, creates, backs up and funds a wallet, corrects mistakes, and pays a contact and an outside request. */
+export async function firstPayment(user: AppUser, devnet: PhoneDevnet, backend: ChatBackend): Promise<void> {
+  await user.see("MobileCoin chat");
+  await user.capture?.("sign-in");
+  await signIn(user, "Alice");
+  await restoreWallet(user, "abandon ".repeat(PHRASE_LENGTH));
+  await user.see(/checksum does not match/);
+  await user.capture?.("restore");
+  await user.press("Back");
+  await user.capture?.("welcome");
+  const sender = await createWallet(user, devnet);
+  await user.capture?.("no-contacts");
+  const payee = await addBob(devnet, backend);
+  await user.press("Wallet");
+  await user.press("Recovery phrase");
+  if (user.password) {
+    await user.type("Password", user.password);
+    await user.press("Unlock");
+  }
+  assert.equal(await readPhrase(user), sender.phrase);
+  await user.capture?.("backup");
+  await user.press("Back");
   await user.press("Get test MOB");
   await user.see("+100 MOB");
   await user.press("Receive");
   await user.see(sender.address);
+  await user.capture?.("receive");
+  await user.press("Back");
+  await user.see("Activity");
   await user.press("Back");
 
-  await user.press("Send");
-  await review(user, payee.address.slice(1));
-  await user.see(/checksum/);
-  await review(user, paymentRequestTo(payee.address));
-  await user.see(/^Enter an address/);
-  await review(user, payee.address, "500");
+  await user.press("Bob");
+  await review(user, "500");
   await user.see("You need 500.0004 MOB with the fee, but 100 MOB is available.");
-  await review(user, payee.address, "3");
-  await user.press("Cancel payment");
-  await user.see("Not paid");
-  await user.press("Done");
-
-  await user.press("Send");
-  await review(user, payee.address);
+  await user.capture?.("insufficient");
+  await user.press("Not now");
+  await review(user, "3");
+  await user.see("3.0004 MOB");
+  await user.press("Not now");
+  await review(user);
   await user.see("12.5004 MOB");
   await user.press("Send now");
-  await user.see("Confirmed");
-  await user.press("Done");
+  await confirm(user);
+  await user.press("Wallet");
   // The activity list shows the change in the balance, which includes the fee.
   await user.see("-12.5004 MOB");
   await user.see(REMAINING);
   assert.deepEqual([await sender.balance(), await payee.balance()], [REMAINING, `${AMOUNT} MOB`]);
+  await checkMessage(backend, sender, payee);
+
+  await user.press("Send");
+  await user.type("Address or payment request", payee.address.slice(1));
+  await user.press("Review");
+  await user.see(/checksum/);
+  await user.capture?.("address");
+  await user.type("Address or payment request", payee.wallet.paymentRequest({ amount: "5 MOB" }).uri);
+  await user.press("Review");
+  await user.see("5.0004 MOB");
+  await user.capture?.("address-review");
+  await user.press("Send now");
+  await user.see("Paid");
+  await user.capture?.("address-paid");
+  assert.equal(await payee.balance(), "17.5 MOB");
 }
 
-/** Restores a funded wallet, prepares a payment, runs `interrupt`, and checks that the payment was made exactly once. */
+/** Restores a funded wallet, reviews a payment, runs `interrupt`, and checks that one payment and one message were sent. */
 function interrupted(interrupt: (phone: Phone) => Promise<void>) {
-  return async (phone: Phone, devnet: PhoneDevnet): Promise<void> => {
-    const [sender, payee] = [await devnet.account(), await devnet.account()];
+  return async (phone: Phone, devnet: PhoneDevnet, backend: ChatBackend): Promise<void> => {
+    const [sender, payee] = [await devnet.account(), await addBob(devnet, backend)];
     await sender.fund();
-    await phone.press("Restore wallet");
-    await phone.type("Recovery phrase", sender.phrase);
-    await phone.press("Restore");
+    await signIn(phone, "Alice");
+    await restoreWallet(phone, sender.phrase);
     await phone.see("100 MOB");
-    await phone.press("Send");
-    await review(phone, payee.address);
-    await phone.see("Not sent");
+    await phone.press("Bob");
+    await review(phone);
+    await phone.see("12.5004 MOB");
     await interrupt(phone);
     await phone.see(REMAINING);
     // A new block would include any second transaction, and shows that the wallet still syncs.
     await sender.fund();
     await phone.see(`1${REMAINING}`);
     assert.deepEqual([await sender.balance(), await payee.balance()], [`1${REMAINING}`, `${AMOUNT} MOB`]);
+    await checkMessage(backend, sender, payee);
   };
 }
 
@@ -114,15 +180,17 @@ async function restart(phone: Phone): Promise<void> {
   phone.launch();
 }
 
-async function confirm(phone: Phone): Promise<void> {
-  await phone.see("Confirmed");
-  await phone.press("Done");
+async function confirm(user: AppUser): Promise<void> {
+  await user.see("Paid");
+  await user.press("Back");
 }
 
 export const INTERRUPTIONS = {
   "the app is killed during the review": interrupted(async (phone) => {
     await restart(phone);
-    await phone.press(`Not sent: ${AMOUNT} MOB`);
+    await phone.see("No messages yet");
+    await phone.press("Bob");
+    await review(phone);
     await phone.press("Send now");
     await confirm(phone);
   }),

@@ -2,13 +2,21 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
-import { formatTokenAmount, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import {
+  connectNetwork,
+  formatTokenAmount,
+  localNetwork,
+  type OpenWallet,
+  openWallet,
+} from "@mobilecoin-ts/sdk";
+import { authToken } from "@mobilecoin-ts/wire";
 import { startMobilecoin } from "../cli/mobilecoin.ts";
 
 /** An account that the test reads from Node.js, independently of the app. */
 export interface TestAccount {
   readonly phrase: string;
   readonly address: string;
+  readonly wallet: OpenWallet;
   /** Pays the account 100 MOB from the faucet. */
   fund(): Promise<void>;
   balance(): Promise<string>;
@@ -18,25 +26,37 @@ export interface PhoneDevnet extends AsyncDisposable {
   /** The URL of the phone gateway. */
   readonly gateway: string;
   account(phrase?: string): Promise<TestAccount>;
+  /** Returns the number of outputs in the ledger. */
+  countOutputs(): Promise<bigint>;
 }
 
-/** Runs `mobilecoin devnet --phone` in a temporary directory. */
-export async function startPhoneDevnet(): Promise<PhoneDevnet> {
+/** Runs `mobilecoin devnet --phone` in a temporary directory. With a secret (64 hex digits), Fog requires credentials. */
+export async function startPhoneDevnet(fogTokenSecret?: string): Promise<PhoneDevnet> {
   await using starting = new AsyncDisposableStack();
   const directory = mkdtempSync(join(tmpdir(), "phone-devnet-"));
   starting.defer(() => rmSync(directory, { recursive: true, force: true }));
   const options = ["--nodes", "1", "--no-wallet-service", "--phone", "--phone-port", "0"];
+  if (fogTokenSecret) options.push("--fog-token-secret", fogTokenSecret);
   const command = starting.use(startMobilecoin(["devnet", ...options, "--data-dir", join(directory, "net")]));
   const [, gateway = ""] = await command.says(/iOS simulator +(http\S+)\n/);
   const network = await localNetwork({ url: gateway });
+  const now = BigInt(Math.floor(Date.now() / 1000));
+  const password = fogTokenSecret && authToken(Buffer.from(fogTokenSecret, "hex"), "test", now);
+  const connect = password ? { credentials: () => ({ username: "test", password }) } : {};
   const parts = starting.move();
   return {
     gateway,
+    async countOutputs() {
+      await using connection = await connectNetwork(network, connect);
+      return await connection.txOutCount();
+    },
     async account(phrase = generateMnemonic()) {
-      const wallet = parts.use(await openWallet({ network, account: phrase }));
+      const wallet = parts.use(await openWallet({ network, account: phrase, connect }));
       const address = String(wallet.address);
       return {
-        ...{ phrase, address },
+        phrase,
+        address,
+        wallet,
         async fund() {
           const response = await fetch(`${gateway}/faucet`, {
             method: "POST",

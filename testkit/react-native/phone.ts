@@ -16,6 +16,8 @@ const ERROR_LEVEL = 3;
 
 /** The URL at which each platform's emulator reaches the devnet's phone gateway. */
 export const DEVNET_URLS = { ios: "http://127.0.0.1:3101", android: "http://10.0.2.2:3101" };
+/** The URL at which the example expects its backend. */
+export const BACKEND_URL = "http://127.0.0.1:3102";
 
 export interface PhoneOptions {
   /** The path of the Hermes CLI. */
@@ -27,12 +29,18 @@ export interface PhoneOptions {
   readonly platform: Platform;
   /** The engine of the WebViews. Without one, the app must not mount any. */
   readonly browser: Browser | undefined;
-  /** The devnet's phone gateway, which receives the app's requests to `DEVNET_URLS`. The app can reach no other server. */
+  /** The devnet's phone gateway, which receives the app's requests to `DEVNET_URLS`. */
   readonly gateway: string;
+  /** The chat backend, which receives the requests to `BACKEND_URL`. The app can reach only these two servers. */
+  readonly backend?: string;
 }
 
 /** What a test needs to operate an app, on a phone or in a browser. */
 export interface AppUser {
+  /** The password that protects the recovery phrase in a browser. */
+  readonly password?: string;
+  /** Saves a light and a dark screenshot, if the device can draw. */
+  capture?(name: string): Promise<void>;
   press(label: string): Promise<void>;
   type(label: string, text: string): Promise<void>;
   /** Waits for a text that equals or matches `expected`, and returns it. */
@@ -185,10 +193,13 @@ export class Phone implements AppUser, AsyncDisposable {
   }
 
   async #fetch({ url, ...init }: HttpRequest): Promise<HttpResponse> {
-    const { gateway, platform } = this.#options;
+    const { gateway, backend, platform } = this.#options;
     const { origin, pathname, search, href } = new URL(url);
-    if (origin !== DEVNET_URLS[platform]) throw new Error(`the phone cannot reach ${url}`);
-    const response = await fetch(gateway + pathname + search, init);
+    // Android also reaches the loopback addresses, as it does after `adb reverse`.
+    const isDevnet = [DEVNET_URLS[platform], DEVNET_URLS.ios, gateway].includes(origin);
+    const server = isDevnet ? gateway : origin === BACKEND_URL ? backend : undefined;
+    if (server === undefined) throw new Error(`the phone cannot reach ${url}`);
+    const response = await fetch(server + pathname + search, init);
     return {
       url: href,
       status: response.status,

@@ -1,7 +1,7 @@
 /** Installs, type-checks and bundles a copy of examples/expo-wallet. */
 import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { build } from "esbuild";
@@ -9,7 +9,7 @@ import type { Platform } from "./protocol.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 /** The copy. Its `node_modules` is reused by later runs. */
-const PROJECT = join(root, ".state/react-native/app");
+export const PROJECT = join(root, ".state/react-native/app");
 const OUTPUT = join(root, ".state/react-native/output");
 export const SCREENSHOTS = join(root, ".state/react-native/screenshots");
 const HERMESC = join(
@@ -28,9 +28,18 @@ async function run(program: string, args: readonly string[], env: NodeJS.Process
   });
 }
 
-/** Copies the example and the test apps, and installs their dependencies and the packed client package. */
+/**
+ * Copies the example and the test apps, and installs their dependencies and the packed client package.
+ * The backend needs the full package, whose tarball must be in the same directory.
+ */
 export async function installProject(tarball: string): Promise<void> {
-  for (const stale of ["src", "test-apps", "node_modules/@mobilecoin-ts", "package-lock.json"]) {
+  for (const stale of [
+    "src",
+    "test-apps",
+    "node_modules/@mobilecoin-ts",
+    "node_modules/mobilecoin-ts",
+    "package-lock.json",
+  ]) {
     rmSync(join(PROJECT, stale), { recursive: true, force: true });
   }
   const filter = (path: string) => !path.endsWith("node_modules") && !path.endsWith("package-lock.json");
@@ -39,6 +48,8 @@ export async function installProject(tarball: string): Promise<void> {
   mkdirSync(OUTPUT, { recursive: true });
   const manifest = JSON.parse(readFileSync(join(PROJECT, "package.json"), "utf8"));
   manifest.dependencies["@mobilecoin-ts/client"] = `file:${tarball}`;
+  manifest.devDependencies["mobilecoin-ts"] =
+    `file:${join(dirname(tarball), basename(tarball).replace("-client", ""))}`;
   manifest.dependencies["@react-native/metro-config"] = manifest.dependencies["react-native"];
   writeFileSync(join(PROJECT, "package.json"), JSON.stringify(manifest, null, 2));
   await run("npm", ["install", "--prefix", PROJECT, "--prefer-offline", "--ignore-scripts", "--no-audit"]);
