@@ -20,6 +20,7 @@ export const SECTIONS: readonly Section[] = [
       "docs/sdk/react.md",
       "docs/sdk/browser.md",
       "docs/sdk/react-native.md",
+      "docs/sdk/chat.md",
       "docs/sdk/receive.md",
       "docs/sdk/send.md",
       "docs/sdk/history.md",

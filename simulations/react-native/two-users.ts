@@ -122,7 +122,7 @@ async function payRequestTwice({ alice, bob, accounts, devnet, openDevice }: Sto
   await signIn(tablet, "Alice");
   await restoreWallet(tablet, accounts.alice.phrase);
   await tablet.press("Bob");
-  const outputsBefore = await devnet.countOutputs();
+  const { blockCount } = await accounts.alice.wallet.sync();
   const proposals = [];
   for (const device of [tablet, alice]) {
     const proposal = await device.hold(PROPOSAL);
@@ -137,7 +137,7 @@ async function payRequestTwice({ alice, bob, accounts, devnet, openDevice }: Sto
   for (const device of [alice, tablet, bob]) await device.seeBubble(1, "Paid", "4 MOB");
   await bob.capture("conversation-bob");
   assert.equal(await accounts.bob.balance(), "16.5 MOB");
-  assert.equal((await devnet.countOutputs()) - outputsBefore, 2n);
+  assert.equal(await devnet.countOutputs(blockCount), 2);
   await tablet.kill();
 }
 
@@ -244,7 +244,13 @@ async function cancelPayment({ alice, bob, accounts }: Story): Promise<void> {
   proposal.drop();
   await alice.seeBubble(7, "Canceled", "50 MOB");
   await alice.capture("cancelled");
-  assert.doesNotMatch(await bob.bubbles.nth(7).innerText(), /Received|MOB/);
+  assert.equal(
+    await bob.bubbles
+      .nth(7)
+      .getByText(/Received|MOB/)
+      .count(),
+    0,
+  );
   // Alice had 200 MOB, and has paid 25.5 MOB and seven fees.
   assert.deepEqual(
     [await accounts.alice.balance(), await accounts.bob.balance()],

@@ -74,7 +74,7 @@ export class WebDevice implements AppUser {
     const bubble = this.bubbles.nth(index);
     await bubble.getByText(status, { exact: true }).waitFor();
     if (amount !== undefined) await bubble.getByText(amount, { exact: true }).waitFor();
-    else assert.doesNotMatch(await bubble.innerText(), /\d/);
+    else assert.equal(await bubble.getByText(/\d/).count(), 0);
   }
 
   /** Holds the requests that match `url` until `release` delivers them or `drop` discards them. */
@@ -160,7 +160,7 @@ export async function inWebPreview(
     await scenario(openDevice);
   } catch (error) {
     for (const page of browser.contexts().flatMap((context) => context.pages()))
-      console.log(`  screen: ${(await page.innerText("body")).replaceAll("\n", " | ")}`);
+      console.log(`  screen: ${await page.textContent("#root")}`);
     console.log(...errors);
     throw error;
   }

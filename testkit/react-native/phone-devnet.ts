@@ -26,8 +26,8 @@ export interface PhoneDevnet extends AsyncDisposable {
   /** The URL of the phone gateway. */
   readonly gateway: string;
   account(phrase?: string): Promise<TestAccount>;
-  /** Returns the number of outputs in the ledger. */
-  countOutputs(): Promise<bigint>;
+  /** Returns the number of outputs in a block. */
+  countOutputs(blockIndex: bigint): Promise<number>;
 }
 
 /** Runs `mobilecoin devnet --phone` in a temporary directory. With a secret (64 hex digits), Fog requires credentials. */
@@ -46,9 +46,9 @@ export async function startPhoneDevnet(fogTokenSecret?: string): Promise<PhoneDe
   const parts = starting.move();
   return {
     gateway,
-    async countOutputs() {
-      await using connection = await connectNetwork(network, connect);
-      return await connection.txOutCount();
+    async countOutputs(blockIndex) {
+      await using connection = connectNetwork(network, connect);
+      return (await connection.readBlock(blockIndex)).outputs.length;
     },
     async account(phrase = generateMnemonic()) {
       const wallet = parts.use(await openWallet({ network, account: phrase, connect }));

@@ -19,8 +19,9 @@ export function SentPayment({ wallet, idempotencyKey }: Props<"idempotencyKey">)
 }
 
 export function ReceivedPayment({ wallet, ...message }: Props<"receipt" | "from" | "messageId">) {
-  const { status, amount, time } = useReceipt(wallet, message);
-  return <Bubble title="Payment" status={status} amount={amount} time={time} />;
+  const { status, amount, time, paymentRequestId } = useReceipt(wallet, message);
+  const title = paymentRequestId ? "Receipt for a request" : "Payment";
+  return <Bubble title={title} status={status} amount={amount} time={time} />;
 }
 
 export function SentRequest({ wallet, ...message }: Props<"request" | "to">) {
