@@ -121,7 +121,7 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet, backend: 
   await user.press("Send");
   await user.type("Address or payment request", payee.address.slice(1));
   await user.press("Review");
-  await user.see(/checksum/);
+  await user.see(/not a valid MobileCoin address/);
   await user.capture?.("address");
   await user.type("Address or payment request", payee.wallet.paymentRequest({ amount: "5 MOB" }).uri);
   await user.press("Review");

@@ -87,6 +87,10 @@ async function rejectAnonymousWallet({ devnet, accounts }: Story): Promise<void>
 async function payContact({ alice, bob, accounts }: Story): Promise<void> {
   await alice.press("Bob");
   await bob.press("Alice");
+  await say(bob, "The jazz trio is back in town this week. Want to go?");
+  await alice.see(/jazz trio/);
+  await say(alice, "Yes! Any night but Thursday");
+  await bob.see(/Thursday/);
   await say(bob, "Got us two seats for Friday");
   await alice.see("Got us two seats for Friday");
   await say(alice, "Thank you! Here is my half");
@@ -137,7 +141,15 @@ async function payRequestTwice({ alice, bob, accounts, devnet, openDevice }: Sto
   for (const device of [alice, tablet, bob]) await device.seeBubble(1, "Paid", "4 MOB");
   await bob.capture("conversation-bob");
   assert.equal(await accounts.bob.balance(), "16.5 MOB");
-  assert.equal(await devnet.countOutputs(blockCount), 2);
+  // The block also has the network's fee output. For comparison, a key that an app chooses adds one more.
+  assert.equal(await devnet.countOutputs(blockCount), 3);
+  const other = await devnet.account();
+  await other.fund();
+  const chosen = await other.wallet.pay(
+    { to: other.address, amount: "1 MOB" },
+    { idempotencyKey: "order-1" },
+  );
+  assert.equal(await devnet.countOutputs(await chosen.confirmed()), 4);
   await tablet.kill();
 }
 

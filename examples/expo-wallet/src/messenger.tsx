@@ -100,7 +100,8 @@ export function Messenger(props: { wallet: NativeWallet; chat: Chat; onSignOut: 
 
 function renderBubble(wallet: NativeWallet, message: Message, isMine: boolean, address: string | undefined) {
   const { id, kind, content, idempotencyKey } = message;
-  if (idempotencyKey) return <SentPayment wallet={wallet} idempotencyKey={idempotencyKey} />;
+  if (idempotencyKey)
+    return <SentPayment wallet={wallet} idempotencyKey={idempotencyKey} receipt={content} />;
   if (!address) return <Bubble title="Payment" status="invalid" />;
   if (kind === "request" && isMine) return <SentRequest wallet={wallet} request={content} to={address} />;
   if (kind === "request") return <ReceivedRequest wallet={wallet} request={content} from={address} />;

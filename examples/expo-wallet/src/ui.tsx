@@ -221,9 +221,10 @@ export const Code = (props: TextProps) => <Body selectable style={styles.code} {
 
 export function Problem({ error }: { error: unknown }) {
   if (error === undefined) return null;
+  const message = error instanceof Error ? error.message : String(error);
   return (
     <Body role="alert" tone="red">
-      {error instanceof Error ? error.message : String(error)}
+      {message.charAt(0).toUpperCase() + message.slice(1)}
     </Body>
   );
 }

@@ -13,8 +13,9 @@ export function describePayment(wallet: NativeWallet, { status, payment, error, 
   return { status, onCancel, onRetry: status === "unknown" ? retry : undefined };
 }
 
-export function SentPayment({ wallet, idempotencyKey }: Props<"idempotencyKey">) {
+export function SentPayment({ wallet, idempotencyKey, receipt }: Props<"idempotencyKey" | "receipt">) {
   const payer = usePayment(wallet, { idempotencyKey });
+  if (receipt && payer.status === "idle") return <Bubble title="Payment" status="checking" />;
   return <Bubble title="Payment" amount={payer.payment} {...describePayment(wallet, payer)} />;
 }
 

@@ -40,6 +40,7 @@ export function MoneySheet(props: {
         <>
           <Field
             large
+            autoFocus
             label="Amount in MOB"
             placeholder="0"
             inputMode="decimal"

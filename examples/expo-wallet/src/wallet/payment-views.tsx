@@ -52,7 +52,7 @@ export function Bubble({ title, status, amount, note, time, error, onPay, onRetr
       {amount !== undefined && <Figure size={24} text={formatAmount(amount)} isStruck={isVoid} />}
       {note ? <Body numberOfLines={3}>{note}</Body> : null}
       {hint !== undefined && <Caption>{hint}</Caption>}
-      {status === "earlier" && time !== undefined && <Caption>Arrived {formatDate(time)}</Caption>}
+      {time !== undefined && <Caption>Arrived {formatDate(time)}</Caption>}
       <Problem error={explain(error ?? (onCancel && cancellation.error))} />
       {onPay && <Button primary label="Pay" onPress={onPay} />}
       {onRetry && <Button label="Retry" onPress={onRetry} />}

@@ -1,18 +1,19 @@
 import { encodeQR } from "qr";
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { PixelRatio, Platform, Share, useWindowDimensions, View } from "react-native";
 import { Button, Code, Note, Problem, Screen, useAction } from "../ui";
 
 export function Receive({ address, onBack }: { address: string; onBack: () => void }) {
   const { run, error } = useAction();
+  const [copyLabel, setCopyLabel] = useState("Copy address");
+  const copy = () => navigator.clipboard.writeText(address).then(() => setCopyLabel("Copied"));
   const isWeb = Platform.OS === "web";
-  const share = () =>
-    run(async () => (isWeb ? navigator.clipboard.writeText(address) : Share.share({ message: address })));
+  const share = () => run(async () => (isWeb ? copy() : Share.share({ message: address })));
   return (
     <Screen
       title="Receive"
       onBack={onBack}
-      footer={<Button primary label={isWeb ? "Copy address" : "Share"} onPress={share} />}
+      footer={<Button primary label={isWeb ? copyLabel : "Share"} onPress={share} />}
     >
       <QrCode text={`mob:///b58/${address}`} />
       <Note>Any MobileCoin wallet can pay this address. It does not reveal your balance or payments.</Note>
