@@ -166,15 +166,11 @@ export function Body({ tone = "ink", bold, style, ...props }: BodyProps) {
 }
 
 /** Shows a number with a smaller unit, and shrinks a long one. */
-export function Figure({ text, size, isStruck }: { text: string; size: number; isStruck?: boolean }) {
+export function Figure({ text, size, isMuted }: { text: string; size: number; isMuted?: boolean }) {
   const [number, ...unit] = text.split(" ");
   const fontSize = number.length > 11 ? size * 0.6 : size;
   return (
-    <Body
-      bold
-      tone={isStruck ? "muted" : "ink"}
-      style={{ fontSize, lineHeight: size * 1.2, textDecorationLine: isStruck ? "line-through" : "none" }}
-    >
+    <Body bold tone={isMuted ? "muted" : "ink"} style={{ fontSize, lineHeight: size * 1.2 }}>
       {number} <Note>{unit.join(" ")}</Note>
     </Body>
   );

@@ -14,6 +14,9 @@ import {
 } from "../ui";
 import type { Message } from "./backend";
 
+/** React Native and react-native-web have different props for this. */
+const KEEP_FOCUS = { submitBehavior: "submit", blurOnSubmit: false } as const;
+
 interface ConversationProps {
   name: string;
   messages: readonly Message[];
@@ -59,7 +62,7 @@ export function Conversation(props: ConversationProps) {
             value={text}
             onChangeText={setText}
             onSubmitEditing={send}
-            blurOnSubmit={false}
+            {...KEEP_FOCUS}
             style={[styles.input, { color: ink, borderColor: line, backgroundColor: surface }]}
           />
           <IconButton primary icon="send" label="Send message" disabled={text.trim() === ""} onPress={send} />

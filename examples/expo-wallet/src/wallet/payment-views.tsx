@@ -1,6 +1,5 @@
 /** The appearance of payments. These components display their props, and never call the wallet. */
-import type { UsePaymentResult } from "@mobilecoin-ts/client/react";
-import { formatAmount, SdkError } from "@mobilecoin-ts/client/react-native";
+import { type Amount, formatAmount, SdkError } from "@mobilecoin-ts/client/react-native";
 import { View } from "react-native";
 import { Body, Button, Caption, Figure, formatDate, Note, Problem, Row, type Tone, useAction } from "../ui";
 
@@ -8,7 +7,7 @@ type Status = [label: string, tone: Tone, hint?: string];
 
 const STATUSES = {
   checking: ["Checking…", "muted"],
-  pending: ["Pending", "amber"],
+  pending: ["Pending", "amber", "Not confirmed by the network yet."],
   received: ["Received", "green"],
   earlier: ["Received earlier", "muted"],
   repeated: ["Duplicate", "muted", "Another message already shows this payment."],
@@ -49,7 +48,7 @@ export function Bubble({ title, status, amount, note, time, error, onPay, onRetr
           {label}
         </Caption>
       </View>
-      {amount !== undefined && <Figure size={24} text={formatAmount(amount)} isStruck={isVoid} />}
+      {amount !== undefined && <Figure size={24} text={formatAmount(amount)} isMuted={isVoid} />}
       {note ? <Body numberOfLines={3}>{note}</Body> : null}
       {hint !== undefined && <Caption>{hint}</Caption>}
       {time !== undefined && <Caption>Arrived {formatDate(time)}</Caption>}
@@ -67,7 +66,7 @@ export function Bubble({ title, status, amount, note, time, error, onPay, onRetr
 }
 
 export function Review(props: {
-  quote: UsePaymentResult["quote"];
+  quote: Record<"amount" | "fee" | "total", Amount> | undefined;
   error?: Error;
   onConfirm: () => unknown;
   onClose: () => void;
