@@ -8,8 +8,6 @@ import { PAGES, root } from "../../.vitepress/pages.ts";
 
 /** The commands that come from the package of the same name. */
 const SAME_NAME = new Set(["expo", "install-expo-modules", "jest", "node", "vite", "vitest"]);
-/** The commands that a contributor's clone has installed. */
-const CONTRIBUTOR_TOOLS = ["biome", "tsc"];
 const RUNNER = /\b(?:npx|bunx|pnpx|npm exec|(?:pnpm|yarn) dlx)\s+((?:-\S+\s+)*)([@\w][\w/@-]*)/g;
 
 function findUnsafeCommands(text: string): string[] {
@@ -36,9 +34,7 @@ test("no page, message or example runs a command that could download an unrelate
     .filter((path) => /\.(?:md|tsx?|m?js|json|html)$/.test(path));
   expect(sources).toContain("packages/wallet/sdk/src/error.ts");
   const found = [...new Set([...PAGES, ...sources])].flatMap((path) =>
-    findUnsafeCommands(readFileSync(join(root, path), "utf8"))
-      .filter((name) => path !== "CONTRIBUTING.md" || !CONTRIBUTOR_TOOLS.includes(name))
-      .map((name) => `${path}: ${name}`),
+    findUnsafeCommands(readFileSync(join(root, path), "utf8")).map((name) => `${path}: ${name}`),
   );
   expect(found, "use an npm script, or add --no-install").toEqual([]);
 });
