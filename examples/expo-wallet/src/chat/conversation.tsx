@@ -14,9 +14,6 @@ import {
 } from "../ui";
 import type { Message } from "./backend";
 
-/** React Native and react-native-web have different props for this. */
-const KEEP_FOCUS = { submitBehavior: "submit", blurOnSubmit: false } as const;
-
 interface ConversationProps {
   name: string;
   messages: readonly Message[];
@@ -62,7 +59,7 @@ export function Conversation(props: ConversationProps) {
             value={text}
             onChangeText={setText}
             onSubmitEditing={send}
-            {...KEEP_FOCUS}
+            submitBehavior="submit"
             style={[styles.input, { color: ink, borderColor: line, backgroundColor: surface }]}
           />
           <IconButton primary icon="send" label="Send message" disabled={text.trim() === ""} onPress={send} />
