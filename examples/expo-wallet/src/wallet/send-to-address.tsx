@@ -2,7 +2,7 @@ import { usePayment } from "@mobilecoin-ts/client/react";
 import type { NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { describePayment } from "../payments/bubbles";
-import { Button, Code, Field, Problem, Screen } from "../ui";
+import { Button, Code, Field, Note, Problem, Screen } from "../ui";
 import { Bubble, Review, toMob } from "./payment-views";
 
 /** Pays an address or a payment request from outside the chat. After a relaunch, it shows an unfinished payment first. */
@@ -31,6 +31,7 @@ export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack
         onBack={payer.dismiss}
         footer={<Review quote={payer.quote} onConfirm={payer.confirm} onClose={leave} />}
       >
+        <Note>To</Note>
         <Code>{to}</Code>
       </Screen>
     );
