@@ -85,7 +85,17 @@ function installBridge(): void {
     const { target, data } = JSON.parse(event.data);
     (target === "window" ? window : document).dispatchEvent(new MessageEvent("message", { data }));
   });
-  Object.assign(window, { ReactNativeWebView: { postMessage } });
+  // A closed page's finalizers can still run, and in a reused tab, their `window` is the next page with its bridge.
+  let isClosed = false;
+  window.addEventListener("pagehide", () => {
+    isClosed = true;
+  });
+  class PageRegistry<Held> extends FinalizationRegistry<Held> {
+    constructor(finalize: (held: Held) => void) {
+      super((held) => isClosed || finalize(held));
+    }
+  }
+  Object.assign(window, { ReactNativeWebView: { postMessage }, FinalizationRegistry: PageRegistry });
 }
 
 interface WebViewsOptions {
