@@ -18,6 +18,9 @@ export const CLIENT = "client";
 /** The entry point that replaces the root in Node.js. */
 const NODE_ENTRY = "./internal/node";
 
+/** This module is published unbundled, because Rolldown renames `require`, and Metro finds only literal calls. */
+const NATIVE_PEERS = "sdk/react-native/peers.react-native.js";
+
 const TYPES_DIRECTORY = "types";
 const LIBRARY_PREFIX = "libraries/";
 
@@ -102,8 +105,6 @@ async function bundleScripts(
     chunkFileNames: "chunks/[name]-[hash].js",
     comments: { jsdoc: false },
     minifyInternalExports: false,
-    // Metro detects an optional dependency by a literal `require` call inside a `try` block.
-    polyfillRequire: false,
     intro: ({ name }) => (entries.includes(name) ? `import "${pathTo(VERSION_CHECK_FILE, name)}";` : ""),
   });
   const chunks = output.filter((file) => file.type === "chunk");
@@ -112,6 +113,7 @@ async function bundleScripts(
   );
   const files = new Map(chunks.map(({ fileName, code }) => [fileName, code]))
     .set(VERSION_CHECK_FILE, readModule(combined.files, `${CLIENT}/${VERSION_CHECK_FILE}`))
+    .set(NATIVE_PEERS, readModule(combined.files, NATIVE_PEERS))
     .set("licenses.txt", licencesOf(root, sources));
   return { files, peers };
 }

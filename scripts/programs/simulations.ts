@@ -14,7 +14,7 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/simulate.ts",
       summary: "consensus networks with crashes, partitions and Byzantine nodes",
       tiers: {
-        nightly: { minutes: 2, runs: ["--from SEED --seeds 200"] },
+        nightly: { minutes: 1, runs: ["--from SEED --seeds 200"] },
         weekly: { minutes: 60, runs: ["--from SEED --seeds 5000"] },
       },
     },
@@ -83,7 +83,7 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/react-native-test.ts",
       summary: "the packed SDK and the Expo example, in Hermes",
       needs: ["Chromium", "WebKit", "Xvfb"],
-      tiers: { nightly: { minutes: 6, runs: [""] } },
+      tiers: { nightly: { minutes: 8, runs: [""] } },
     },
     deployment: {
       entry: "simulations/deployment-test.ts",
@@ -113,7 +113,7 @@ export const SIMULATIONS: Catalog = {
       needs: ["Git history"],
       tiers: {
         nightly: {
-          minutes: 4,
+          minutes: 2,
           runs: ["--seed SEED --runs 50000", `--seed SEED --runs 200 --against ${LATEST_RELEASE}`],
         },
         weekly: { minutes: 45, runs: ["--seed SEED", `--seed SEED --against ${LATEST_RELEASE}`] },
@@ -156,7 +156,7 @@ export const SIMULATIONS: Catalog = {
       summary: "forged transactions, and changes to the verifier and the curve kernel",
       tiers: {
         nightly: {
-          minutes: 3,
+          minutes: 4,
           runs: [
             "--seed SEED --forgeries 1",
             "--seed SEED --verifier --mutations 10",

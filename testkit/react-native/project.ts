@@ -74,6 +74,9 @@ export async function bundleWithExpo(entry: string, platform: Platform): Promise
   const script = join(OUTPUT, `${entry.replaceAll(/\W/g, "-")}.${platform}.js`);
   const options = ["--entry-file", entry, "--platform", platform, "--dev", "false", "--minify", "false"];
   await expo(["export:embed", ...options, "--bundle-output", script]);
+  // Only the SDK requires this library. If Metro misses that call, the bundle compiles, and then crashes at launch.
+  if (!readFileSync(script, "utf8").includes("RNCWebView"))
+    throw new Error("the bundle lacks react-native-webview: Metro did not find the SDK's native libraries");
   return compile(script);
 }
 
