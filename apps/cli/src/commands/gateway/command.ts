@@ -18,6 +18,7 @@ import { startGateway } from "./start-gateway.ts";
 interface GatewayCommandOptions extends LimitOptions {
   readonly network: string;
   readonly reportServer: readonly string[];
+  readonly forwardFogCredentials?: boolean;
   readonly pages?: string;
   readonly listenHost: string;
   readonly listenPort: number;
@@ -38,6 +39,7 @@ export function addGatewayCommand(program: Command, { terminal }: CommandContext
   withEnvironment(program.command("gateway"), {
     "--network": "MC_GATEWAY_NETWORK",
     "--report-server": "MC_GATEWAY_REPORT_SERVER",
+    "--forward-fog-credentials": "MC_GATEWAY_FORWARD_FOG_CREDENTIALS",
     "--pages": "MC_GATEWAY_PAGES",
     "--listen-host": "MC_LISTEN_HOST",
     "--listen-port": "MC_LISTEN_PORT",
@@ -53,6 +55,7 @@ export function addGatewayCommand(program: Command, { terminal }: CommandContext
       collectList((text) => uriOf("fogReport")(text).href),
       [],
     )
+    .option("--forward-fog-credentials", "forward each client's credentials to Fog view and Fog ledger")
     .option("--pages <folder>", "directory of the built web wallet (default: the bundled wallet)")
     .option("--listen-host <host>", "address to listen on", "127.0.0.1")
     .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9070)
@@ -152,6 +155,7 @@ async function run(options: GatewayCommandOptions, terminal: Terminal): Promise<
         await startGateway({
           ...{ network, pages, host, port, tls, trustedProxies, logger, metrics },
           reportServers: options.reportServer,
+          forwardsCredentials: options.forwardFogCredentials === true,
           limits: options,
         }),
       );

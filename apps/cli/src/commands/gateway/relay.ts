@@ -19,7 +19,7 @@ const IDLE_MS = 30_000;
 export interface RelayOptions {
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
-  /** Whether to forward a client's `Authorization` header. Only a devnet does, because it runs every upstream server. */
+  /** Whether to forward a client's `Authorization` header to Fog view and Fog ledger servers. */
   readonly forwardsCredentials?: boolean;
   readonly timeoutMs?: number;
   readonly maxResponseBytes?: number;
@@ -92,7 +92,8 @@ export class Relay {
   /** Sends the request. By default, the server's own cookies are the only header that is taken from the client. */
   #send(route: Route, body: Buffer, client: IncomingMessage, signal: AbortSignal): Promise<IncomingMessage> {
     const cookie = cookiesForUpstream(route.cookiePrefix, client.headers.cookie);
-    const authorization = this.#options.forwardsCredentials ? client.headers.authorization : undefined;
+    const isForwarded = this.#options.forwardsCredentials && route.takesFogCredentials;
+    const authorization = isForwarded ? client.headers.authorization : undefined;
     const headers = {
       ...(authorization === undefined ? {} : { authorization }),
       ...route.headers,

@@ -45,6 +45,8 @@ export interface Route {
   readonly cookiePrefix: string;
   /** Whether the method starts a session with a consensus node. Public nodes limit these calls per IP address. */
   readonly isNodeHandshake: boolean;
+  /** Whether the server may see a user's Fog credentials. Nodes and report servers can belong to other operators. */
+  readonly takesFogCredentials: boolean;
 }
 
 /**
@@ -77,6 +79,7 @@ export function routesOf(network: Network, reportServers: readonly string[]): Re
           // response would move the other sessions to a replica that does not know them.
           cookiePrefix: kind === "fogLedger" ? `mc-relay-${method.parent.name}.` : "mc-relay.",
           isNodeHandshake: method === AttestedApi.method.auth,
+          takesFogCredentials: kind === "fogView" || kind === "fogLedger",
         },
       ]);
     });

@@ -163,6 +163,19 @@ test("forwards no header that identifies the client", async () => {
   });
 });
 
+test.each([false, true])(
+  "only Fog view and ledger can receive a client's credentials (enabled: %s)",
+  async (forwardsCredentials) => {
+    const { post, address, requests } = await start(echo, { forwardsCredentials });
+    const authorization = "Basic dXNlcg==";
+    await post(`insecure-fog-view/${address}/fog_view.FogViewAPI.Auth`, { authorization });
+    await post(`insecure-fog-ledger/${address}/fog_ledger.FogKeyImageAPI.Auth`, { authorization });
+    await post(`insecure-fog/${address}/${REPORTS}`, { authorization });
+    const forwarded = forwardsCredentials ? authorization : undefined;
+    expect(requests.map(({ headers }) => headers.authorization)).toEqual([forwarded, forwarded, undefined]);
+  },
+);
+
 test("returns a load balancer's cookie only for the client that received it", async () => {
   const { post, auth, requests } = await start((_, response) => {
     response.setHeader("set-cookie", ["VIEW=a1; path=/; Domain=example.com; Max-Age=999", "OLD=; Max-Age=0"]);
