@@ -1,14 +1,14 @@
-import { type UsePaymentResult, usePayment, useReceipt, useRequest } from "@mobilecoin-ts/client/react";
+import { type UsePaymentFlow, usePayment, useReceipt, useRequest } from "@mobilecoin-ts/client/react";
 import type { NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { Bubble, Review } from "../wallet/payment-views";
 
 type Props<Name extends string> = { wallet: NativeWallet } & Record<Name, string>;
-type Payer = Pick<UsePaymentResult, "status" | "payment" | "error" | "retry">;
+type Payer = Omit<UsePaymentFlow, "pay" | "reset" | "review">;
 
-export function describePayment(wallet: NativeWallet, { status, payment, error, retry }: Payer) {
-  if (payment?.isCancelled) return { status: "cancelled" as const };
+export function describePayment({ status, payment, error, retry, cancel, isCancelled }: Payer) {
+  if (isCancelled) return { status: "cancelled" as const };
   if (status !== "pending" && status !== "unknown") return { status, error };
-  const onCancel = payment && (() => wallet.cancel(payment.id, { maxFee: "0.01 MOB" }));
+  const onCancel = payment && cancel;
   if (payment?.isCancelRequested) return { status: "cancelling" as const, onCancel };
   return { status, onCancel, onRetry: status === "unknown" ? retry : undefined };
 }
@@ -16,7 +16,7 @@ export function describePayment(wallet: NativeWallet, { status, payment, error, 
 export function SentPayment({ wallet, idempotencyKey, receipt }: Props<"idempotencyKey" | "receipt">) {
   const payer = usePayment(wallet, { idempotencyKey });
   if (receipt && payer.status === "idle") return <Bubble title="Payment" status="checking" />;
-  return <Bubble title="Payment" amount={payer.payment} {...describePayment(wallet, payer)} />;
+  return <Bubble title="Payment" amount={payer.payment} {...describePayment(payer)} />;
 }
 
 export function ReceivedPayment({ wallet, ...message }: Props<"receipt" | "from" | "messageId">) {
@@ -36,7 +36,7 @@ export function ReceivedRequest({ wallet, ...message }: Props<"request" | "from"
   if (status !== "open" || !payer) return <Bubble {...terms} status={status} />;
   if (payer.isReviewing || payer.quote)
     return <Review quote={payer.quote} onConfirm={payer.confirm} onClose={payer.dismiss} />;
-  const progress = describePayment(wallet, payer);
+  const progress = describePayment(payer);
   if (progress.status !== "idle" && progress.status !== "unpaid") return <Bubble {...terms} {...progress} />;
   return <Bubble {...terms} status="open" error={payer.error} onPay={() => payer.review()} />;
 }

@@ -20,7 +20,7 @@ export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack
   if (payer.status !== "idle") {
     return (
       <Screen title="Send" onBack={leave} footer={<Button label="Done" onPress={leave} />}>
-        <Bubble title="Payment" amount={payer.payment} {...describePayment(wallet, payer)} />
+        <Bubble title="Payment" amount={payer.payment} {...describePayment(payer)} />
       </Screen>
     );
   }

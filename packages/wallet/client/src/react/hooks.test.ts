@@ -401,3 +401,45 @@ test("the receipt is available while the node has not responded", async () => {
   resolve();
   await poll(() => app.now.send.status).toBe("paid");
 });
+
+test.each([
+  ["1 MOB", { quote: { amount: { value: MOB } }, error: undefined }],
+  ["3 MOB", { quote: undefined, error: { code: "InsufficientFunds" } }],
+])("a review of %s waits for the change of a pending payment", async (amount, result) => {
+  const app = await mountApp("second");
+  const wallet = app.now.wallet!;
+  ledger.fund(invoice.to, Array<bigint>(20).fill(1n));
+  ledger.fate = "forgotten";
+  await wallet.pay({ ...invoice, amount: "13 MOB" });
+  app.now.send.review({ ...invoice, amount: "99 MOB" });
+  await poll(() => app.now.send.error?.code).toBe("InsufficientFunds");
+  app.now.send.review({ ...invoice, amount });
+  await expect(wallet.quote(invoice)).rejects.toMatchObject({ code: "InsufficientFunds" });
+  app.render();
+  expect(app.now.send).toMatchObject({ isReviewing: true, error: undefined });
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  await wallet.sync();
+  await poll(() => app.now.send.isReviewing).toBe(false);
+  expect(app.now.send).toMatchObject(result);
+});
+
+test("an eUSD payment can be cancelled, and another device that tries to pay it reports that", async () => {
+  ledger.minimumFees = new Map([...ledger.minimumFees, [1n, 2_560n]]);
+  ledger.fund(alice, [50_000_000n], 1n);
+  const [key, payee] = [createIdempotencyKey(), { ...invoice, amount: "5 eUSD" }];
+  const app = await mountApp(key);
+  ledger.fate = "rejected";
+  app.now.send.pay(payee);
+  await poll(() => app.now.send.status).toBe("unknown");
+  expect(app.now.send.isCancelled).toBe(false);
+  ledger.fate = "appended";
+  await app.now.send.cancel();
+  await poll(() => app.now.send.isCancelled).toBe(true);
+
+  switchDevice();
+  const other = await mountApp(key);
+  other.now.send.pay(payee);
+  await poll(() => other.now.send.error).toBeDefined();
+  expect(other.now.send).toMatchObject({ status: "unpaid", isCancelled: true });
+});

@@ -1,6 +1,8 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { ExternalStore, toError } from "./external-store.ts";
+import { getFeed } from "./wallet-feed.ts";
 
 type Pay = (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
 
@@ -19,6 +21,8 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   #reviewed: Parameters<Pay> | undefined;
   /** Increases with each review and dismissal, so that a late quote is dropped. */
   #generation = 0;
+  /** Repeats a quote that needs the change of a pending payment. */
+  #requote: (() => void) | undefined;
 
   constructor(wallet: PageWallet, pay: Pay) {
     super(NO_REVIEW);
@@ -28,10 +32,29 @@ export class PaymentReview extends ExternalStore<ReviewState> {
 
   readonly review: Pay = (to, { ...options } = {}) => {
     this.dismiss();
-    const generation = this.#generation;
     // The copies keep later edits of a form's objects from changing what `confirm` pays.
     const payees = [to].flat().map((payee) => ({ ...payee }));
     this.update({ isReviewing: true });
+    this.#quote(payees, options);
+  };
+
+  #quote(payees: readonly Payee[], options: Parameters<Pay>[1], hasWaited = false): void {
+    const generation = this.#generation;
+    this.#requote = undefined;
+    // The tokens are read first, because a payment can finish before the quote's error arrives.
+    const pendingTokens = this.#wallet.openPayments
+      .filter(({ status }) => status.state === "underWay")
+      .map(({ tokenId }) => tokenId);
+    const needsChange = (error: unknown): boolean => {
+      if (!(error instanceof SdkError)) return false;
+      if (error.is("InsufficientFunds")) {
+        const { tokenId, required } = error.data;
+        return pendingTokens.includes(tokenId) && this.#wallet.snapshot.balance(tokenId).total >= required;
+      }
+      // Fog can report a payment's inputs as spent before it returns the change.
+      const isLagging = error.retryable && error.data.blocksBehind !== undefined;
+      return isLagging && (hasWaited || pendingTokens.length > 0);
+    };
     this.#wallet.quote(payees, options).then(
       ({ tokenId, amount, fee, total }) => {
         if (generation !== this.#generation) return;
@@ -41,10 +64,12 @@ export class PaymentReview extends ExternalStore<ReviewState> {
         this.update({ quote, isReviewing: false });
       },
       (error: unknown) => {
-        if (generation === this.#generation) this.update({ isReviewing: false, error: toError(error) });
+        if (generation !== this.#generation) return;
+        if (needsChange(error)) this.#requote = () => this.#quote(payees, options, true);
+        else this.update({ isReviewing: false, error: toError(error) });
       },
     );
-  };
+  }
 
   readonly confirm = (): void => {
     if (this.#reviewed) this.pay(...this.#reviewed);
@@ -58,10 +83,11 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   readonly dismiss = (): void => {
     this.#generation++;
     this.#reviewed = undefined;
+    this.#requote = undefined;
     this.update(NO_REVIEW);
   };
 
   protected start(): () => void {
-    return () => {};
+    return getFeed(this.#wallet).subscribe(() => this.#requote?.());
   }
 }
