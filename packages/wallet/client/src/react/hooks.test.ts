@@ -443,3 +443,19 @@ test("an eUSD payment can be cancelled, and another device that tries to pay it 
   await poll(() => other.now.send.error).toBeDefined();
   expect(other.now.send).toMatchObject({ status: "unpaid", isCancelled: true });
 });
+
+test("confirm sends the merges that its quote includes, and pay sends none", async () => {
+  ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));
+  const app = await mountApp();
+  // This ledger has ring members for only four inputs.
+  const payee = { ...invoice, amount: "16 MOB" };
+  app.now.send.pay(payee);
+  await poll(() => app.now.send.error?.code).toBe("WouldNeedDefragmentation");
+  app.now.send.review(payee);
+  await poll(() => app.now.send.quote).toBeDefined();
+  const { fee, total } = app.now.send.quote!;
+  expect([fee.value, total.value]).toEqual([800_000_000n, 16n * MOB + 800_000_000n]);
+  app.now.send.confirm();
+  await poll(() => app.now.send.status).toBe("paid");
+  expect((await app.now.wallet!.sync()).balance().total).toBe(27n * MOB - total.value);
+});

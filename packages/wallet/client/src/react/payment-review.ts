@@ -1,10 +1,29 @@
-import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+import type { Payee, PayOptions, Quote } from "@mobilecoin-ts/sdk";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { ExternalStore, toError } from "./external-store.ts";
 import { getFeed } from "./wallet-feed.ts";
 
 type Pay = (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
+
+/** Starts a payment. If its funds are spread over too many outputs, it calls `merge` and retries. */
+export type PayReviewed = (
+  to: Parameters<Pay>[0],
+  options?: Parameters<Pay>[1],
+  merge?: () => Promise<void>,
+) => void;
+
+/** Returns a function that sends a quote's merges. Even if it is repeated, it sends no more than were quoted. */
+function createMerger(wallet: PageWallet, { tokenId, amount, fee, merges }: Quote): () => Promise<void> {
+  let remaining = merges;
+  return async () => {
+    for await (const step of wallet.merge({ amount, tokenId }, { maxFee: { value: fee, tokenId } })) {
+      if (step.stepsLeft > remaining) return;
+      remaining--;
+      await step.approve();
+    }
+  };
+}
 
 interface ReviewState {
   readonly quote: Readonly<Record<"amount" | "fee" | "total", Amount>> | undefined;
@@ -17,14 +36,14 @@ export const NO_REVIEW: ReviewState = { quote: undefined, isReviewing: false, er
 /** A review belongs to one component, so that a quote for one contact never appears in another conversation. */
 export class PaymentReview extends ExternalStore<ReviewState> {
   readonly #wallet: PageWallet;
-  readonly #pay: Pay;
-  #reviewed: Parameters<Pay> | undefined;
+  readonly #pay: PayReviewed;
+  #reviewed: Parameters<PayReviewed> | undefined;
   /** Increases with each review and dismissal, so that a late quote is dropped. */
   #generation = 0;
   /** Repeats a quote that needs the change of a pending payment. */
   #requote: (() => void) | undefined;
 
-  constructor(wallet: PageWallet, pay: Pay) {
+  constructor(wallet: PageWallet, pay: PayReviewed) {
     super(NO_REVIEW);
     this.#wallet = wallet;
     this.#pay = pay;
@@ -56,11 +75,12 @@ export class PaymentReview extends ExternalStore<ReviewState> {
       return isLagging && (hasWaited || pendingTokens.length > 0);
     };
     this.#wallet.quote(payees, options).then(
-      ({ tokenId, amount, fee, total }) => {
+      (quoted) => {
+        const { tokenId, amount, fee, total } = quoted;
         if (generation !== this.#generation) return;
         const inToken = (value: bigint) => ({ value, tokenId });
-        this.#reviewed = [payees, { ...options, maxFee: inToken(fee) }];
-        const quote = { amount: inToken(amount), fee: inToken(fee), total: inToken(total) };
+        this.#reviewed = [payees, { ...options, maxFee: inToken(fee) }, createMerger(this.#wallet, quoted)];
+        const quote = { amount: inToken(amount), fee: inToken(total - amount), total: inToken(total) };
         this.update({ quote, isReviewing: false });
       },
       (error: unknown) => {
@@ -72,7 +92,10 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   }
 
   readonly confirm = (): void => {
-    if (this.#reviewed) this.pay(...this.#reviewed);
+    const reviewed = this.#reviewed;
+    if (reviewed === undefined) return;
+    this.dismiss();
+    this.#pay(...reviewed);
   };
 
   readonly pay: Pay = (to, options) => {
