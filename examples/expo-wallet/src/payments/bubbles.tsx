@@ -5,7 +5,8 @@ import { Bubble, Review } from "../wallet/payment-views";
 type Props<Name extends string> = { wallet: NativeWallet } & Record<Name, string>;
 type Payer = Omit<UsePaymentFlow, "pay" | "reset" | "review">;
 
-export function describePayment({ status, payment, error, retry, cancel, isCancelled }: Payer) {
+export function describePayment({ status, payment, error, retry, cancel, isCancelled, isLoading }: Payer) {
+  if (isLoading) return { status: "checking" as const };
   if (isCancelled) return { status: "cancelled" as const };
   if (status !== "pending" && status !== "unknown") return { status, error };
   const onCancel = payment && cancel;

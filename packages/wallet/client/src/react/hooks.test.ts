@@ -459,3 +459,44 @@ test("confirm sends the merges that its quote includes, and pay sends none", asy
   await poll(() => app.now.send.status).toBe("paid");
   expect((await app.now.wallet!.sync()).balance().total).toBe(27n * MOB - total.value);
 });
+
+test.each([{ from: 0n }, { maxInputValue: "3 MOB" }])(
+  "a review restricted by %o merges nothing",
+  async (options) => {
+    ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));
+    const app = await mountApp();
+    app.now.send.review({ ...invoice, amount: "16 MOB" }, options);
+    await poll(() => app.now.send.quote).toBeDefined();
+    const { fee } = app.now.send.quote!;
+    app.now.send.confirm();
+    await poll(() => app.now.send.error).toBeDefined();
+    expect(ledger.proposed.length).toBe(0);
+    expect(fee.value).toBe(400_000_000n);
+    expect(app.now.send).toMatchObject({ status: "unpaid", error: { code: "WouldNeedDefragmentation" } });
+  },
+);
+
+test("a merge's unknown outcome is not reported as the payment's", async () => {
+  ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));
+  const app = await mountApp(createIdempotencyKey());
+  app.now.send.review({ ...invoice, amount: "16 MOB" });
+  await poll(() => app.now.send.quote).toBeDefined();
+  ledger.fate = "rejected";
+  app.now.send.confirm();
+  await poll(() => app.now.send.error).toBeDefined();
+  expect(ledger.proposed.length).toBeGreaterThan(0);
+  expect(app.now.send).toMatchObject({ status: "unpaid", payment: undefined });
+});
+
+test("a stored key is loading until the store shows whether it has a payment", async () => {
+  const wallet = (await mountApp()).now.wallet!;
+  await (await wallet.pay(invoice, { idempotencyKey: "sent" })).confirmed();
+  const sent = mount(() => usePayment(wallet, { idempotencyKey: "sent" }));
+  await poll(() => sent.now.status).toBe("paid");
+  expect(sent.renders.filter(({ status, isLoading }) => (status === "idle") !== isLoading)).toEqual([]);
+  const unsent = mount(() => usePayment(wallet, { idempotencyKey: "unsent" }));
+  await poll(() => unsent.now.isLoading).toBe(false);
+  expect(unsent.now.status).toBe("idle");
+  expect(mount(() => usePayment(undefined, { idempotencyKey: "sent" })).now.isLoading).toBe(true);
+  expect(mount(() => usePayment(wallet)).now.isLoading).toBe(false);
+});

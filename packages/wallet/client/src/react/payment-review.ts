@@ -13,6 +13,11 @@ export type PayReviewed = (
   merge?: () => Promise<void>,
 ) => void;
 
+/** Returns whether a payment may merge. A merge spends any output, pays the change subaddress and skips `authorize`. */
+function allowsMerges({ from, changeTo, inputs, maxInputValue, authorize }: PayOptions = {}): boolean {
+  return [from, changeTo, inputs, maxInputValue, authorize].every((option) => option === undefined);
+}
+
 /** Returns a function that sends a quote's merges. Even if it is repeated, it sends no more than were quoted. */
 function createMerger(wallet: PageWallet, { tokenId, amount, fee, merges }: Quote): () => Promise<void> {
   let remaining = merges;
@@ -76,10 +81,12 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     };
     this.#wallet.quote(payees, options).then(
       (quoted) => {
-        const { tokenId, amount, fee, total } = quoted;
+        const { tokenId, amount, fee } = quoted;
         if (generation !== this.#generation) return;
+        const merge = allowsMerges(options) ? createMerger(this.#wallet, quoted) : undefined;
+        const total = merge ? quoted.total : amount + fee;
         const inToken = (value: bigint) => ({ value, tokenId });
-        this.#reviewed = [payees, { ...options, maxFee: inToken(fee) }, createMerger(this.#wallet, quoted)];
+        this.#reviewed = [payees, { ...options, maxFee: inToken(fee) }, merge];
         const quote = { amount: inToken(amount), fee: inToken(total - amount), total: inToken(total) };
         this.update({ quote, isReviewing: false });
       },
