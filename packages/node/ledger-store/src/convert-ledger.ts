@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { DATA_FILE, isOldWatcherDatabase } from "./data-file.ts";
-import { LEDGER_FORMAT_VERSION, LedgerStore } from "./ledger-store.ts";
+import { LEDGER_FORMAT_VERSION } from "./format-version.ts";
+import { LedgerStore } from "./ledger-store.ts";
 import { OldDataFile } from "./old-data-file.ts";
 import { metadataVersionCodec } from "./stored-records.ts";
 import { LedgerTables, TABLE_NAMES } from "./tables.ts";
@@ -20,7 +21,7 @@ export async function convertLedger(origin: string, directory: string, signal?: 
   using old = new OldDataFile(join(origin, DATA_FILE));
   requireKnownTables(old, origin);
   await rm(directory, { recursive: true, force: true });
-  const tables = new LedgerTables(directory, false);
+  const tables = new LedgerTables(directory, false, { newFormat: 1 });
   try {
     for (const [table, name] of TABLE_NAMES) {
       await old.copyTable(

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { setImmediate as endOfTurn } from "node:timers/promises";
 import { type ConversionOptions, createDatabase } from "./create-database.ts";
 import { DATA_FILE } from "./data-file.ts";
+import { encodeFormatVersion } from "./format-version.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { OldDataWriter } from "./old-data-writer.ts";
 import { LedgerTables, TABLE_NAMES } from "./tables.ts";
@@ -32,7 +33,7 @@ export async function convertLedgerToReference(
       for (const [table, name] of TABLE_NAMES) {
         const add = writer.createTable(name);
         for (const { key, value } of tables.entries(table)) {
-          add(key, value);
+          add(key, table === "metadata" ? encodeFormatVersion(1) : value);
           if (copied++ % BATCH !== 0) continue;
           onProgress?.(copied / total);
           await endOfTurn();

@@ -9,10 +9,10 @@ export { convertLedgerToReference } from "./convert-to-reference.ts";
 export { type ConversionOptions, createDatabase } from "./create-database.ts";
 export { explainFailedWrite } from "./disk-space.ts";
 export { type Environment, hasEnvironment, openEnvironment } from "./environment.ts";
+export { LEDGER_FORMAT_VERSION } from "./format-version.ts";
 export { type ImportArchiveOptions, importArchive, openArchives } from "./import-archive.ts";
 export {
   type AppendListener,
-  LEDGER_FORMAT_VERSION,
   LedgerStore,
   type OpenLedgerOptions,
 } from "./ledger-store.ts";

@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { readU64le, utf8 } from "@mobilecoin-ts/crypto";
+import { readU64le } from "@mobilecoin-ts/crypto";
 import {
   type Block,
   type BlockContents,
@@ -32,17 +32,11 @@ import {
   type ActiveMintConfig,
   type ActiveMintConfigs,
   keyImageListCodec,
-  metadataVersionCodec,
   type TxOutsByBlock,
   txOutsByBlockCodec,
 } from "./stored-records.ts";
 import { integerKey, LedgerTables, readIntegerKey } from "./tables.ts";
 import { TxOutStore } from "./tx-out-store.ts";
-
-/** The version of the table formats (03 section 2.9.4). */
-export const LEDGER_FORMAT_VERSION = 20_220_921n;
-
-const VERSION_KEY = utf8("version");
 
 export interface OpenLedgerOptions {
   /**
@@ -147,42 +141,7 @@ export class LedgerStore {
     if (!exists && (options.readOnly === true || options.create !== true)) {
       throw storeError("NotFound", `there is no ledger in ${directory}`, { folder: directory });
     }
-    const readOnly = options.readOnly === true;
-    const store = new LedgerStore(directory, readOnly, options);
-    try {
-      store.#requireFormat(exists, readOnly);
-    } catch (cause) {
-      void store.close();
-      throw cause;
-    }
-    return store;
-  }
-
-  #requireFormat(exists: boolean, readOnly: boolean): void {
-    const stored = this.#tables.get("metadata", VERSION_KEY);
-    if (stored === undefined && readOnly)
-      throw storeError("NotFound", "the directory does not contain a ledger yet");
-    if (stored === undefined && exists && this.blockCount() > 0n) {
-      throw storeError("VersionIncompatible", "the ledger has no format version");
-    }
-    if (stored === undefined) {
-      const version = {
-        databaseFormatVersion: LEDGER_FORMAT_VERSION,
-        createdByCrateVersion: "mobilecoin-ts",
-      };
-      this.#tables.write(() =>
-        this.#tables.put("metadata", VERSION_KEY, metadataVersionCodec.encode(version)),
-      );
-      return;
-    }
-    const { databaseFormatVersion } = metadataVersionCodec.decode(stored);
-    if (databaseFormatVersion !== LEDGER_FORMAT_VERSION) {
-      throw storeError(
-        "VersionIncompatible",
-        `the ledger has format version ${databaseFormatVersion}, but ${LEDGER_FORMAT_VERSION} is required; rebuild it from an archive in a new directory with: mobilecoin ledger import`,
-        { found: databaseFormatVersion, required: LEDGER_FORMAT_VERSION },
-      );
-    }
+    return new LedgerStore(directory, options.readOnly === true, options);
   }
 
   /** Returns the number of blocks, which is also the index of the next block. */

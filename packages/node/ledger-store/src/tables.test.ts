@@ -8,11 +8,13 @@ import { txOutCodec, txOutHash, txOutMerkleLeaf } from "@mobilecoin-ts/transacti
 import { open, type RootDatabase } from "lmdb";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LedgerStore } from "./ledger-store.ts";
+import { LedgerTables } from "./tables.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "ledger-tables-"));
 const chain = sampleChain({ blockCount: 2, outputsPerBlock: 1 });
 
 beforeAll(async () => {
+  await new LedgerTables(directory, false, { newFormat: 1 }).close();
   await using store = LedgerStore.open(directory, { create: true });
   for (const data of chain) store.appendBlock(data);
 });
@@ -79,7 +81,7 @@ beforeAll(() => {
 
 afterAll(() => root.close());
 
-test("a ledger has exactly the same tables as the reference", () => {
+test("a version 1 ledger has exactly the same tables as the reference", () => {
   const names = [...root.getKeys()].map((key) => new TextDecoder().decode(key).replace(/\0$/, ""));
   expect(names.sort()).toEqual(Object.keys(EXPECTED).sort());
 });

@@ -4,6 +4,14 @@ import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Database } from "lmdb";
 import { explainFailedWrite } from "./disk-space.ts";
 import { type Environment, type EnvironmentOptions, openEnvironment } from "./environment.ts";
+import {
+  decodeFormatVersion,
+  encodeFormatVersion,
+  type FormatVersion,
+  LATEST_FORMAT,
+  VERSION_KEY,
+} from "./format-version.ts";
+import { storeError } from "./store-error.ts";
 import { hasReaderTable, UnlockedReadGuard } from "./unlocked-read-guard.ts";
 import { WriterLock } from "./writer-lock.ts";
 
@@ -29,12 +37,22 @@ const NAMES = {
   mintTxNonces: "mint_tx_store:block_index_by_mint_tx_nonce_and_token_id",
 } as const;
 
-export type TableName = keyof typeof NAMES;
+/**
+ * The tables that only version 2 has. It also keeps every table above, because releases up to 0.5 create missing tables
+ * before they check the version.
+ */
+const VERSION_2_NAMES = {
+  metadataParts: "ledger_db:metadata_parts",
+} as const;
 
-/** Each table with its LMDB database name. */
+export type TableName = keyof typeof NAMES | keyof typeof VERSION_2_NAMES;
+
+/** Each of the reference's tables, which both versions have, with its LMDB database name. */
 export const TABLE_NAMES = Object.entries(NAMES) as readonly [TableName, string][];
 
-const MAX_TABLES = 19;
+const VERSION_2_TABLE_NAMES = Object.entries(VERSION_2_NAMES) as readonly [TableName, string][];
+
+const MAX_TABLES = TABLE_NAMES.length + VERSION_2_TABLE_NAMES.length;
 
 const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
@@ -48,24 +66,27 @@ const SCRATCH_BY_LENGTH = ((buffer) =>
 interface TablesOptions extends Pick<EnvironmentOptions, "readAhead"> {
   /** Whether another thread of this process has the tables open for writing, and holds the writer lock for this one. */
   readonly isWriterThread?: boolean;
+  /** The format of the ledger if it has to be created. Defaults to the latest. */
+  readonly newFormat?: FormatVersion;
 }
 
 /** The named tables of a ledger (03 section 2.9) in one LMDB environment. */
 export class LedgerTables {
+  readonly formatVersion: FormatVersion;
   readonly #directory: string;
   readonly #root: Environment;
-  readonly #tables: ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>>;
+  readonly #tables = new Map<TableName, Database<Uint8Array, Uint8Array>>();
   readonly #writerLock: WriterLock | undefined;
   readonly #unlocked: UnlockedReadGuard | undefined;
 
   /**
    * @throws LedgerError area `store`: `InUse` if there is already a writer, `CannotLock` if LMDB cannot protect this
-   * reader from a writer, or `IO`.
+   * reader from a writer, `NotFound`, `VersionIncompatible` or `IO`.
    */
   constructor(
     directory: string,
     readOnly: boolean,
-    { readAhead, isWriterThread = false }: TablesOptions = {},
+    { readAhead, isWriterThread = false, newFormat = LATEST_FORMAT }: TablesOptions = {},
   ) {
     this.#directory = directory;
     const needsLock = !readOnly && !isWriterThread;
@@ -76,11 +97,39 @@ export class LedgerTables {
       root = openEnvironment(directory, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata, readAhead });
       this.#root = root;
       this.#unlocked = hasReaderTable(root) ? undefined : UnlockedReadGuard.begin(directory);
-      this.#tables = openTables(root, directory);
+      this.formatVersion = this.#openFormat(readOnly, newFormat);
     } catch (cause) {
+      this.#unlocked?.end();
       void root?.close();
       this.#writerLock?.release();
       throw cause;
+    }
+  }
+
+  /** Opens the tables of the ledger's format and returns its version. An unsupported ledger is not written to. */
+  #openFormat(readOnly: boolean, newFormat: FormatVersion): FormatVersion {
+    this.#openTables([["metadata", NAMES.metadata]]);
+    const record = this.get("metadata", VERSION_KEY);
+    if (record === undefined && readOnly)
+      throw storeError("NotFound", `there is no ledger in ${this.#directory} yet`);
+    const version = record === undefined ? newFormat : decodeFormatVersion(record);
+    this.#openTables(TABLE_NAMES);
+    if (record === undefined && this.entryCount("blocks") > 0)
+      throw storeError("VersionIncompatible", "the ledger has no format version");
+    if (version === 2) this.#openTables(VERSION_2_TABLE_NAMES);
+    // The version is written last, so a reader that finds it also finds every table.
+    if (record === undefined)
+      this.write(() => this.put("metadata", VERSION_KEY, encodeFormatVersion(version)));
+    return version;
+  }
+
+  #openTables(names: typeof TABLE_NAMES): void {
+    for (const [key, name] of names) {
+      // Contrary to its type declarations, the library returns undefined for a missing table in read-only mode.
+      const table: Database<Uint8Array, Uint8Array> | undefined =
+        this.#tables.get(key) ?? this.#root.openDB({ name, ...BYTES });
+      if (table === undefined) throw storeError("NotFound", `there is no ledger in ${this.#directory}`);
+      this.#tables.set(key, table);
     }
   }
 
@@ -160,21 +209,6 @@ export class LedgerTables {
     this.#unlocked?.end();
     this.#writerLock?.release();
   }
-}
-
-function openTables(
-  root: Environment,
-  directory: string,
-): ReadonlyMap<TableName, Database<Uint8Array, Uint8Array>> {
-  return new Map(
-    TABLE_NAMES.map(([key, name]) => {
-      // Contrary to its type declarations, the library returns undefined for a missing table in read-only mode.
-      const table: Database<Uint8Array, Uint8Array> | undefined = root.openDB({ name, ...BYTES });
-      if (table === undefined)
-        throw new LedgerError("store", "NotFound", `there is no ledger in ${directory}`);
-      return [key, table];
-    }),
-  );
 }
 
 function createDirectory(directory: string): void {
