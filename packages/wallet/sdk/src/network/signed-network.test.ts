@@ -27,6 +27,12 @@ test("a newer network signed by a pinned key replaces the app's network", () => 
   expect(updatedNetwork(mainnet, file, PINNED, { time })).toEqual(NEWER);
 });
 
+test("rejects the store option of the other entries", () => {
+  const file = signNetwork(NEWER, { privateKeys: [OPERATOR], expires: EXPIRES });
+  const options = { time, store: "network" };
+  expect(() => updatedNetwork(mainnet, file, PINNED, options)).toThrow("the store option requires");
+});
+
 test("an older network, or one with the same date, does not replace the app's network", () => {
   for (const asOf of ["2025-01-01", mainnet.asOf]) {
     const file = signNetwork({ ...NEWER, asOf }, { privateKeys: [OPERATOR], expires: EXPIRES });

@@ -129,8 +129,12 @@ export function updatedNetwork(
   network: Network,
   signedFile: string,
   keys: readonly Uint8Array[],
-  { time = new Date() }: UpdatedNetworkOptions = {},
+  options: UpdatedNetworkOptions = {},
 ): Network {
+  // Ignoring this option would leave the caller without protection against a replayed file.
+  if ("store" in options && options.store !== undefined)
+    throw new TypeError("the store option requires updatedNetwork from the worker or React Native entry");
+  const { time = new Date() } = options;
   const { network: replacement, expires } = verifySignedNetwork(network, signedFile, keys);
   if (expires < time.toISOString().slice(0, 10)) {
     throw notTrustedError(

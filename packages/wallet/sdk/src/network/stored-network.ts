@@ -44,7 +44,7 @@ export async function applyNetworkUpdate(
     }
   };
   if (signedFile === undefined) return read(await store.get(name));
-  const offered = updatedNetwork(builtIn, signedFile, keys, options);
+  const offered = updatedNetwork(builtIn, signedFile, keys, options.time && { time: options.time });
   return read(
     await store.update(name, (record) => (offered.asOf > read(record).asOf ? utf8(signedFile) : record)),
   );
