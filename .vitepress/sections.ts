@@ -177,6 +177,7 @@ export const SECTIONS: readonly Section[] = [
       ["docs/rules.md", "Validation rules"],
       "docs/byzantine-peers.md",
       "docs/stored-data.md",
+      "docs/reference/ledger-formats.md",
       "bench/**",
       "testkit/**",
       {

@@ -46,6 +46,7 @@ export function prepareLedger(cacheFolder: string, count: number): Promise<strin
     if (origin === undefined || template?.signature === undefined)
       throw new Error("expected two sample blocks");
     const { block, signature } = template;
+    await markAsVersion1(partial);
     {
       await using ledger = LedgerStore.open(partial, { create: true });
       ledger.appendBlock(origin);
@@ -82,4 +83,16 @@ export function prepareLedger(cacheFolder: string, count: number): Promise<strin
     table("counts").putSync(utf8("num_blocks"), u64be(BigInt(blockCount)));
     await root.close();
   });
+}
+
+/**
+ * Makes a new ledger use format version 1, because `--against` shares it with earlier releases. This file also runs in those
+ * releases, so it writes the version record (20220921) directly.
+ */
+async function markAsVersion1(directory: string): Promise<void> {
+  const name = "ledger_db_metadata";
+  const root = openEnvironment(directory, { readOnly: false, maxTables: 1, mark: name });
+  const table = root.openDB<Uint8Array, Uint8Array>({ name, keyEncoding: "binary", encoding: "binary" });
+  table.putSync(Buffer.from("version"), Buffer.from("08f997d209", "hex"));
+  await root.close();
 }

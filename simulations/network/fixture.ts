@@ -109,7 +109,9 @@ async function build(
     }).txOut,
   }));
   const path = join(directory, "ledger");
-  const created = LedgerStore.open(path, { create: true });
+  // Every program starts from this ledger, and releases up to 0.5 read only version 1.
+  await new LedgerTables(path, false, { newFormat: 1 }).close();
+  const created = LedgerStore.open(path);
   created.appendBlock(newOriginBlock([payee.defaultSubaddress], 32));
   await created.close();
   await writeSparseTree(path, outputs, coins);

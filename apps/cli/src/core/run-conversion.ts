@@ -3,9 +3,9 @@ import { Progress } from "../terminal/progress.ts";
 import { interruptible } from "./interruptible.ts";
 
 /** Runs an atomic database conversion, showing its progress and canceling it on Ctrl-C. */
-export async function runConversion(convert: (options: ConversionOptions) => Promise<void>): Promise<void> {
+export async function runConversion<T>(convert: (options: ConversionOptions) => Promise<T>): Promise<T> {
   using progress = new Progress();
-  await interruptible("nothing was changed; run the same command to start over", (signal) =>
+  return await interruptible("nothing was changed; run the same command to start over", (signal) =>
     convert({ signal, onProgress: (share) => progress.show(`${Math.floor(100 * share)} % converted`) }),
   );
 }

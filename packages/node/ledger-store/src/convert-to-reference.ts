@@ -1,14 +1,10 @@
 import { join } from "node:path";
-import { setImmediate as endOfTurn } from "node:timers/promises";
+import { copyTables, openSource } from "./conversion-source.ts";
 import { type ConversionOptions, createDatabase } from "./create-database.ts";
 import { DATA_FILE } from "./data-file.ts";
-import { encodeFormatVersion } from "./format-version.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { OldDataWriter } from "./old-data-writer.ts";
-import { LedgerTables, TABLE_NAMES } from "./tables.ts";
-
-/** The number of entries between progress reports and checks for cancellation. */
-const BATCH = 5_000;
+import { WriterLock } from "./writer-lock.ts";
 
 /**
  * Copies a ledger to a new directory, in the LMDB data format that the reference implementation reads. The source is
@@ -20,29 +16,24 @@ const BATCH = 5_000;
 export async function convertLedgerToReference(
   source: string,
   directory: string,
-  { signal, onProgress }: ConversionOptions = {},
+  options: ConversionOptions = {},
 ): Promise<void> {
   await LedgerStore.open(source, { readOnly: true }).close();
-  // Opening the tables for writing takes the writer lock, so no block can be appended between two tables.
-  const tables = new LedgerTables(source, false);
+  // The reference continues from the copy, so a node that is still running must not add blocks that the copy lacks.
+  const lock = WriterLock.take(source);
   try {
+    await using ledger = openSource(source);
     await createDatabase(directory, async (unfinished) => {
       using writer = new OldDataWriter(join(unfinished, DATA_FILE));
-      const total = TABLE_NAMES.reduce((sum, [table]) => sum + tables.entryCount(table), 0);
-      let copied = 0;
-      for (const [table, name] of TABLE_NAMES) {
+      await copyTables(ledger, 1, options, (_table, name) => {
         const add = writer.createTable(name);
-        for (const { key, value } of tables.entries(table)) {
-          add(key, table === "metadata" ? encodeFormatVersion(1) : value);
-          if (copied++ % BATCH !== 0) continue;
-          onProgress?.(copied / total);
-          await endOfTurn();
-          signal?.throwIfAborted();
-        }
-      }
+        return (batch) => {
+          for (const [key, value] of batch) add(key, value);
+        };
+      });
       writer.finish();
     });
   } finally {
-    await tables.close();
+    lock.release();
   }
 }

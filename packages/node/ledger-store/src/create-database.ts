@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
+import { syncDirectory } from "@mobilecoin-ts/runtime/files";
 import { renameWithRetry } from "@mobilecoin-ts/runtime/internal/rename";
 import { DATA_FILE } from "./data-file.ts";
 import { explainFailedWrite } from "./disk-space.ts";
@@ -35,6 +36,7 @@ export async function createDatabase(
     await mkdir(unfinished);
     await build(unfinished);
     await renameWithRetry(join(unfinished, DATA_FILE), join(directory, DATA_FILE));
+    await syncDirectory(directory);
   } catch (error) {
     explainFailedWrite(directory, error);
     throw error;

@@ -17,10 +17,10 @@ export const VERSION_KEY: Uint8Array = utf8("version");
 /** The reference numbers its formats by date, so smaller numbers are this project's. */
 const FIRST_DATE = 20_000_000n;
 
-export function encodeFormatVersion(version: FormatVersion): Uint8Array {
+export function encodeFormatVersion(version: FormatVersion, creator = "mobilecoin-ts"): Uint8Array {
   return metadataVersionCodec.encode({
     databaseFormatVersion: version === 1 ? LEDGER_FORMAT_VERSION : BigInt(version),
-    createdByCrateVersion: "mobilecoin-ts",
+    createdByCrateVersion: creator,
   });
 }
 

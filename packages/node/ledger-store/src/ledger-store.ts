@@ -26,6 +26,8 @@ import { type RangeResult, RangeWriter } from "./append/range-writer.ts";
 import { readBlockCount } from "./count-keys.ts";
 import { DATA_FILE } from "./data-file.ts";
 import { hasEnvironment } from "./environment.ts";
+import type { FormatVersion } from "./format-version.ts";
+import { MetadataStore } from "./metadata-store.ts";
 import { MintStore } from "./mint-store.ts";
 import { storeError } from "./store-error.ts";
 import {
@@ -106,6 +108,7 @@ export class LedgerStore {
   readonly #tables: LedgerTables;
   readonly #txOuts: TxOutStore;
   readonly #mints: MintStore;
+  readonly #metadata: MetadataStore;
   readonly #writer: RangeWriter;
 
   readonly #listeners = new Set<AppendListener>();
@@ -124,6 +127,7 @@ export class LedgerStore {
     this.#inode = this.#readInode();
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
+    this.#metadata = new MetadataStore(tables);
     this.#writer = new RangeWriter(tables);
   }
 
@@ -142,6 +146,11 @@ export class LedgerStore {
       throw storeError("NotFound", `there is no ledger in ${directory}`, { folder: directory });
     }
     return new LedgerStore(directory, options.readOnly === true, options);
+  }
+
+  /** @internal The format of the ledger's tables. */
+  get formatVersion(): FormatVersion {
+    return this.#tables.formatVersion;
   }
 
   /** Returns the number of blocks, which is also the index of the next block. */
@@ -182,7 +191,7 @@ export class LedgerStore {
   }
 
   blockMetadata(index: bigint): BlockMetadata | undefined {
-    const value = this.#tables.get("blockMetadata", integerKey(index));
+    const value = this.#metadata.get(integerKey(index));
     return value === undefined ? undefined : blockMetadataCodec.decode(value);
   }
 

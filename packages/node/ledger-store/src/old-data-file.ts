@@ -20,6 +20,8 @@ const MAX_PAGE_SIZE = 65_536;
 
 /** A batch ends once its keys and values reach this size, in bytes. */
 const BATCH_BYTES = 2 << 20;
+/** A small entry takes many times its size in memory, so their number is also limited. */
+const BATCH_ENTRIES = 20_000;
 
 /** The maximum tree depth. LMDB never builds deeper trees, so a greater depth indicates a cycle. */
 const MAX_DEPTH = 32;
@@ -126,11 +128,7 @@ export class OldDataFile implements Disposable {
     signal?: AbortSignal,
   ): Promise<void> {
     try {
-      for (const batch of batchesOf(this.table(name))) {
-        write(batch);
-        await endOfTurn();
-        signal?.throwIfAborted();
-      }
+      await copyInBatches(this.table(name), write, signal);
     } finally {
       // This also applies after an error, because apparent corruption may be a page that another process overwrote.
       this.requireUnchanged();
@@ -222,13 +220,26 @@ function isOldMeta(head: DataView): boolean {
   );
 }
 
+/** Passes entries to `write` in batches that are small enough for one transaction. Throws the signal's reason. */
+export async function copyInBatches(
+  entries: Iterable<TableEntry>,
+  write: (batch: readonly TableEntry[]) => void,
+  signal?: AbortSignal,
+): Promise<void> {
+  for (const batch of batchesOf(entries)) {
+    write(batch);
+    await endOfTurn();
+    signal?.throwIfAborted();
+  }
+}
+
 function* batchesOf(entries: Iterable<TableEntry>): Generator<readonly TableEntry[]> {
   let batch: TableEntry[] = [];
   let bytes = 0;
   for (const entry of entries) {
     batch.push(entry);
     bytes += entry[0].length + entry[1].length;
-    if (bytes < BATCH_BYTES) continue;
+    if (bytes < BATCH_BYTES && batch.length < BATCH_ENTRIES) continue;
     yield batch;
     batch = [];
     bytes = 0;

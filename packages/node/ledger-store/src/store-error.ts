@@ -7,3 +7,7 @@ export function storeError(
 ): LedgerError<"store"> {
   return new LedgerError("store", code, text, { data });
 }
+
+export function corruptBlockError(index: bigint, reason: string): LedgerError<"store"> {
+  return storeError("Corrupt", `the ledger is corrupt at block ${index}: ${reason}`, { index });
+}

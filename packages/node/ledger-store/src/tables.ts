@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
-import type { Database } from "lmdb";
+import type { Database, Transaction } from "lmdb";
 import { explainFailedWrite } from "./disk-space.ts";
 import { type Environment, type EnvironmentOptions, openEnvironment } from "./environment.ts";
 import {
@@ -78,6 +78,7 @@ export class LedgerTables {
   readonly #tables = new Map<TableName, Database<Uint8Array, Uint8Array>>();
   readonly #writerLock: WriterLock | undefined;
   readonly #unlocked: UnlockedReadGuard | undefined;
+  #snapshot: { readonly transaction: Transaction } | undefined;
 
   /**
    * @throws LedgerError area `store`: `InUse` if there is already a writer, `CannotLock` if LMDB cannot protect this
@@ -137,7 +138,7 @@ export class LedgerTables {
     // Check before the read, because LMDB can crash on overwritten pages. Check again afterward, because a write may
     // have raced with the read.
     this.#unlocked?.requireUnchanged();
-    const value = this.#tables.get(name)!.get(key);
+    const value = this.#tables.get(name)!.get(key, this.#snapshot);
     this.#unlocked?.requireUnchanged();
     // The library returns Node.js Buffers. A plain Uint8Array view keeps them out of decoded records.
     return value === undefined ? undefined : new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
@@ -158,10 +159,13 @@ export class LedgerTables {
   /** Yields the entries of a table in ascending key order, optionally limited to the range [`start`, `end`). */
   *entries(
     name: TableName,
-    range: { readonly start?: Uint8Array; readonly end?: Uint8Array } = {},
+    range: {
+      readonly start?: Uint8Array;
+      readonly end?: Uint8Array;
+    } = {},
   ): Iterable<{ readonly key: Uint8Array; readonly value: Uint8Array }> {
     this.#unlocked?.requireUnchanged();
-    for (const { key, value } of this.#tables.get(name)!.getRange(range)) {
+    for (const { key, value } of this.#tables.get(name)!.getRange({ ...range, ...this.#snapshot })) {
       const entry = { key: Uint8Array.from(key), value: Uint8Array.from(value) };
       this.#unlocked?.requireUnchanged();
       yield entry;
@@ -188,6 +192,11 @@ export class LedgerTables {
     }
   }
 
+  /** Makes `get` and `entries` read the current snapshot until the tables are closed. Only a reader may call it. */
+  holdSnapshot(): void {
+    this.#snapshot ??= { transaction: this.#root.useReadTransaction() };
+  }
+
   /** Makes the next read see what another thread has committed. */
   renewSnapshot(): void {
     this.#root.resetReadTxn();
@@ -205,6 +214,8 @@ export class LedgerTables {
   }
 
   async close(): Promise<void> {
+    this.#snapshot?.transaction.done();
+    this.#snapshot = undefined;
     await this.#root.close();
     this.#unlocked?.end();
     this.#writerLock?.release();

@@ -78,7 +78,14 @@ export class TxOutStore {
   /** Adds the leaves of the outputs from index `first` on to the Merkle tree, and updates the count. */
   extendTree(first: bigint, leaves: readonly Uint8Array[]): void {
     this.#tables.put("txOutCounts", TX_OUT_COUNT_KEY, integerKey(first + BigInt(leaves.length)));
-    pushLeaves(this.#nodes, first, leaves);
+    const changed: { level: number; position: bigint; hash: Uint8Array; firstLeaf: number }[] = [];
+    const set: MerkleNodes["set"] = (level, position, hash) => {
+      changed.push({ level, position, hash, firstLeaf: Number(position) * 2 ** level });
+    };
+    pushLeaves({ get: this.#nodes.get, set }, first, leaves);
+    // Writing in key order fills the pages. Writing level by level would leave a third of each page empty.
+    changed.sort((a, b) => a.firstLeaf - b.firstLeaf || a.level - b.level);
+    for (const { level, position, hash } of changed) this.#nodes.set(level, position, hash);
   }
 
   /** Returns proofs from a single snapshot, in the requested order. Throws `TxOutIndexOutOfBounds`. */

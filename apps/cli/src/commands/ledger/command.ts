@@ -11,15 +11,15 @@ import {
 } from "@mobilecoin-ts/ledger";
 import {
   convertLedgerToReference,
-  copyOriginLedger,
   exportArchive,
   LedgerStore,
   readArchiveFiles,
   SpilledHistory,
   verifyLedgerFolder,
 } from "@mobilecoin-ts/ledger-store";
+import { convertLedger } from "@mobilecoin-ts/ledger-store/internal";
 import { archiveFetcher, LedgerPublisher, openDestination } from "@mobilecoin-ts/ledger-sync";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { importWithProgress } from "../../core/import-with-progress.ts";
@@ -186,25 +186,34 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
   ledger
     .command("convert <ledger> <folder>")
     .description(
-      "convert a ledger written by the reference programs, leaving the original unchanged; stop those programs first",
+      "write a compact copy of a ledger from an earlier release or from the reference programs (stop those first), leaving the original unchanged",
     )
-    .option("--to-reference", "convert in the other direction, into a ledger for the reference programs")
+    .option("--to-reference", "write a ledger for the reference programs")
+    .addOption(
+      new Option(
+        "--format-version <n>",
+        "format of the copy; releases up to 0.5 read only version 1 (default: 2)",
+      )
+        .choices(["1", "2"])
+        .conflicts("toReference"),
+    )
     .addHelpText(
       "after",
       examples(
         "mobilecoin ledger convert /var/lib/consensus/ledger ./ledger",
+        "mobilecoin ledger convert --format-version 1 ./ledger ./ledger-for-0.5",
         "mobilecoin ledger convert --to-reference ./ledger ./reference-ledger",
       ),
     )
-    .action(async (origin: string, directory: string, options: { readonly toReference?: boolean }) => {
+    .action(async (origin: string, directory: string, options: ConvertOptions) => {
       if (options.toReference) {
         await runConversion((conversion) => convertLedgerToReference(origin, directory, conversion));
         return printLine(terminal, `${directory} now has a copy of the ledger for the reference programs.`);
       }
       printLine(terminal, `Converting ${origin}. This takes several minutes for a long chain.`);
-      const wasCreated = await interruptible(
-        "nothing was changed; run the same command to start over",
-        (signal) => copyOriginLedger(directory, origin, { signal }),
+      const format = options.formatVersion === "1" ? 1 : 2;
+      const wasCreated = await runConversion((conversion) =>
+        convertLedger(origin, directory, { ...conversion, format }),
       );
       if (!wasCreated) {
         throw new CliError(`${directory} already contains a ledger`, {
@@ -217,6 +226,11 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
         `${directory} now has all ${store.blockCount()} blocks. Check them with: mobilecoin ledger verify ${directory}`,
       );
     });
+}
+
+interface ConvertOptions {
+  readonly toReference?: boolean;
+  readonly formatVersion?: "1" | "2";
 }
 
 function requireSingleSource(location: string | undefined, { dataDir }: SharedOptions): void {

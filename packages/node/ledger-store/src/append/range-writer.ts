@@ -2,6 +2,7 @@ import { bytesToHex, compareBytes, u64le } from "@mobilecoin-ts/crypto";
 import { type Block, blockCodec, NO_PARENT_ID } from "@mobilecoin-ts/ledger";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { BLOCK_COUNT_KEY, readBlockCount } from "../count-keys.ts";
+import { MetadataStore } from "../metadata-store.ts";
 import { MintStore } from "../mint-store.ts";
 import { storeError } from "../store-error.ts";
 import { txOutsByBlockCodec } from "../stored-records.ts";
@@ -25,11 +26,13 @@ export class RangeWriter {
   readonly #tables: LedgerTables;
   readonly #txOuts: TxOutStore;
   readonly #mints: MintStore;
+  readonly #metadata: MetadataStore;
 
   constructor(tables: LedgerTables) {
     this.#tables = tables;
     this.#txOuts = new TxOutStore(tables);
     this.#mints = new MintStore(tables);
+    this.#metadata = new MetadataStore(tables);
   }
 
   /**
@@ -152,7 +155,7 @@ export class RangeWriter {
     tables.put("txOutsByBlock", key, txOutsByBlockCodec.encode(txOuts));
     tables.put("blocks", key, rows.header);
     if (block.signature !== undefined) tables.put("blockSignatures", key, block.signature);
-    if (block.metadata !== undefined) tables.put("blockMetadata", key, block.metadata);
+    if (block.metadata !== undefined) this.#metadata.put(key, block.metadata);
   }
 }
 

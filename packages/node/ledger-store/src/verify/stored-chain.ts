@@ -4,12 +4,13 @@ import {
   type ChainHistory,
   type ChainSummary,
   ChainVerifier,
-  LedgerError,
+  type LedgerError,
   MerkleFrontier,
   type MerkleNode,
 } from "@mobilecoin-ts/ledger";
 import { txOutHash } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "../ledger-store.ts";
+import { corruptBlockError } from "../store-error.ts";
 import type { IndexSums } from "./index-sums.ts";
 
 /**
@@ -79,7 +80,7 @@ export class StoredChain {
   verifyEnd(): void {
     if (this.#next === 0n) return;
     if (this.#store.txOutCount() !== this.#tree.leafCount) {
-      throw corrupt(this.#next - 1n, "the stored output count does not match the blocks");
+      throw corruptBlockError(this.#next - 1n, "the stored output count does not match the blocks");
     }
     this.#requireStored(this.#tree.growingNodes());
   }
@@ -87,7 +88,10 @@ export class StoredChain {
   #verifyPositions({ block, contents }: BlockData): void {
     const first = this.#store.firstTxOutIndexOfBlock(block.index);
     if (first + BigInt(contents.outputs.length) !== block.cumulativeTxOutCount) {
-      throw corrupt(block.index, "the positions of its outputs do not match its cumulative output count");
+      throw corruptBlockError(
+        block.index,
+        "the positions of its outputs do not match its cumulative output count",
+      );
     }
     for (const i of contents.outputs.keys()) {
       if (this.#store.blockIndexOfTxOut(first + BigInt(i)) !== block.index) throw notFound(block.index);
@@ -98,7 +102,7 @@ export class StoredChain {
     const store = this.#store;
     for (const keyImage of contents.keyImages) {
       if (store.keyImageBlockIndex(keyImage) !== block.index)
-        throw corrupt(block.index, "a key image is not recorded as spent in this block");
+        throw corruptBlockError(block.index, "a key image is not recorded as spent in this block");
     }
     const first = store.firstTxOutIndexOfBlock(block.index);
     for (const [i, { publicKey }] of contents.outputs.entries()) {
@@ -113,7 +117,7 @@ export class StoredChain {
     for (const { level, position, hash } of nodes) {
       if (compareBytes(this.#store.merkleNode(level, position), hash) === 0) continue;
       const firstBlock = this.#store.blockIndexOfTxOut(position << BigInt(level));
-      throw corrupt(firstBlock, "a stored Merkle tree node does not match its computed hash");
+      throw corruptBlockError(firstBlock, "a stored Merkle tree node does not match its computed hash");
     }
   }
 }
@@ -154,11 +158,5 @@ function historyIn(store: LedgerStore): ChainHistory {
 const NO_HISTORY: ChainHistory = { isSpentBefore: () => false, isOutputBefore: () => false };
 
 function notFound(index: bigint): LedgerError<"store"> {
-  return corrupt(index, "an output cannot be found by its key, hash or index");
-}
-
-function corrupt(index: bigint, reason: string): LedgerError<"store"> {
-  return new LedgerError("store", "Corrupt", `the ledger is corrupt at block ${index}: ${reason}`, {
-    data: { index },
-  });
+  return corruptBlockError(index, "an output cannot be found by its key, hash or index");
 }
