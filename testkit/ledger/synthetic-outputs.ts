@@ -52,7 +52,8 @@ export interface MadePart extends ChainPart {
   readonly contentsHashes: Uint8Array;
 }
 
-function pointsFrom(first: number, count: number): Uint8Array[] {
+/** Returns valid, distinct public keys for `count` outputs, starting at the output index `first`. */
+export function pointsFrom(first: number, count: number): Uint8Array[] {
   let point = Point.multiplyBasePublic(Scalar.fromBigInt(BigInt(first + 1)));
   const points = Array.from({ length: count }, () => {
     const before = point;

@@ -58,11 +58,14 @@ export function readPrivateMemory(pids: readonly number[]): number {
   return 1024 * sum(fields.map(([, kilobytes]) => Number(kilobytes)));
 }
 
-/** Returns the bytes that a process tree has written to storage, including children that have exited. */
-export function readWrittenBytes(root: number): number {
-  return sum(
-    listProcessTree(root).map((pid) => Number(/^write_bytes: (\d+)/m.exec(read(`${pid}/io`))?.[1] ?? 0)),
-  );
+/**
+ * Returns a process tree's write calls (`syscw`) and their bytes (`wchar`), including children that have exited. Both
+ * include sockets and pipes. `write_bytes` is not used, because it can be five times the bytes that reach the device.
+ */
+export function readWrites(root: number): { requests: number; bytes: number } {
+  const texts = listProcessTree(root).map((pid) => read(`${pid}/io`));
+  const total = (field: RegExp) => sum(texts.map((text) => Number(field.exec(text)?.[1] ?? 0)));
+  return { requests: total(/^syscw: (\d+)/m), bytes: total(/^wchar: (\d+)/m) };
 }
 
 /** Returns the CPU time of each running thread in a process tree. */

@@ -1,42 +1,49 @@
-/** Generates chains whose blocks have the size and the cost of the main network's: one payment, a signature and metadata. */
-import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from "node:fs";
+/** Generates chains of one-payment blocks that have the sizes and the costs of the main network's three eras. */
+import { closeSync, createReadStream, openSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { setImmediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { referenceSimulationAuthority, SimulatedQuotingEnclave } from "@mobilecoin-ts/attestation";
-import { bytesToHex, ed25519PublicKey } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import {
   type Block,
   type BlockData,
-  type BlockMetadataContents,
   blockCodec,
   encodeArchiveBlocks,
   MerkleFrontier,
   makeChildBlock,
   makeOriginBlock,
-  signBlock,
-  signBlockMetadata,
-  testQuorumNode,
 } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { blockVersion, createTxOut, fakeFogHint, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 import { generateOnce } from "../../../testkit/ledger/generate-once.ts";
-import { contentsOf } from "../../../testkit/ledger/synthetic-outputs.ts";
+import { contentsOf, pointsFrom } from "../../../testkit/ledger/synthetic-outputs.ts";
+import { createBlockSigner, type EvidenceKind } from "./nodes.ts";
 
 /** The accounts that the chain pays in turn, one in every `DEPOSIT_INTERVAL` blocks. */
 export const ACCOUNTS: readonly AccountKey[] = Array.from({ length: 20 }, (_, i) =>
   AccountKey.fromRootEntropy(new Uint8Array(32).fill(40 + i)),
 );
-export const NODE_COUNT = 10;
-export const QUORUM_SIZE = 7;
 
 const DEPOSIT = 10n ** 12n;
 const DEPOSIT_INTERVAL = 100;
 /** A payment has two inputs, and outputs for the payee, the change and the fee. */
 const [INPUTS, OUTPUTS] = [2, 3];
-const VERSION = blockVersion(4);
-const [ENCLAVE_SEED, NODE_SEED] = [new Uint8Array(32).fill(6), new Uint8Array(32).fill(7)];
+/** `start` is a share of the chain's length. Blocks without metadata average 1.1 KB, because only later ones have memos. */
+const ERAS: readonly {
+  readonly start: number;
+  readonly version: number;
+  readonly evidence?: EvidenceKind;
+}[] = [
+  { start: 0, version: 0 },
+  { start: 1 / 6, version: 2 },
+  { start: 1 / 3, version: 3, evidence: "verificationReport" },
+  { start: 2 / 3, version: 4, evidence: "dcapEvidence" },
+];
+/** The number of blocks whose public keys are computed together. */
+const BATCH = 100;
+const PROGRESS_INTERVAL = 50_000;
 const CACHE = fileURLToPath(new URL("../../../.state/first-sync", import.meta.url));
 
 /** A generated chain. `offsets` has the position of each block in `file`, which is one long merged file, and its end. */
@@ -67,24 +74,30 @@ export function computeBalance({ first, end }: Chain, account: number): bigint {
 export async function loadChain(count: number, base?: LedgerStore): Promise<Chain> {
   const parent = base?.latestBlock();
   const name = parent === undefined ? `${count}` : `${count}-after-${bytesToHex(parent.id).slice(0, 16)}`;
-  const directory = await generateOnce(join(CACHE, name), async (partial) => {
+  const directory = await generateOnce(join(CACHE, `eras-${name}`), async (partial) => {
     const file = openSync(join(partial, "blocks"), "w");
-    const rows: string[] = [];
+    const index = openSync(join(partial, "index"), "w");
+    let done = 0;
     for await (const data of generateBlocks(count, base)) {
-      const length = writeSync(file, encodeArchiveBlocks([data]));
-      rows.push(`${length} ${Buffer.from(blockCodec.encode(data.block, "wire")).toString("base64")}`);
+      const bytes = encodeArchiveBlocks([data]);
+      writeFileSync(file, bytes);
+      writeFileSync(
+        index,
+        `${bytes.length} ${Buffer.from(blockCodec.encode(data.block, "wire")).toString("base64")}\n`,
+      );
+      if (++done % PROGRESS_INTERVAL === 0) process.stderr.write(`generated ${done} of ${count} blocks\n`);
     }
     closeSync(file);
-    writeFileSync(join(partial, "index"), rows.join("\n"));
+    closeSync(index);
   });
   const offsets = [0];
-  const headers = readFileSync(join(directory, "index"), "utf8")
-    .split("\n")
-    .map((row) => {
-      const [length, header = ""] = row.split(" ");
-      offsets.push(offsets.at(-1)! + Number(length));
-      return Buffer.from(header, "base64");
-    });
+  const headers: Uint8Array[] = [];
+  // A long chain's index does not fit in one string.
+  for await (const row of createInterface({ input: createReadStream(join(directory, "index")) })) {
+    const [length, header = ""] = row.split(" ");
+    offsets.push(offsets.at(-1)! + Number(length));
+    headers.push(Buffer.from(header, "base64"));
+  }
   const first = Number(base?.blockCount() ?? 0n);
   return { first, end: first + count, file: join(directory, "blocks"), offsets, headers };
 }
@@ -93,11 +106,19 @@ async function* generateBlocks(count: number, base: LedgerStore | undefined): As
   const tree = MerkleFrontier.at(base?.txOutCount() ?? 0n, (level, position) =>
     base!.merkleNode(level, position),
   );
-  const node = await describeNode();
-  const stranger = payTo(AccountKey.random());
+  const sign = await createBlockSigner();
   let parent: Block | undefined = base?.latestBlock();
+  const eras = ERAS.map((era) => {
+    // A chain's block version never decreases, and later versions require metadata.
+    const version = Math.max(era.version, parent?.version ?? 0);
+    const evidence = ERAS.findLast((one) => one.version <= version)?.evidence;
+    return { start: era.start, version, evidence, stranger: payTo(AccountKey.random(), version) };
+  });
+  let publicKeys: Uint8Array[] = [];
   for (let n = 0; n < count; n++) {
-    const generated = contentsOf(Number(tree.leafCount), OUTPUTS);
+    const { version, evidence, stranger } = eras.findLast(({ start }) => start <= n / count)!;
+    if (publicKeys.length === 0) publicKeys = pointsFrom(Number(tree.leafCount), BATCH * OUTPUTS);
+    const generated = contentsOf(Number(tree.leafCount), OUTPUTS, publicKeys.splice(0, OUTPUTS));
     let data: BlockData;
     if (parent === undefined) {
       const outputs = generated.outputs.map(() => payTo(AccountKey.random(), 0));
@@ -105,16 +126,10 @@ async function* generateBlocks(count: number, base: LedgerStore | undefined): As
     } else {
       const outputs = generated.outputs.map(({ publicKey }) => ({ ...stranger, publicKey }));
       const payee = findPayee(Number(parent.index) + 1);
-      if (payee !== undefined) outputs[0] = payTo(ACCOUNTS[payee]!);
+      if (payee !== undefined) outputs[0] = payTo(ACCOUNTS[payee]!, version);
       const contents = { ...generated, outputs, keyImages: generated.keyImages.slice(0, INPUTS) };
-      const block = makeChildBlock(parent, VERSION, contents, tree.rootElement());
-      const metadata = signBlockMetadata({ ...node, blockId: block.id }, NODE_SEED);
-      data = {
-        block,
-        contents,
-        signature: signBlock(block, ENCLAVE_SEED, 1_700_000_000n + block.index),
-        metadata,
-      };
+      const block = makeChildBlock(parent, version, contents, tree.rootElement());
+      data = { block, contents, ...sign(block, evidence) };
     }
     for (const output of data.contents.outputs) tree.push(txOutMerkleLeaf(output));
     parent = data.block;
@@ -124,37 +139,11 @@ async function* generateBlocks(count: number, base: LedgerStore | undefined): As
   }
 }
 
-function payTo(account: AccountKey, version: number = VERSION) {
+function payTo(account: AccountKey, version: number) {
   return createTxOut({
     blockVersion: blockVersion(version),
     amount: { value: DEPOSIT, tokenId: 0n },
     recipient: account.defaultSubaddress,
     eFogHint: fakeFogHint(),
   }).txOut;
-}
-
-/** Returns the metadata that all blocks share: a quorum set like the main network's, and attestation evidence. */
-async function describeNode(): Promise<Omit<BlockMetadataContents, "blockId">> {
-  const now = new Date();
-  const enclave = new SimulatedQuotingEnclave({
-    authority: referenceSimulationAuthority({ now }),
-    now: () => now,
-  });
-  const reportData = {
-    nonce: new Uint8Array(16),
-    key: new Uint8Array(32).fill(9),
-    customIdentity: ed25519PublicKey(ENCLAVE_SEED),
-  };
-  const members = Array.from({ length: NODE_COUNT }, (_, i) => ({
-    kind: "node" as const,
-    node: testQuorumNode(i),
-  }));
-  return {
-    quorumSet: { threshold: QUORUM_SIZE, members },
-    attestationEvidence: {
-      case: "dcapEvidence",
-      value: { ...(await enclave.quote(new Uint8Array(384))), reportData },
-    },
-    responderId: testQuorumNode(0).responderId,
-  };
 }

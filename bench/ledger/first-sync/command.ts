@@ -1,25 +1,41 @@
 /** `npm run bench -- ledger --first-sync BLOCKS`: measures the programs that start by reading the whole chain. */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { Command, Option } from "commander";
 import { z } from "zod";
+import { otherCommit } from "../../../testkit/commits/other-commit.ts";
 import { sum } from "../../../testkit/runs/process-tree.ts";
 import { ACCOUNTS, type Chain, loadChain } from "./chain.ts";
+import { countDeviceWrites, measureDisk } from "./disk.ts";
 import type { Usage } from "./measure.ts";
 import { serveChain } from "./servers.ts";
 import {
+  convertToReference,
   importLedger,
   indexLedger,
   joinNetwork,
+  requireCompleteLedger,
   type Setting,
+  scanViewOnly,
   syncAccounts,
   syncLedger,
+  verifyLedger,
   watchArchive,
 } from "./tasks.ts";
 
-const STEPS = ["ledger", "rescan", "explorer", "validator", "watcher", "accounts"] as const;
+/** The steps that need a synced ledger. */
+const LEDGER_STEPS = [
+  "ledger",
+  "verify",
+  "reference-size",
+  "view-only",
+  "rescan",
+  "explorer",
+  "validator",
+] as const;
+const STEPS = [...LEDGER_STEPS, "watcher", "accounts"] as const;
 const splitList = (text: string) => text.split(",");
 
 const command = new Command("npm run -s bench -- ledger")
@@ -32,6 +48,14 @@ const command = new Command("npm run -s bench -- ledger")
   )
   .addOption(
     new Option("--accounts <list>", "numbers of accounts").argParser(splitList).default([1, 20], "1,20"),
+  )
+  .option(
+    "--against <commit>",
+    "compare with the ledger-sync of a commit or a release's version, such as 0.5",
+  )
+  .option(
+    "--keep <folder>",
+    "sync into this new directory and keep it; without the ledger step, reuse the ledger in it",
   )
   .option(
     "--ledger-program <path>",
@@ -54,6 +78,8 @@ const parsed = z
     firstSync: z.coerce.number().int().min(1_000),
     steps: z.array(z.enum(STEPS)),
     accounts: z.array(z.coerce.number().int().min(1).max(ACCOUNTS.length)),
+    against: z.string().optional(),
+    keep: z.string().optional(),
     ledgerProgram: z.string().optional(),
     walletProgram: z.string().optional(),
     onTopOf: z.string().optional(),
@@ -62,11 +88,20 @@ const parsed = z
   })
   .safeParse(command.opts());
 const options = parsed.data ?? command.error(z.prettifyError(parsed.error));
+const { steps, against, keep, ledgerProgram, walletProgram, onTopOf } = options;
+const isReused = keep !== undefined && existsSync(keep);
+if (isReused && steps.includes("ledger"))
+  command.error(`${keep} already exists: pass a new directory to --keep, or remove "ledger" from --steps`);
+if (against !== undefined && !steps.includes("ledger"))
+  command.error('--against compares the ledger step: add "ledger" to --steps');
+if (against !== undefined && ledgerProgram !== undefined)
+  command.error("--against and --ledger-program specify two baselines: pass only one of them");
 
 interface Result extends Usage {
   readonly name: string;
   readonly storedBytes: number;
   readonly downloadedBytes: number;
+  readonly deviceWrites: number | undefined;
   /** The result that this one is divided by. */
   baseline?: Result | undefined;
 }
@@ -75,13 +110,7 @@ const home = mkdtempSync(join(options.folder, "bench-first-sync-"));
 process.once("exit", () => rmSync(home, { recursive: true, force: true }));
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(130));
 const results: Result[] = [];
-
-function measureDisk(directory: string): number {
-  const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((one) =>
-    one.isFile(),
-  );
-  return 512 * sum(files.map(({ parentPath, name }) => statSync(join(parentPath, name)).blocks));
-}
+let shareOfReferenceSize: number | undefined;
 
 /** Runs a task with new servers. Unless `ledger` is set, the task starts without a ledger. */
 async function run(name: string, chain: Chain, task: (setting: Setting) => Promise<Usage>, ledger?: string) {
@@ -92,34 +121,44 @@ async function run(name: string, chain: Chain, task: (setting: Setting) => Promi
   const readStored = () => sum(Object.values(paths).map(measureDisk));
   const before = readStored();
   await using servers = await serveChain(chain);
+  const readDeviceWrites = countDeviceWrites(paths.ledger);
   const usage = await task({ chain, servers, ...paths });
   const result: Result = {
     name,
     ...usage,
+    deviceWrites: readDeviceWrites(),
     storedBytes: readStored() - before,
     downloadedBytes: servers.sentBytes(),
   };
   rmSync(scratch, { recursive: true });
   results.push(result);
+  // A long run must not lose its earlier results if a later step fails.
+  process.stderr.write(`${JSON.stringify({ ...result, responseMs: undefined })}\n`);
   return result;
 }
 
-const { steps, ledgerProgram, walletProgram, onTopOf } = options;
+const commit = against === undefined ? undefined : otherCommit(against);
 const chain = await loadChain(options.firstSync);
-if (
-  onTopOf !== undefined ||
-  steps.some((step) => ["ledger", "rescan", "explorer", "validator"].includes(step))
-) {
-  const ledger = join(home, "ledger");
-  const ours = await run("ledger", chain, syncLedger, ledger);
-  if (ledgerProgram !== undefined)
+if (onTopOf !== undefined || LEDGER_STEPS.some((step) => steps.includes(step))) {
+  const ledger = resolve(keep ?? join(home, "ledger"));
+  if (isReused) await requireCompleteLedger(ledger, chain);
+  const ours = isReused ? undefined : await run("ledger", chain, syncLedger, ledger);
+  if (ours !== undefined && commit !== undefined)
+    ours.baseline = await run(`ledger, ${commit.name}`, chain, (setting) => syncLedger(setting, commit));
+  if (ours !== undefined && ledgerProgram !== undefined)
     ours.baseline = await run("ledger, other program", chain, (setting) =>
       importLedger(setting, ledgerProgram),
     );
+  if (steps.includes("verify")) await run("verify", chain, verifyLedger, ledger);
+  if (steps.includes("reference-size")) {
+    const copy = await run("copy in the reference's format", chain, convertToReference, ledger);
+    shareOfReferenceSize = measureDisk(ledger) / copy.storedBytes;
+  }
+  if (steps.includes("view-only")) await run("view-only account", chain, scanViewOnly, ledger);
   if (steps.includes("rescan")) await run("rescan", chain, (setting) => syncAccounts(setting, 1), ledger);
   if (steps.includes("explorer")) await run("explorer index", chain, indexLedger, ledger);
   if (steps.includes("validator")) await run("new validator", chain, joinNetwork, ledger);
-  rmSync(ledger, { recursive: true });
+  if (keep === undefined) rmSync(ledger, { recursive: true });
   if (onTopOf !== undefined) {
     const base = LedgerStore.open(onTopOf, { readOnly: true });
     const [name, extension] = [
@@ -141,13 +180,17 @@ for (const count of steps.includes("accounts") ? options.accounts : []) {
 }
 
 const megabytes = (bytes: number) => `${Math.round(bytes / 1e6)} MB`;
+const perBlock = (count: number | undefined) =>
+  count === undefined ? "unknown" : (count / options.firstSync).toFixed(2);
 const ratio = (result: Result, key: "seconds" | "cpuSeconds") =>
   result.baseline === undefined ? "" : ` (${(result[key] / result.baseline[key]).toFixed(2)})`;
 const describeResponses = ({ responseMs: times }: Result) =>
   [0.5, 0.99, 1].flatMap((share) => times[Math.ceil(share * times.length) - 1]?.toFixed(0) ?? []).join(" / ");
 if (options.json) {
   const rows = results.map(({ baseline, ...result }) => ({ ...result, baseline: baseline?.name }));
-  process.stdout.write(`${JSON.stringify({ blocks: options.firstSync, results: rows })}\n`);
+  process.stdout.write(
+    `${JSON.stringify({ blocks: options.firstSync, shareOfReferenceSize, results: rows })}\n`,
+  );
 } else {
   process.stdout.write(
     `${options.firstSync} blocks, ${megabytes(chain.offsets.at(-1) ?? 0)} in the archive\n`,
@@ -160,10 +203,15 @@ if (options.json) {
       memory: megabytes(result.privateBytes),
       stored: megabytes(result.storedBytes),
       written: megabytes(result.writtenBytes),
+      "writes per block (calls / device)": `${perBlock(result.writeRequests)} / ${perBlock(result.deviceWrites)}`,
       downloaded: megabytes(result.downloadedBytes),
       "API ms (median / 99% / max)": describeResponses(result),
     },
   ]);
   console.table(Object.fromEntries(rows));
+  if (shareOfReferenceSize !== undefined)
+    process.stdout.write(
+      `The ledger takes ${shareOfReferenceSize.toFixed(3)} of its size in the reference's format.\n`,
+    );
 }
 process.exit();

@@ -6,18 +6,24 @@ import {
   listProcessTree,
   readCpuMs,
   readPrivateMemory,
-  readWrittenBytes,
+  readWrites,
 } from "../../../testkit/runs/process-tree.ts";
 
 /** Sampling takes CPU time from the measured program, so it is infrequent. */
 const SAMPLE_MS = 200;
 const POLL_MS = 100;
+/**
+ * Runs a command, reports its success on descriptor 3, and waits. The shell inherits the command's counters, so the
+ * last sample includes the writes just before the exit.
+ */
+const RUN_AND_WAIT = '"$@" 3>&- </dev/null && echo >&3 && read -r _';
 
 export interface Usage {
   readonly seconds: number;
   readonly cpuSeconds: number;
   readonly privateBytes: number;
   readonly writtenBytes: number;
+  readonly writeRequests: number;
   /** The response times of the program's API while it worked, in milliseconds and in ascending order. */
   readonly responseMs: readonly number[];
 }
@@ -41,7 +47,9 @@ export async function measureProgram(
   drive?: Driver,
 ): Promise<Usage> {
   const started = performance.now();
-  const child = spawn(program, words, { stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn("sh", ["-c", RUN_AND_WAIT, "sh", program, ...words], {
+    stdio: ["pipe", "pipe", "pipe", "pipe"],
+  });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (text: string) => {
@@ -50,11 +58,13 @@ export async function measureProgram(
   }
   await once(child, "spawn");
   const pid = child.pid ?? Number.NaN;
-  const peak = { cpuMs: 0, privateBytes: 0, writtenBytes: 0 };
+  const peak = { cpuMs: 0, privateBytes: 0, writtenBytes: 0, writeRequests: 0 };
   const sample = (): void => {
     peak.cpuMs = Math.max(peak.cpuMs, readCpuMs(pid));
     peak.privateBytes = Math.max(peak.privateBytes, readPrivateMemory(listProcessTree(pid)));
-    peak.writtenBytes = Math.max(peak.writtenBytes, readWrittenBytes(pid));
+    const { bytes, requests } = readWrites(pid);
+    peak.writtenBytes = Math.max(peak.writtenBytes, bytes);
+    peak.writeRequests = Math.max(peak.writeRequests, requests);
   };
   const sampler = setInterval(sample, SAMPLE_MS);
   const isRunning = () => child.exitCode === null && child.signalCode === null;
@@ -72,15 +82,16 @@ export async function measureProgram(
   };
   const exited = once(child, "exit");
   try {
-    const ended = exited.then(([status]) => {
+    const succeeded = once(child.stdio[3]!, "data").then(() => [0]);
+    const ended = Promise.race([exited, succeeded]).then(([status]) => {
       if (status !== 0 || drive !== undefined)
         throw new Error(`${program} exited with ${status}:\n${output}`);
     });
     await Promise.race([ended, ...(drive === undefined ? [] : [drive(timed, poll)])]);
     const seconds = (performance.now() - started) / 1_000;
     if (isRunning()) sample();
-    const { cpuMs, ...bytes } = peak;
-    return { seconds, cpuSeconds: cpuMs / 1_000, ...bytes, responseMs: responseMs.sort((a, b) => a - b) };
+    const { cpuMs, ...counts } = peak;
+    return { seconds, cpuSeconds: cpuMs / 1_000, ...counts, responseMs: responseMs.sort((a, b) => a - b) };
   } finally {
     clearInterval(sampler);
     kill();

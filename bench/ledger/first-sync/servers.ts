@@ -8,7 +8,8 @@ import { archiveBlockPath, DEFAULT_MERGE_BUCKETS, mergedArchivePath } from "@mob
 import { MAX_BLOCKS_PER_ANSWER } from "@mobilecoin-ts/ledger-sync";
 import { silentLogger, startServer } from "@mobilecoin-ts/service";
 import { BlockchainAPI, BlocksResponseSchema } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import { type Chain, NODE_COUNT, QUORUM_SIZE } from "./chain.ts";
+import type { Chain } from "./chain.ts";
+import { NODE_COUNT, QUORUM_SIZE } from "./nodes.ts";
 
 /** An archive and the nodes of a chain, on loopback. */
 export interface ChainServers extends AsyncDisposable {
@@ -96,6 +97,12 @@ function locateFile(
   if (size === undefined || index < first || index + size > end) return undefined;
   const position = Number(index) - first;
   const [start = 0, stop = 0] = [offsets[position], offsets[position + Number(size)]];
-  // A single file lacks the tag and the length that precede a block in a merged file. They take three bytes, because every block has 128 B to 16 KB.
-  return { start: isSingle ? start + 3 : start, end: stop - 1 };
+  return { start: isSingle ? start + countPrefixBytes(stop - start) : start, end: stop - 1 };
+}
+
+/** Returns the size of the tag and the varint length that precede a block in a merged file, but not in a single file. */
+function countPrefixBytes(fieldLength: number): number {
+  let lengthBytes = 1;
+  while (fieldLength - 1 - lengthBytes >= 128 ** lengthBytes) lengthBytes++;
+  return 1 + lengthBytes;
 }

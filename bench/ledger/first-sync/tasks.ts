@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { Point } from "@mobilecoin-ts/curve";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
@@ -17,14 +19,14 @@ import { networkFile } from "../../../packages/devnet/src/network-plan.ts";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { startMobilecoin } from "../../../testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../../testkit/cli/validator-command.ts";
-import { ACCOUNTS, type Chain, computeBalance, QUORUM_SIZE } from "./chain.ts";
+import type { OtherCommit } from "../../../testkit/commits/other-commit.ts";
+import { ACCOUNTS, type Chain, computeBalance } from "./chain.ts";
 import { measureProgram, type Usage } from "./measure.ts";
+import { QUORUM_SIZE } from "./nodes.ts";
 import type { ChainServers } from "./servers.ts";
 
-const MOBILECOIN = [
-  process.execPath,
-  fileURLToPath(new URL("../../../apps/cli/src/main.ts", import.meta.url)),
-];
+const CLI_PATH = "apps/cli/src/main.ts";
+const MOBILECOIN = [process.execPath, fileURLToPath(new URL(`../../../${CLI_PATH}`, import.meta.url))];
 const CHAIN_ID = "local";
 
 export interface Setting {
@@ -47,12 +49,74 @@ function listNetworkFlags({ peers, quorumSet, archive }: ChainServers): string[]
 }
 
 /** Runs `ledger-sync --once`, which also compares the headers of all nodes. */
-export async function syncLedger({ chain, servers, ledger }: Setting): Promise<Usage> {
+export async function syncLedger({ chain, servers, ledger }: Setting, commit?: OtherCommit): Promise<Usage> {
+  const program = commit === undefined ? MOBILECOIN : [commit.node, join(commit.directory, CLI_PATH)];
   const words = ["ledger-sync", "--once", "--ledger-db", ledger, ...listNetworkFlags(servers)];
-  const usage = await measureProgram([...MOBILECOIN, ...words]);
-  await using store = LedgerStore.open(ledger, { readOnly: true });
-  requireEqual("the block count", store.blockCount(), BigInt(chain.end));
+  const usage = await measureProgram([...program, ...words]);
+  await requireCompleteLedger(ledger, chain);
   return usage;
+}
+
+/** Runs `ledger verify` on a complete ledger. */
+export function verifyLedger({ ledger }: Setting): Promise<Usage> {
+  return measureProgram([...MOBILECOIN, "ledger", "verify", ledger]);
+}
+
+/** Writes a copy of a complete ledger in the reference's format. */
+export function convertToReference({ ledger, directory }: Setting): Promise<Usage> {
+  return measureProgram([
+    ...MOBILECOIN,
+    "ledger",
+    "convert",
+    "--to-reference",
+    ledger,
+    join(directory, "copy"),
+  ]);
+}
+
+/** Runs the wallet service on a complete ledger, until a view-only account has scanned it and found its deposits. */
+export async function scanViewOnly(setting: Setting): Promise<Usage> {
+  const { chain, ledger, directory } = setting;
+  // This account receives the chain's first deposit.
+  const payee = 1;
+  const { viewPrivateKey, spendPrivateKey } = ACCOUNTS[payee]!;
+  const [port] = await freePorts(1);
+  const passphrase = join(directory, "passphrase");
+  writeFileSync(passphrase, crypto.randomUUID(), { mode: 0o600 });
+  const command = [
+    ...[...MOBILECOIN, "wallet-service", "--network", writeNetwork(setting), "--ledger-db", ledger],
+    ...["--wallet-db", join(directory, "accounts"), "--passphrase-file", passphrase],
+    ...["--listen-port", `${port}`, "--no-mobilecoind"],
+  ];
+  const call = async (method: string, params?: object): Promise<unknown> => {
+    const response = await fetch(`http://127.0.0.1:${port}/wallet/v2`, {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
+    });
+    const { result, error } = z.record(z.string(), z.unknown()).parse(await response.json());
+    if (error !== undefined) throw new Error(`${method} failed: ${JSON.stringify(error)}`);
+    return result;
+  };
+  const imported = z.object({ account: z.object({ id: z.string(), next_block_index: z.coerce.number() }) });
+  const status = imported.extend({
+    balance_per_token: z.record(z.string(), z.object({ unverified: z.coerce.bigint() })),
+  });
+  return measureProgram(command, async (timed, poll) => {
+    // The request fails until the service listens.
+    await poll(() => call("version").then(Boolean, () => false));
+    const { account } = imported.parse(
+      await call("import_view_only_account", {
+        view_private_key: bytesToHex(viewPrivateKey.toBytes()),
+        spend_public_key: bytesToHex(Point.multiplyBase(spendPrivateKey).encode()),
+        first_block_index: "0",
+      }),
+    );
+    const readStatus = async () => status.parse(await call("get_account_status", { account_id: account.id }));
+    await poll(async () => (await timed(readStatus)).account.next_block_index >= chain.end);
+    const { balance_per_token: balances } = await readStatus();
+    requireEqual("the unverified balance", balances[0]?.unverified, computeBalance(chain, payee));
+  });
 }
 
 /** Runs a program with the flags of the reference's `ledger-from-archive`. */
@@ -183,6 +247,12 @@ function writeNetwork({ servers, directory }: Setting): string {
 function rethrowUnlessStarting(error: unknown): false {
   if (ConnectError.from(error).code !== Code.Unavailable) throw error;
   return false;
+}
+
+/** Throws unless a ledger is as long as the chain. */
+export async function requireCompleteLedger(ledger: string, chain: Chain): Promise<void> {
+  await using store = LedgerStore.open(ledger, { readOnly: true });
+  requireEqual("the block count", store.blockCount(), BigInt(chain.end));
 }
 
 function requireEqual(name: string, actual: bigint | undefined, expected: bigint): void {
