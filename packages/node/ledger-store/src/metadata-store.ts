@@ -6,7 +6,7 @@
  * the table itself to learn whether a part is stored.
  */
 import { createHash } from "node:crypto";
-import { concat, readU64be } from "@mobilecoin-ts/crypto";
+import { readU64be } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { corruptBlockError } from "./store-error.ts";
 import type { LedgerTables } from "./tables.ts";
@@ -86,7 +86,9 @@ export class MetadataStore {
       throw corruptBlockError(readU64be(key), "its metadata record is malformed");
     const pieces = [literals[0]!];
     for (const [i, digest] of digests.entries()) pieces.push(this.#readPart(key, digest), literals[i + 1]!);
-    return concat(...pieces);
+    // `Buffer.concat` saves time by not filling its result with zeros first.
+    const { buffer, byteOffset, length } = Buffer.concat(pieces);
+    return new Uint8Array(buffer, byteOffset, length);
   }
 
   /** Stores the parts that the ledger does not have yet, and returns the row that refers to them. */
