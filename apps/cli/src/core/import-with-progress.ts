@@ -16,7 +16,7 @@ export async function importWithProgress(
 ): Promise<number> {
   using progress = new Progress();
   const finished = new AbortController();
-  const longAt = store.blockCount() + LONG_IMPORT_BLOCKS;
+  const longAt = store.deferred.storedCount() + LONG_IMPORT_BLOCKS;
   let total: bigint | undefined;
   const findTotal = async (): Promise<void> => {
     const available = await archives.estimateBlockCount(longAt, finished.signal);
@@ -31,10 +31,11 @@ export async function importWithProgress(
     return await importArchive(store, archives, {
       signal,
       ...(blockCount === undefined ? {} : { blockCount }),
-      onProgress({ blockIndex }) {
+      onIndexing: (share) => progress.showIndexing(share),
+      onStored(blockIndex) {
         // The import also works without a total.
         if (blockIndex === longAt) findTotal().catch(() => {});
-        if (blockIndex + 1n < store.blockCount()) return;
+        if (blockIndex + 1n < store.deferred.storedCount()) return;
         if (total === undefined) progress.show(`block ${blockIndex} appended`);
         else progress.showBlocks("importing", blockIndex + 1n, total);
       },

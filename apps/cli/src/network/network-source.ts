@@ -1,6 +1,9 @@
 import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { followLedger, observeLedger, type SyncStall } from "@mobilecoin-ts/ledger-sync";
+import { SYNC_TASK } from "@mobilecoin-ts/ledger-sync/internal";
+import { systemClock } from "@mobilecoin-ts/runtime";
+import { type Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { connectNetwork, type FogAccess, type LedgerAccess, type Network } from "@mobilecoin-ts/sdk";
 import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
 import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from "@mobilecoin-ts/service";
@@ -32,6 +35,8 @@ export interface NetworkSource extends Closeable {
   readonly archives?: readonly string[];
   /** Returns the reason why this process cannot sync the ledger, or undefined if it can. */
   readonly syncStall?: () => SyncStall | undefined;
+  /** Returns the progress of a download whose blocks are not visible yet. */
+  readonly downloadProgress?: () => Progress | undefined;
 }
 
 /**
@@ -85,9 +90,11 @@ function followedLedger(
   observeLedger(metrics, store);
   const stop = new AbortController();
   let stall: SyncStall | undefined;
+  const meter = new ProgressMeter(systemClock, { log, task: SYNC_TASK });
   const following = followLedger({
     ...{ store, log, metrics, signal: stop.signal, acceptOrigin: true },
     ...{ network: sources.network, peers: sources.peers, archives: sources.archives },
+    meter,
     pollIntervalMs: options.pollInterval * 1_000,
     onStall(current) {
       stall = current;
@@ -102,6 +109,8 @@ function followedLedger(
     ledger: store,
     archives,
     syncStall: () => stall,
+    downloadProgress: () =>
+      !stop.signal.aborted && store.deferred.count() > 0n ? meter.progress : undefined,
     async close() {
       stop.abort();
       await following;

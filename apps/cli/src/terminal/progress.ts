@@ -28,6 +28,11 @@ export class Progress {
     if (progress !== undefined) this.show(`${task}: ${describeProgress(progress)}`);
   }
 
+  /** Shows the share of a ledger's indexes that a long download has built. */
+  showIndexing(share: number): void {
+    this.show(`building the ledger's indexes: ${Math.floor(100 * share)}%`);
+  }
+
   get #isDue(): boolean {
     return performance.now() - this.#shownAt >= this.#interval;
   }

@@ -42,7 +42,12 @@ export interface ImportArchiveOptions {
   /** The block count at which to stop importing. */
   readonly blockCount?: BlockCount;
   readonly signal?: AbortSignal;
+  /** Called for each block once it can be read. In a long import, that is after the download. */
   readonly onProgress?: (progress: { readonly blockIndex: BlockIndex }) => void;
+  /** @internal Called for each block once it is on disk, even if it is deferred. */
+  readonly onStored?: (blockIndex: BlockIndex) => void;
+  /** @internal Called with the share of the deferred index entries that are loaded. */
+  readonly onIndexing?: (share: number) => void;
 }
 
 /**
@@ -51,14 +56,15 @@ export interface ImportArchiveOptions {
  *
  * @returns the number of blocks appended.
  * @throws LedgerError area `archive` or `store` for the first block that is invalid, missing or unavailable. Earlier
- * blocks remain in the ledger.
+ * blocks remain in the ledger. If a long import is aborted, or a download or a write fails, they become visible only when a
+ * later import or sync finishes.
  */
 export async function importArchive(
   store: LedgerStore,
   archives: ArchiveFetcher,
   options: ImportArchiveOptions = {},
 ): Promise<number> {
-  const { blockCount, onProgress } = options;
+  const { blockCount, onProgress, onStored, onIndexing } = options;
   const before = store.blockCount();
   const ended = new AbortController();
   const signal = AbortSignal.any([ended.signal, ...(options.signal === undefined ? [] : [options.signal])]);
@@ -71,13 +77,23 @@ export async function importArchive(
       return data && prepareBlock(data);
     },
   };
+  const onBlock = (blockIndex: BlockIndex) => onProgress?.({ blockIndex });
+  const publish = () => store.deferred.publish({ blockCount, signal, onBlock, onIndexing });
   try {
     signal.throwIfAborted();
     await appendDownloads(store, supply, {
-      from: before,
+      from: store.deferred.storedCount(),
       signal,
-      onBlock: (blockIndex) => onProgress?.({ blockIndex }),
+      onBlock(index, isDeferred) {
+        onStored?.(index);
+        if (!isDeferred) onBlock(index);
+      },
+    }).catch(async (error: unknown) => {
+      // A retry can get past a failed download or write, but not past an invalid block.
+      if (error instanceof LedgerError && !["IO", "ReqwestError"].includes(error.code)) await publish();
+      throw error;
     });
+    await publish();
     const index = nextBlockIndex(store.blockCount());
     if (index < (blockCount ?? NO_END)) await archives.requireEnd(index, { signal });
     return Number(index - before);

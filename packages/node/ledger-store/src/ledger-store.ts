@@ -21,6 +21,7 @@ import type {
   TxOutMembershipElement,
   TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
+import { DeferredBlocks } from "./append/deferred-blocks.ts";
 import { type PreparedBlock, prepareBlock } from "./append/prepared-block.ts";
 import { type RangeResult, RangeWriter } from "./append/range-writer.ts";
 import { readBlockCount } from "./count-keys.ts";
@@ -103,6 +104,8 @@ export class LedgerStore {
   readonly folder: string;
   /** @internal The directory's absolute path, which stays valid if the working directory changes. */
   readonly absoluteFolder: string;
+  /** @internal The blocks of a long sync that are stored, but not visible yet. */
+  readonly deferred: DeferredBlocks;
   readonly #dataFile: string;
   readonly #inode: bigint | undefined;
   readonly #tables: LedgerTables;
@@ -129,6 +132,7 @@ export class LedgerStore {
     this.#mints = new MintStore(tables);
     this.#metadata = new MetadataStore(tables);
     this.#writer = new RangeWriter(tables);
+    this.deferred = new DeferredBlocks(tables, this);
   }
 
   /**
@@ -355,11 +359,13 @@ export class LedgerStore {
   /**
    * Appends a block in one transaction (03 section 2.9.1). Like the reference, it does not check the cumulative TxOut
    * count, the root element, signatures, or that the metadata belongs to this block. Use `verifyChain` to check those.
+   * The block replaces any blocks that an interrupted sync has downloaded but not made visible.
    *
    * @throws LedgerError area `store` for the first violated rule, in the order of that section. `data.blockIndex`
    * identifies the block, and nothing is stored.
    */
   appendBlock(data: BlockData): void {
+    this.deferred.requireIdle();
     const started = performance.now();
     const { count, error } = this.#append([prepareBlock(data)]);
     if (count === 0) throw explainRejection(data.block.index, error);
@@ -372,31 +378,47 @@ export class LedgerStore {
    * `onBlock`.
    *
    * @param threads The threads that hold the range, and write it. By default, the calling thread writes it.
+   * @param isDeferred Whether to defer the blocks. The listeners then receive them when they are published.
    * @throws the same errors as `appendBlock`. The blocks before a rejected one are stored.
    */
   async appendPrepared(
     range: readonly PreparedBlock[],
     onBlock: (index: BlockIndex) => void,
-    threads?: { write(count: number): Promise<readonly PreparedBlock[]> },
+    threads?: { write(count: number, isDeferred: boolean): Promise<readonly PreparedBlock[]> },
+    isDeferred = false,
   ): Promise<void> {
     if (range.length === 0) return;
+    this.deferred.requireIdle();
     const started = performance.now();
     // An error loses its data between threads, so this thread repeats what the writing thread has not stored.
-    const rest = threads === undefined ? range : await this.#awaitOtherThread(threads.write(range.length));
-    const { count, error } = this.#append(rest);
+    const rest =
+      threads === undefined ? range : await this.#awaitOtherThread(threads.write(range.length, isDeferred));
+    const { count, error } = this.#append(rest, isDeferred);
     const stored = range.slice(0, range.length - rest.length + count);
     const seconds = (performance.now() - started) / 1000 / stored.length;
     for (const { index } of stored) {
-      for (const listener of this.#listeners) listener(readLazily(this, index), seconds);
+      if (!isDeferred) this.#notify(index, seconds);
       onBlock(index);
     }
     const rejected = rest[count];
+    this.deferred.rejected =
+      isDeferred && error instanceof LedgerError && error.code !== "IO" ? rejected : undefined;
     if (rejected !== undefined) throw explainRejection(rejected.index, error);
   }
 
-  #append(range: readonly PreparedBlock[]): RangeResult {
+  /** @internal Reports deferred blocks that have become visible to the listeners. `seconds` is the time per block. */
+  reportPublished(from: BlockIndex, end: BlockIndex, seconds: number): void {
     this.#blockCount = undefined;
-    return this.#writer.append(range);
+    for (let index = from; index < end; index++) this.#notify(index, seconds);
+  }
+
+  #notify(index: BlockIndex, seconds: number): void {
+    for (const listener of this.#listeners) listener(readLazily(this, index), seconds);
+  }
+
+  #append(range: readonly PreparedBlock[], isDeferred = false): RangeResult {
+    this.#blockCount = undefined;
+    return this.#writer.append(range, isDeferred);
   }
 
   async #awaitOtherThread<T>(write: Promise<T>): Promise<T> {

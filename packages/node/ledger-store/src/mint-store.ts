@@ -93,19 +93,23 @@ export class MintStore {
     }
   }
 
-  /**
-   * Writes a block's minting records. Must be called inside a transaction. Mints are written first, so a configuration
-   * never authorizes a mint in the same block.
-   */
-  writeBlock(blockIndex: BlockIndex, { mintTxs, validatedMintConfigTxs }: Minting): void {
+  /** Stores a block's minting transactions. Must be called inside a transaction. */
+  storeBlock(blockIndex: BlockIndex, { mintTxs, validatedMintConfigTxs }: Minting): void {
     const key = integerKey(blockIndex);
     this.#tables.put("mintTxsByBlock", key, mintTxListCodec.encode({ txs: mintTxs }));
-    for (const mintTx of mintTxs) this.#writeMintTx(blockIndex, mintTx);
     this.#tables.put(
       "mintConfigTxsByBlock",
       key,
       mintConfigTxListCodec.encode({ txs: validatedMintConfigTxs }),
     );
+  }
+
+  /**
+   * Updates the minting state, and throws if the block violates a rule. Must be called inside a transaction. Mints are
+   * applied first, so a configuration never authorizes a mint in the same block.
+   */
+  applyBlock(blockIndex: BlockIndex, { mintTxs, validatedMintConfigTxs }: Minting): void {
+    for (const mintTx of mintTxs) this.#writeMintTx(blockIndex, mintTx);
     for (const { mintConfigTx } of validatedMintConfigTxs) {
       const { prefix } = mintConfigTx;
       if (prefix.configs.some(({ tokenId }) => tokenId !== prefix.tokenId)) {

@@ -30,7 +30,7 @@ const UNFINISHED = "unfinished";
 export async function copyOriginLedger(
   directory: string,
   origin: string,
-  options: Pick<ImportArchiveOptions, "signal" | "onProgress"> = {},
+  options: Omit<ImportArchiveOptions, "blockCount"> = {},
 ): Promise<boolean> {
   return initializeLedger(directory, origin, (unfinished) =>
     existsSync(join(origin, DATA_FILE))

@@ -8,7 +8,8 @@ const MANY_BLOCKS = 1_000;
 
 /** Returns a warning if the ledger's disk is unlikely to hold `targetBlockCount` blocks. */
 export function findSpaceWarning(store: LedgerStore, targetBlockCount: bigint): string | undefined {
-  const [stored, missing] = [Number(store.blockCount()), Number(targetBlockCount - store.blockCount())];
+  const stored = Number(store.deferred.storedCount());
+  const missing = Number(targetBlockCount) - stored;
   if (missing < MANY_BLOCKS) return undefined;
   const needed =
     missing * Math.max(TYPICAL_BLOCK_BYTES, stored < MANY_BLOCKS ? 0 : store.fileSize() / stored);

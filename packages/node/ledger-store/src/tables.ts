@@ -1,4 +1,5 @@
 import { mkdirSync } from "node:fs";
+import { resolve } from "node:path";
 import { readU64be, u64be } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Database, Transaction } from "lmdb";
@@ -13,6 +14,7 @@ import {
 } from "./format-version.ts";
 import { storeError } from "./store-error.ts";
 import { hasReaderTable, UnlockedReadGuard } from "./unlocked-read-guard.ts";
+import { VisibleRows } from "./visible-rows.ts";
 import { WriterLock } from "./writer-lock.ts";
 
 const NAMES = {
@@ -54,6 +56,8 @@ const VERSION_2_TABLE_NAMES = Object.entries(VERSION_2_NAMES) as readonly [Table
 
 const MAX_TABLES = TABLE_NAMES.length + VERSION_2_TABLE_NAMES.length;
 
+const NO_OVERWRITE = { noOverwrite: true };
+
 const BYTES = { keyEncoding: "binary", encoding: "binary" } as const;
 
 /**
@@ -73,6 +77,9 @@ interface TablesOptions extends Pick<EnvironmentOptions, "readAhead"> {
 /** The named tables of a ledger (03 section 2.9) in one LMDB environment. */
 export class LedgerTables {
   readonly formatVersion: FormatVersion;
+  readonly absoluteDirectory: string;
+  readonly visible: VisibleRows = new VisibleRows((name, key) => this.#getStored(name, key));
+  #isFiltered = true;
   readonly #directory: string;
   readonly #root: Environment;
   readonly #tables = new Map<TableName, Database<Uint8Array, Uint8Array>>();
@@ -90,6 +97,7 @@ export class LedgerTables {
     { readAhead, isWriterThread = false, newFormat = LATEST_FORMAT }: TablesOptions = {},
   ) {
     this.#directory = directory;
+    this.absoluteDirectory = resolve(directory);
     const needsLock = !readOnly && !isWriterThread;
     if (needsLock) createDirectory(directory);
     this.#writerLock = needsLock ? WriterLock.take(directory) : undefined;
@@ -134,7 +142,24 @@ export class LedgerTables {
     }
   }
 
+  /** Returns a value. Like `entries`, it omits the rows of deferred blocks, except inside `write` and `unfiltered`. */
   get(name: TableName, key: Uint8Array): Uint8Array | undefined {
+    const value = this.#getStored(name, key);
+    return value !== undefined && this.#isFiltered ? this.visible.filter(name, key, value) : value;
+  }
+
+  /** Returns the result of a synchronous function whose reads include the rows of deferred blocks. */
+  unfiltered<T>(read: () => T): T {
+    const wasFiltered = this.#isFiltered;
+    this.#isFiltered = false;
+    try {
+      return read();
+    } finally {
+      this.#isFiltered = wasFiltered;
+    }
+  }
+
+  #getStored(name: TableName, key: Uint8Array): Uint8Array | undefined {
     // Check before the read, because LMDB can crash on overwritten pages. Check again afterward, because a write may
     // have raced with the read.
     this.#unlocked?.requireUnchanged();
@@ -144,9 +169,9 @@ export class LedgerTables {
     return value === undefined ? undefined : new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
   }
 
-  /** Returns whether a key is stored. Must be called inside `write`. */
+  /** Returns whether `get` would return a value. */
   has(name: TableName, key: Uint8Array): boolean {
-    return this.#tables.get(name)!.doesExist(key);
+    return this.#isFiltered ? this.get(name, key) !== undefined : this.#tables.get(name)!.doesExist(key);
   }
 
   /** Stores a value. Must be called inside `write`. */
@@ -154,6 +179,18 @@ export class LedgerTables {
     const scratch = SCRATCH_BY_LENGTH[value.length];
     scratch?.set(value);
     this.#tables.get(name)!.putSync(key, scratch ?? value);
+  }
+
+  /** Stores a value unless its key exists, and returns whether it did. Must be called inside `write`. */
+  putIfAbsent(name: TableName, key: Uint8Array, value: Uint8Array): boolean {
+    // The library documents this result, but its types omit it.
+    const isStored: unknown = this.#tables.get(name)!.putSync(key, value, NO_OVERWRITE);
+    return isStored === true;
+  }
+
+  /** Deletes a row. Must be called inside `write`. */
+  remove(name: TableName, key: Uint8Array): void {
+    this.#tables.get(name)!.removeSync(key);
   }
 
   /** Yields the entries of a table in ascending key order, optionally limited to the range [`start`, `end`). */
@@ -168,11 +205,12 @@ export class LedgerTables {
     for (const { key, value } of this.#tables.get(name)!.getRange({ ...range, ...this.#snapshot })) {
       const entry = { key: Uint8Array.from(key), value: Uint8Array.from(value) };
       this.#unlocked?.requireUnchanged();
-      yield entry;
+      const seen = this.#isFiltered ? this.visible.filter(name, entry.key, entry.value) : entry.value;
+      if (seen !== undefined) yield { key: entry.key, value: seen };
     }
   }
 
-  /** Returns the number of entries in a table, without reading them. */
+  /** Returns the number of entries in a table, including those of deferred blocks, without reading them. */
   entryCount(name: TableName): number {
     const stats = this.#tables.get(name)!.getStats();
     return "entryCount" in stats ? Number(stats.entryCount) : 0;
@@ -183,9 +221,9 @@ export class LedgerTables {
    *
    * @throws LedgerError `IO` (area `store`) if the disk is full. The transaction can be repeated once there is space.
    */
-  write(change: () => void): void {
+  write<T>(change: () => T): T {
     try {
-      this.#root.transactionSync(change);
+      return this.unfiltered(() => this.#root.transactionSync(change));
     } catch (error) {
       explainFailedWrite(this.#directory, error);
       throw error;

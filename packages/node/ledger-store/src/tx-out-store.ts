@@ -13,6 +13,7 @@ import {
   txOutCodec,
 } from "@mobilecoin-ts/transaction";
 import { TX_OUT_COUNT_KEY } from "./count-keys.ts";
+import { txOutsByBlockCodec } from "./stored-records.ts";
 import { integerKey, type LedgerTables, readIntegerKey } from "./tables.ts";
 
 /** Stores TxOuts by index, hash and public key, and maintains the Merkle tree over them. */
@@ -39,6 +40,17 @@ export class TxOutStore {
   count(): bigint {
     const value = this.#tables.get("txOutCounts", TX_OUT_COUNT_KEY);
     return value === undefined ? 0n : readIntegerKey(value);
+  }
+
+  /** Returns the number of TxOuts in the blocks before an index. Throws `NotFound`. */
+  countBefore(blockIndex: bigint): bigint {
+    if (blockIndex === 0n) return 0n;
+    const index = blockIndex - 1n;
+    const value = this.#tables.get("txOutsByBlock", integerKey(index));
+    if (value === undefined)
+      throw new LedgerError("store", "NotFound", `block ${index} not found`, { data: { index } });
+    const { firstTxOutIndex, txOutCount } = txOutsByBlockCodec.decode(value);
+    return firstTxOutIndex + txOutCount;
   }
 
   /** Returns the TxOut at an index. Throws `NotFound`. */
@@ -75,9 +87,8 @@ export class TxOutStore {
     this.#putNew("txOutIndexByPublicKey", publicKey, key);
   }
 
-  /** Adds the leaves of the outputs from index `first` on to the Merkle tree, and updates the count. */
+  /** Adds the leaves of the outputs from index `first` on to the Merkle tree. */
   extendTree(first: bigint, leaves: readonly Uint8Array[]): void {
-    this.#tables.put("txOutCounts", TX_OUT_COUNT_KEY, integerKey(first + BigInt(leaves.length)));
     const changed: { level: number; position: bigint; hash: Uint8Array; firstLeaf: number }[] = [];
     const set: MerkleNodes["set"] = (level, position, hash) => {
       changed.push({ level, position, hash, firstLeaf: Number(position) * 2 ** level });

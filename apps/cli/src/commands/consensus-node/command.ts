@@ -298,7 +298,8 @@ async function initializeFromOrigin(
   const progress = new Progress();
   const isCopied = await copyOriginLedger(ledger, origin, {
     signal,
-    onProgress: ({ blockIndex }) => progress.show(`block ${blockIndex} copied from ${origin}`),
+    onIndexing: (share) => progress.showIndexing(share),
+    onStored: (blockIndex) => progress.show(`block ${blockIndex} copied from ${origin}`),
   });
   progress.done();
   if (isCopied) print(`Initialized the ledger with a copy of ${origin}.`);

@@ -17,6 +17,7 @@ import type { Command } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { describeKeptBlocks } from "../../core/kept-blocks.ts";
 import {
   archivesOf,
   type BlockSources,
@@ -137,7 +138,7 @@ function follow(task: SyncTask, options: SyncOptions): Promise<void> {
           signal: stop.signal,
           pollIntervalMs: options.pollInterval * 1_000,
         },
-        onBlock: (block) => logBlock(log, block),
+        onStored: (block) => logBlock(log, block),
         onStall(stall) {
           isStalled = stall !== undefined;
         },
@@ -158,15 +159,16 @@ async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal
   const log = createLogger({ name: LOG_NAME, level: options.log });
   using progress = new Progress();
   const meter = new ProgressMeter(systemClock);
-  const onBlock = (block: Block): void => {
+  const onIndexing = (share: number) => progress.showIndexing(share);
+  const onStored = (block: Block): void => {
     logBlock(log, block);
     // The blocks of a range are reported together, so the last one is enough.
-    const current = block.index + 1n === store.blockCount() ? meter.progress : undefined;
+    const current = block.index + 1n === store.deferred.storedCount() ? meter.progress : undefined;
     if (current !== undefined) progress.show(`${SYNC_TASK}: ${describeProgress(current)}`);
   };
   await interruptible("appended blocks are kept; run the same command again to resume", async (signal) => {
     try {
-      const appended = await catchUp({ ...task, log, signal, onBlock, meter });
+      const appended = await catchUp({ ...task, log, signal, onStored, onIndexing, meter });
       progress.done();
       const last = bytesToHex(store.latestBlock().id);
       printLine(
@@ -180,7 +182,7 @@ async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal
       const fix = isLocal ? "fix the problem above" : "check the peers and archives named in the log";
       throw new CliError("could not sync the ledger with the network", {
         cause,
-        advice: `the ledger has ${store.blockCount()} blocks, all verified; ${fix}, then run the same command again`,
+        advice: `${describeKeptBlocks(store)}; ${fix}, then run the same command again`,
       });
     }
   });

@@ -24,6 +24,7 @@ import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { importWithProgress } from "../../core/import-with-progress.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { describeKeptBlocks } from "../../core/kept-blocks.ts";
 import { runConversion } from "../../core/run-conversion.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { describeBlock } from "../../network/describe-block.ts";
@@ -177,7 +178,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
         const count = store.blockCount();
         throw new CliError(`the import stopped after ${count - before} blocks`, {
           cause,
-          advice: `the ledger has ${count} blocks, all verified; fix the problem above or add another archive, then run the same command again`,
+          advice: `${describeKeptBlocks(store)}; fix the problem above or add another archive, then run the same command again`,
         });
       });
       printLine(terminal, `${appended} blocks appended; the ledger has ${store.blockCount()}.`);

@@ -140,6 +140,7 @@ async function serve(
           ...{ host, port, allowedHosts: options.allowedHost, allowedOrigins: options.allowedOrigin },
           facts: { offline, chainId, peers: network?.consensus ?? [], txSources: source?.archives ?? [] },
           syncStall: source?.syncStall,
+          downloadProgress: source?.downloadProgress,
           ...(walletDatabaseUrl && {
             database: { url: walletDatabaseUrl, leaseMs: options.leaseSeconds * 1_000, signal: stop },
           }),

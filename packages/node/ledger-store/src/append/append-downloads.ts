@@ -1,6 +1,7 @@
 /**
  * The catch-up pipeline. Three stages run concurrently: the calling thread downloads, other threads decode and verify, and
- * one of them commits whole ranges. A block becomes visible, and is reported, only when its range is on disk.
+ * one of them commits whole ranges. A block is reported only when its range is on disk. A long download defers its blocks,
+ * which the caller must then publish (see deferred-blocks.ts).
  */
 import { setImmediate, setTimeout } from "node:timers/promises";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
@@ -29,11 +30,13 @@ export interface AppendDownloadsOptions {
   readonly from: bigint;
   /** Whether thousands of blocks are known to follow. By default, threads start only once there has been enough work. */
   readonly isLong?: boolean;
+  /** The expected number of blocks, including those of later calls. By default, only the blocks so far are counted. */
+  readonly expected?: bigint;
   readonly signal: AbortSignal;
   /** Returns the blocks to store in place of verified ones. A shorter result ends the download after those blocks. */
   readonly revise?: (blocks: readonly PreparedBlock[]) => Promise<readonly PreparedBlock[]>;
   /** Called for each block once it is on disk. */
-  readonly onBlock: (index: BlockIndex) => void;
+  readonly onBlock: (index: BlockIndex, isDeferred: boolean) => void;
 }
 
 /**
@@ -44,9 +47,9 @@ export interface AppendDownloadsOptions {
 export async function appendDownloads(
   store: LedgerStore,
   supply: BlockSupply,
-  { from, isLong, signal, revise, onBlock }: AppendDownloadsOptions,
+  { from, isLong, expected, signal, revise, onBlock }: AppendDownloadsOptions,
 ): Promise<void> {
-  await using stages = new Stages(store, onBlock);
+  await using stages = new Stages(store, onBlock, expected);
   if (isLong) await stages.startThreads();
   const stop = new AbortController();
   const stopped = AbortSignal.any([signal, stop.signal]);
@@ -77,7 +80,9 @@ export async function appendDownloads(
 /** Prepares and commits blocks, on the calling thread at first, and on other threads once there is enough work. */
 class Stages implements Preparer, AsyncDisposable {
   readonly #store: LedgerStore;
-  readonly #onBlock: (index: BlockIndex) => void;
+  readonly #onBlock: AppendDownloadsOptions["onBlock"];
+  readonly #expected: bigint | undefined;
+  #committedBlocks = 0n;
   #threads: AppendThreads | undefined;
   #hasTriedThreads = false;
   #totalBytes = 0;
@@ -86,7 +91,8 @@ class Stages implements Preparer, AsyncDisposable {
   #deadline: { readonly passed: Promise<undefined>; readonly cancel: AbortController } | undefined;
   #writing: Promise<void> = Promise.resolve();
 
-  constructor(store: LedgerStore, onBlock: (index: BlockIndex) => void) {
+  constructor(store: LedgerStore, onBlock: AppendDownloadsOptions["onBlock"], expected: bigint | undefined) {
+    this.#expected = expected;
     this.#store = store;
     this.#onBlock = onBlock;
   }
@@ -137,7 +143,10 @@ class Stages implements Preparer, AsyncDisposable {
     this.#deadline?.cancel.abort();
     [this.#range, this.#rangeBytes, this.#deadline] = [[], 0, undefined];
     await this.#writing;
-    this.#writing = this.#store.appendPrepared(range, this.#onBlock, this.#threads);
+    const isDeferred = this.#defersNextRange();
+    this.#committedBlocks += BigInt(range.length);
+    const onBlock = (index: BlockIndex) => this.#onBlock(index, isDeferred);
+    this.#writing = this.#store.appendPrepared(range, onBlock, this.#threads, isDeferred);
     if (this.#threads !== undefined) {
       // The next commit throws the error.
       this.#writing.catch(() => {});
@@ -146,6 +155,13 @@ class Stages implements Preparer, AsyncDisposable {
     await this.#writing;
     // Blocks from a merged file arrive without any I/O, so let timers and requests run.
     await setImmediate();
+  }
+
+  #defersNextRange(): boolean {
+    const { deferred } = this.#store;
+    if (deferred.count() > 0n) return true;
+    // The first range makes the origin block visible, and immediately rejects a duplicate that ended an earlier download.
+    return this.#committedBlocks > 0n && deferred.isWorthwhile(this.#expected ?? this.#committedBlocks);
   }
 
   async finish(): Promise<void> {

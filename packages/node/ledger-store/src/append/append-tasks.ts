@@ -9,7 +9,7 @@ import { type PreparedBlock, prepareVerifiedBlock } from "./prepared-block.ts";
 export type AppendTask =
   | { readonly kind: "prepare"; readonly files: readonly Uint8Array[] }
   | { readonly kind: "hold"; readonly blocks: readonly PreparedBlock[] }
-  | { readonly kind: "write"; readonly count: number }
+  | { readonly kind: "write"; readonly count: number; readonly isDeferred: boolean }
   | { readonly kind: "close" };
 
 const decoder = new ArchiveBlockDecoder();

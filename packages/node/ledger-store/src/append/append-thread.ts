@@ -15,7 +15,7 @@ async function run(task: AppendTask): Promise<void> {
     const range = held.splice(0, task.count);
     // Only one thread writes, so the others need not load the database library.
     tables ??= new (await import("../tables.ts")).LedgerTables(workerData, false, { isWriterThread: true });
-    const rest = range.slice(new RangeWriter(tables).append(range).count);
+    const rest = range.slice(new RangeWriter(tables).append(range, task.isDeferred).count);
     // Waiting for the garbage collector would keep several ranges in memory.
     if (rest.length === 0) for (const buffer of listOwnBuffers(range)) buffer.transfer(0);
     return respond(rest);

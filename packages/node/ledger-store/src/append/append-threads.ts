@@ -70,8 +70,8 @@ export class AppendThreads implements AsyncDisposable {
   }
 
   /** Appends the oldest `count` held blocks as one range, and returns those that were not stored. */
-  write(count: number): Promise<readonly PreparedBlock[]> {
-    return this.#run({ kind: "write", count }, []);
+  write(count: number, isDeferred: boolean): Promise<readonly PreparedBlock[]> {
+    return this.#run({ kind: "write", count, isDeferred }, []);
   }
 
   /** Lets each thread finish its task, because terminating a writer would leave the database locked. */

@@ -1,13 +1,15 @@
 import { bytesToHex, compareBytes, u64le } from "@mobilecoin-ts/crypto";
 import { type Block, blockCodec, NO_PARENT_ID } from "@mobilecoin-ts/ledger";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
-import { BLOCK_COUNT_KEY, readBlockCount } from "../count-keys.ts";
 import { MetadataStore } from "../metadata-store.ts";
+import { BLOCK_COUNT_KEY, readBlockCount, STORED_COUNT_KEY, TX_OUT_COUNT_KEY } from "../count-keys.ts";
 import { MintStore } from "../mint-store.ts";
 import { storeError } from "../store-error.ts";
 import { txOutsByBlockCodec } from "../stored-records.ts";
-import { integerKey, type LedgerTables } from "../tables.ts";
+import { integerKey, type LedgerTables, readIntegerKey } from "../tables.ts";
 import { TxOutStore } from "../tx-out-store.ts";
+import { discardDeferred } from "./discard-deferred.ts";
+import { IndexRuns } from "./index-runs.ts";
 import { type BlockRows, blockRowsCodec, type PreparedBlock } from "./prepared-block.ts";
 
 /** The first block version that requires metadata. */
@@ -38,23 +40,27 @@ export class RangeWriter {
   /**
    * Appends blocks in one transaction, which is on disk before any reader can see it. If a block is rejected, the blocks
    * before it are stored. Never throws.
+   *
+   * @param isDeferred Whether to store the blocks after the deferred ones, and leave the duplicate and minting checks to
+   * `DeferredBlocks.publish`. Otherwise, they follow the visible blocks and replace any deferred ones.
    */
-  append(blocks: readonly PreparedBlock[]): RangeResult {
+  append(blocks: readonly PreparedBlock[], isDeferred = false): RangeResult {
     if (blocks.length === 0) return { count: 0 };
     let accepted = 0;
     try {
+      const first = this.#clearPosition(blocks[0]!, isDeferred);
       this.#tables.write(() => {
-        const firstTxOutIndex = this.#txOuts.count();
+        const firstTxOutIndex = isDeferred ? this.#txOuts.countBefore(first) : this.#txOuts.count();
         const indexed: { block: PreparedBlock; rows: BlockRows; txOutIndex: bigint }[] = [];
         let txOutIndex = firstTxOutIndex;
-        let latest: Tip | undefined = this.#readLatest();
+        let latest: Tip | undefined = this.#readLatest(first);
         // The indexes come first, so that their pages lie together. Every range rewrites many of them, and the kernel
         // writes back their neighbors too.
         for (const block of blocks) {
           const rows = blockRowsCodec.decode(block.rows);
           requireNext(latest, block, rows.parentId);
-          this.#requireAppendable(block, rows);
-          this.#index(block, rows, txOutIndex);
+          this.#requireAppendable(block, rows, !isDeferred);
+          if (!isDeferred) this.#index(block, rows, txOutIndex);
           indexed.push({ block, rows, txOutIndex });
           txOutIndex += BigInt(rows.outputs.length);
           latest = block;
@@ -65,19 +71,38 @@ export class RangeWriter {
           firstTxOutIndex,
           indexed.flatMap(({ rows }) => rows.merkleLeaves),
         );
-        this.#tables.put("counts", BLOCK_COUNT_KEY, integerKey((latest?.index ?? 0n) + 1n));
+        const count = integerKey(first + BigInt(blocks.length));
+        this.#tables.put("counts", isDeferred ? STORED_COUNT_KEY : BLOCK_COUNT_KEY, count);
+        if (isDeferred) new IndexRuns(this.#tables.absoluteDirectory).write(indexed);
+        else this.#tables.put("txOutCounts", TX_OUT_COUNT_KEY, integerKey(txOutIndex));
       });
       return { count: blocks.length };
     } catch (error) {
       // The write itself has failed, for example because the disk is full.
       if (accepted === blocks.length) return { count: 0, error };
-      const earlier = this.append(blocks.slice(0, accepted));
+      const earlier = this.append(blocks.slice(0, accepted), isDeferred);
       return earlier.count < accepted ? earlier : { count: accepted, error };
     }
   }
 
-  #readLatest(): Block | undefined {
-    const count = readBlockCount(this.#tables);
+  /** Returns the index that a range must start at, after deleting any rows of deferred blocks that it replaces. */
+  #clearPosition(first: PreparedBlock, isDeferred: boolean): bigint {
+    const tables = this.#tables;
+    // Another thread may have written the previous range.
+    tables.renewSnapshot();
+    const count = readBlockCount(tables);
+    const stored = tables.unfiltered(() => tables.get("counts", STORED_COUNT_KEY));
+    if (stored === undefined) return count;
+    if (isDeferred && readIntegerKey(stored) > count) return readIntegerKey(stored);
+    // A block that obviously cannot be appended must not cost the download.
+    const rows = blockRowsCodec.decode(first.rows);
+    requireNext(this.#readLatest(count), first, rows.parentId);
+    this.#requireAppendable(first, rows, true);
+    Array.from(discardDeferred(tables));
+    return count;
+  }
+
+  #readLatest(count: bigint): Block | undefined {
     if (count === 0n) return undefined;
     const value = this.#tables.get("blocks", integerKey(count - 1n));
     if (value === undefined)
@@ -85,7 +110,11 @@ export class RangeWriter {
     return blockCodec.decode(value);
   }
 
-  #requireAppendable(block: PreparedBlock, { outputs, keyImages, publicKeys }: BlockRows): void {
+  #requireAppendable(
+    block: PreparedBlock,
+    { outputs, keyImages, publicKeys }: BlockRows,
+    checksIndexes: boolean,
+  ): void {
     const { mintTxs, validatedMintConfigTxs, faults } = block;
     if (outputs.length === 0 && validatedMintConfigTxs.length === 0) {
       throw storeError("NoOutputs", "the block has neither outputs nor mint configurations");
@@ -112,10 +141,13 @@ export class RangeWriter {
     if (faults.includes("missingAmount")) {
       throw storeError("MissingMaskedAmount", "an output has no masked amount in a supported format");
     }
-    if (keyImages.some((keyImage) => this.#tables.has("keyImages", keyImage))) {
+    if (checksIndexes && keyImages.some((keyImage) => this.#tables.has("keyImages", keyImage))) {
       throw storeError("KeyImageAlreadySpent", "the block contains a key image that is already spent");
     }
-    if (publicKeys.some((publicKey) => this.#tables.has("txOutIndexByPublicKey", publicKey))) {
+    if (
+      checksIndexes &&
+      publicKeys.some((publicKey) => this.#tables.has("txOutIndexByPublicKey", publicKey))
+    ) {
       throw storeError(
         "DuplicateOutputPublicKey",
         "the block contains an output whose public key is already in the ledger",
@@ -139,12 +171,13 @@ export class RangeWriter {
     for (const keyImage of keyImages) this.#tables.put("keyImages", keyImage, spentIn);
     for (const [i, hash] of hashes.entries())
       this.#txOuts.index(firstTxOutIndex + BigInt(i), hash, publicKeys[i]!);
-    this.#mints.writeBlock(block.index, block);
+    this.#mints.applyBlock(block.index, block);
   }
 
   #store(block: PreparedBlock, rows: BlockRows, firstTxOutIndex: bigint): void {
     const tables = this.#tables;
     const key = integerKey(block.index);
+    this.#mints.storeBlock(block.index, block);
     tables.put("keyImagesByBlock", key, rows.keyImageList);
     for (const [i, output] of rows.outputs.entries()) {
       const txOutKey = integerKey(firstTxOutIndex + BigInt(i));

@@ -42,6 +42,11 @@ export class SourceRotation extends ArchiveRotation<ContentsSource> {
     this.#reasons.set(source, reason);
   }
 
+  /** Whether a source has responded that it does not have a requested block. */
+  get isBlockMissing(): boolean {
+    return [...this.#reasons.values()].includes("block not found");
+  }
+
   /** Returns a one-line summary of the last error of each failing source. */
   reasons(): string {
     const reasons = [...this.#reasons].map(([source, reason]) => `${loggedName(source)}: ${reason}`);

@@ -41,9 +41,10 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
   let polledAt = clock.now();
   const sync = new LedgerSync({
     ...options,
-    onBlock(block) {
+    isRepeated: true,
+    onStored(block) {
       detector.succeeded();
-      options.onBlock?.(block);
+      options.onStored?.(block);
       // A first sync is one long attempt, during which the network moves on.
       if (clock.now() - polledAt < CATCH_UP_POLL_MS) return;
       polledAt = clock.now();
@@ -104,7 +105,7 @@ export async function catchUp(options: FollowLedgerOptions): Promise<number> {
   signal.throwIfAborted();
   const noQuorum = poller.missingQuorum();
   if (noQuorum !== undefined) throw new LedgerSyncError("sync", "NoSafeBlocks", noQuorum.reason);
-  const sync = new LedgerSync(options);
+  const sync = new LedgerSync({ ...options, isRepeated: true });
   using chain = watchChain(options);
   const requireSameChain = async () => {
     const mismatch = await chain.findMismatch();

@@ -381,3 +381,64 @@ test("a follower stays synced with a growing network and recovers from failures"
   await following;
   expect(store.latestBlock()).toEqual(chain[11]!.block);
 });
+
+describe("a long sync", () => {
+  /** Returns a sync that defers blocks, with an archive that supplies one block at a time. */
+  function syncDeferring(
+    options: Partial<LedgerSyncOptions>,
+    isServed = (_index: bigint) => true,
+  ): LedgerSync {
+    store.deferred.limits.minBlocks = 2n;
+    const tracker = network();
+    for (const name of ["a:1", "b:1", "c:1"]) tracker.observe(nodeNamed(name), 11n, true);
+    const archive = fakeArchive("slow", chain, async (data) => {
+      await clock.sleep(Number(data!.block.index) * 10);
+      return isServed(data!.block.index) ? data : undefined;
+    });
+    return syncWith({ network: tracker, archives: [archive], isRepeated: true, ...options });
+  }
+
+  function failFromBlock8(index: bigint): boolean {
+    if (index >= 8n) throw new Error("connection reset");
+    return true;
+  }
+
+  test("keeps its blocks deferred across attempts, network errors and restarts", async () => {
+    const reported: bigint[] = [];
+    const options: Partial<LedgerSyncOptions> = {
+      onBlock: ({ index }) => reported.push(store.block(index).index),
+    };
+    const sync = syncDeferring(options, failFromBlock8);
+    expect((await sync.attempt(4)).appended).toBe(4);
+    expect((await sync.attempt()).appended).toBe(3);
+    await expect(sync.attempt()).rejects.toMatchObject({ code: "NoTransactionData" });
+    expect([store.blockCount(), store.deferred.storedCount()]).toEqual([2n, 8n]);
+    await syncDeferring(options).attempt();
+    expect(reported).toEqual(chain.slice(1).map(({ block }) => block.index));
+  });
+
+  test.each([
+    ["the archives end early", (index: bigint) => index < 8n, 0],
+    ["the archives have failed for ten minutes", failFromBlock8, 600_000],
+  ])("publishes its blocks if %s", async (_, isServed, waitMs) => {
+    const sync = syncDeferring({}, isServed);
+    await sync.attempt();
+    expect(store.blockCount()).toBe(2n);
+    await clock.sleep(waitMs);
+    await expect(sync.attempt()).rejects.toMatchObject({ code: "NoTransactionData" });
+    expect(store.blockCount()).toBe(8n);
+  });
+
+  test("resumes an aborted publication although there is no new block", async () => {
+    const abort = new AbortController();
+    const onIndexing = () => abort.abort(new Error("stop"));
+    await expect(syncDeferring({ onIndexing }).attempt(100, abort.signal)).rejects.toThrow("stop");
+    expect(await syncDeferring({}).attempt()).toEqual({ appended: 10, targetBlockIndex: 11n });
+    expect(store.blockCount()).toBe(12n);
+  });
+
+  test("publishes after each attempt by default", async () => {
+    await syncDeferring({ isRepeated: false }).attempt(6);
+    expect(store.blockCount()).toBe(7n);
+  });
+});

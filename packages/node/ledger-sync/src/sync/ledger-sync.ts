@@ -16,6 +16,9 @@ import { SyncReporter } from "./sync-reporter.ts";
 /** The errors for a block that cannot follow the newest one (03 section 2.12 step 8). */
 const UNSAFE_CODES: readonly string[] = ["InvalidBlockIndex", "InvalidParentBlockID", "KeyImageAlreadySpent"];
 
+/** The time without a new block after which a failing sync publishes the blocks that it has. */
+const MAX_DEFERRED_IDLE_MS = 600_000;
+
 /** The name of a catch-up in progress messages. */
 export const SYNC_TASK = "syncing the ledger";
 
@@ -42,8 +45,14 @@ export interface LedgerSyncOptions {
    * fetched metadata is stored after its signature and block id have been checked.
    */
   readonly metadataFor?: (block: Block) => BlockMetadata | Promise<BlockMetadata>;
-  /** Called for each appended block, once it is on disk. */
+  /** Called for each appended block, once it is on disk and can be read. In a long sync, that is after the download. */
   readonly onBlock?: (block: Block) => void;
+  /** @internal Called for each block once it is on disk, even if it is deferred. */
+  readonly onStored?: (block: Block) => void;
+  /** @internal Called with the share of the deferred index entries that are loaded. By default, the share is logged. */
+  readonly onIndexing?: (share: number) => void;
+  /** @internal Whether the caller repeats attempts until it has caught up, so that blocks can stay deferred between them. */
+  readonly isRepeated?: boolean;
   /** @internal The meter that receives the progress. The default meter logs it. */
   readonly meter?: ProgressMeter;
 }
@@ -67,6 +76,8 @@ export class LedgerSync {
   readonly #clock: Clock;
   readonly #log: Logger;
   readonly #reporter: SyncReporter;
+  /** The time at which a block was last stored. */
+  #storedAt: number;
 
   /** @throws LedgerError area `archive`: `UrlParse` or `UnknownScheme` if an archive URL is invalid. */
   constructor(options: LedgerSyncOptions) {
@@ -79,6 +90,7 @@ export class LedgerSync {
       ),
       this.#clock,
     );
+    this.#storedAt = this.#clock.now();
     this.#log = options.log ?? silentLogger;
     this.meter = options.meter ?? new ProgressMeter(this.#clock, { log: this.#log, task: SYNC_TASK });
     this.#reporter = new SyncReporter(options.store, options.network, this.meter, this.#log);
@@ -91,8 +103,8 @@ export class LedgerSync {
   }
 
   /**
-   * Appends up to `limit` blocks. Blocks are committed in ranges, and `onBlock` is called once a block's range is on
-   * disk. A block that cannot be appended safely, such as one that reuses a key image, ends the attempt without an error.
+   * Appends up to `limit` blocks. Blocks are committed in ranges, and `onBlock` is called once a block can be
+   * read. A block that cannot be appended safely, such as one that reuses a key image, ends the attempt without an error.
    *
    * @throws LedgerSyncError area `sync`: `EmptyLedger`, `NoSafeBlocks` if too few peers agree on any new block,
    * `NoTransactionData` if no source has the contents of the first block, or `DBError`. Throws the signal's reason if
@@ -103,51 +115,99 @@ export class LedgerSync {
     if (store.blockCount() === 0n && !acceptOrigin) {
       throw new LedgerSyncError("sync", "EmptyLedger", "the ledger has no origin block; import it first");
     }
-    const [clock, log, latest] = [this.#clock, this.#log, latestOf(store)];
-    using headers = await HeaderFeed.open({ peers, network, latest, limit, clock, random, log, signal });
-    this.#reporter.start();
-    const appended = await this.#append(headers, signal);
-    return { appended, targetBlockIndex: headers.end - 1n };
+    const { deferred } = store;
+    const [visible, stored] = [store.blockCount(), deferred.storedCount()];
+    let targetBlockIndex = stored - 1n;
+    try {
+      if (stored === visible || network.isBehind(stored - 1n)) {
+        const [clock, log, latest] = [this.#clock, this.#log, deferred.latestStored()];
+        using headers = await HeaderFeed.open({ peers, network, latest, limit, clock, random, log, signal });
+        this.#reporter.start();
+        await this.#append(headers, limit, signal);
+        targetBlockIndex = headers.end - 1n;
+      }
+    } catch (error) {
+      const isUnavailable = error instanceof LedgerSyncError && error.code === "NoTransactionData";
+      await this.#publishIfDue(isUnavailable && this.#sources.isBlockMissing, signal);
+      throw error;
+    }
+    await this.#publishIfDue(deferred.storedCount() === stored, signal);
+    const appended = deferred.count() > 0n ? deferred.storedCount() - stored : store.blockCount() - visible;
+    return { appended: Number(appended), targetBlockIndex };
   }
 
-  async #append(headers: HeaderFeed, signal: AbortSignal | undefined): Promise<number> {
-    const { store, metadataFor, onBlock } = this.#options;
+  /** Returns the number of the network's blocks that are not stored. */
+  #countMissing(): bigint {
+    const { store, network } = this.#options;
+    return (network.highestBlockIndex() ?? -1n) + 1n - store.deferred.storedCount();
+  }
+
+  /** Publishes deferred blocks, unless another attempt is likely to add many more. */
+  async #publishIfDue(hasEnded: boolean, signal: AbortSignal | undefined): Promise<void> {
+    const { store, isRepeated = false, onBlock, onIndexing } = this.#options;
+    const { deferred } = store;
+    if (deferred.count() === 0n) return;
+    const isFarBehind = this.#countMissing() > deferred.limits.minBlocks / 10n;
+    const isStuck =
+      deferred.rejected !== undefined || this.#clock.now() - this.#storedAt > MAX_DEFERRED_IDLE_MS;
+    if (isRepeated && isFarBehind && !hasEnded && !isStuck) return;
+    try {
+      await deferred.publish({
+        signal,
+        onBlock: onBlock && ((index) => onBlock(store.block(index))),
+        onIndexing: onIndexing ?? ((share) => this.#reporter.updateIndexing(share)),
+      });
+    } catch (cause) {
+      signal?.throwIfAborted();
+      this.#reportFailedAppend(store.blockCount(), cause);
+    }
+  }
+
+  /** Logs an unsafe block, and throws `DBError` for any other failure. */
+  #reportFailedAppend(blockIndex: bigint, cause: unknown): void {
+    if (!(cause instanceof LedgerError && UNSAFE_CODES.includes(cause.code))) {
+      const text = `failed to append a block: ${reasonOf(cause)}`;
+      throw new LedgerSyncError("sync", "DBError", text, { cause, data: { blockIndex } });
+    }
+    this.#logUnsafe(blockIndex, cause.message);
+  }
+
+  async #append(headers: HeaderFeed, limit: number, signal: AbortSignal | undefined): Promise<void> {
+    const { store, metadataFor, isRepeated, onBlock, onStored } = this.#options;
     const options = { headers, sources: this.#sources, needsMetadata: metadataFor === undefined, signal };
     let received = 0;
-    let appended = 0;
+    const missing = this.#countMissing();
     try {
       await withContents({ ...options, clock: this.#clock, log: this.#log }, (supply, limited) =>
         appendDownloads(store, supply, {
           from: headers.first,
           isLong: headers.end - headers.first >= MAX_BLOCKS_PER_ANSWER,
+          expected: isRepeated || missing < limit ? missing : BigInt(Math.floor(limit)),
           signal: limited,
           revise: (blocks) => {
             received += blocks.length;
             return this.#revise(blocks, headers);
           },
-          onBlock: (index) => {
-            appended += 1;
+          onBlock: (index, isDeferred) => {
+            this.#storedAt = this.#clock.now();
             this.#reporter.update(index);
             const block = headers.take(index);
-            onBlock?.(block);
+            onStored?.(block);
+            if (!isDeferred) onBlock?.(block);
           },
         }),
       );
     } catch (cause) {
       signal?.throwIfAborted();
-      const blockIndex = headers.first + BigInt(appended);
-      if (!(cause instanceof LedgerError && UNSAFE_CODES.includes(cause.code))) {
-        const text = `failed to append a block: ${reasonOf(cause)}`;
-        throw new LedgerSyncError("sync", "DBError", text, { cause, data: { blockIndex } });
-      }
-      this.#logUnsafe(blockIndex, cause.message);
+      // The publication reports a block that was rejected after deferred ones.
+      if (store.deferred.rejected === undefined || store.deferred.count() === 0n)
+        this.#reportFailedAppend(store.deferred.storedCount(), cause);
     }
     signal?.throwIfAborted();
     if (received === 0) {
       const text = `no archive has the contents of block ${headers.first} (${this.#sources.reasons()})`;
       throw new LedgerSyncError("sync", "NoTransactionData", text, { data: { blockIndex: headers.first } });
     }
-    return appended;
   }
 
   /** Returns verified blocks as they are stored. The result ends before a block that spends a key image twice. */
@@ -169,8 +229,4 @@ export class LedgerSync {
   #logUnsafe(index: bigint, reason: string): void {
     this.#log.error({ block: index.toString(), reason }, "rejected an unsafe block");
   }
-}
-
-function latestOf(store: LedgerStore): Block | undefined {
-  return store.blockCount() === 0n ? undefined : store.latestBlock();
 }

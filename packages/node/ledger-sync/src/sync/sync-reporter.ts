@@ -11,6 +11,7 @@ export class SyncReporter {
   readonly #log: Logger;
   readonly #meter: ProgressMeter;
   #hasWarned = false;
+  #loggedPercent: number | undefined;
 
   constructor(store: LedgerStore, network: NetworkStateTracker, meter: ProgressMeter, log: Logger) {
     this.#store = store;
@@ -22,17 +23,24 @@ export class SyncReporter {
   /** Records that an attempt starts to download. */
   start(): void {
     const total = this.#findTotal();
-    this.#meter.update(this.#store.blockCount(), total);
+    this.#meter.update(this.#store.deferred.storedCount(), total);
     const warning = this.#hasWarned ? undefined : findSpaceWarning(this.#store, total);
     if (warning === undefined) return;
     this.#hasWarned = true;
     this.#log.warn(warning);
   }
 
-  /** Records an appended block. */
+  /** Records a stored block. */
   update(index: bigint): void {
     // The blocks of a range are reported together, so the last one is enough.
-    if (index + 1n >= this.#store.blockCount()) this.#meter.update(index + 1n, this.#findTotal());
+    if (index + 1n >= this.#store.deferred.storedCount()) this.#meter.update(index + 1n, this.#findTotal());
+  }
+
+  /** Logs each tenth of an index load. */
+  updateIndexing(share: number): void {
+    const percent = 10 * Math.floor(10 * share);
+    if (percent !== this.#loggedPercent) this.#log.info({ percent }, "building the ledger's indexes");
+    this.#loggedPercent = percent;
   }
 
   #findTotal(): bigint {

@@ -1,5 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
+import type { Progress } from "@mobilecoin-ts/runtime/internal";
 import {
   type FogAccess,
   type LedgerAccess,
@@ -44,6 +45,8 @@ export interface EngineOptions {
   readonly watcher?: SignatureSource;
   /** Returns the reason why the ledger cannot be synced, if there is one. The engine is then neither synced nor ready. */
   readonly syncStall?: (() => object | undefined) | undefined;
+  /** @internal Returns the progress of a download whose blocks are not visible yet. */
+  readonly downloadProgress?: (() => Progress | undefined) | undefined;
   /** The interval between checks for new blocks, in milliseconds. Defaults to 200, or 1,000 over Fog. */
   readonly pollInterval?: number;
   /** The number of blocks after which a transaction expires. */
@@ -146,6 +149,7 @@ export async function openEngineOn(
         ...(account.account instanceof AccountKey ? { signer: signerFor(account.account) } : {}),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
+    downloadProgress: options.downloadProgress,
     isStalled: () => options.syncStall?.() !== undefined,
     tombstoneDistance,
     pool,

@@ -32,6 +32,8 @@ export interface SyncProgress {
   readonly hasUnlistedOutputs?: boolean;
   /** Whether the ledger sync reports that it cannot follow the network. */
   readonly isStalled: boolean;
+  /** The progress of a download whose blocks are not visible yet. The accounts cannot advance until it ends. */
+  readonly download?: SyncStatus["progress"];
 }
 
 /** Derives the sync status from the engine's progress, and measures how long the engine has been behind the network. */
@@ -92,7 +94,7 @@ export class SyncMonitor {
     if (blocksBehind > 0n)
       this.#target ??= { blockCount: heights.network, since: now, reportedAt: this.#respondedAt };
     const lagMs = now - (this.#target?.since ?? now);
-    this.#measure(progress);
+    if (progress.download === undefined) this.#measure(progress);
     const isRescanning = accounts.some(({ isInStep }) => !isInStep);
 
     let state: SyncState = "synced";
@@ -117,7 +119,7 @@ export class SyncMonitor {
       syncedBlockCount: synced,
       blocksBehind,
       lagSeconds: Math.floor(lagMs / 1000),
-      progress: this.#meter.progress,
+      progress: progress.download ?? this.#meter.progress,
       depositAgeMs: now - this.#completeAt,
     };
   }

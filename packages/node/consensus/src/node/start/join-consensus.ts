@@ -51,6 +51,7 @@ export function joinConsensus(
     peers: connections.map((peer) => new PeerBlockSource(peer)),
     archives: options.txSourceUrls,
     metadataFor: metadataOf,
+    isRepeated: true,
     log,
   });
   const warmUp = new WarmUp(log);

@@ -107,7 +107,7 @@ export class CatchingUp {
     }
     const after = store.blockCount();
     if (after > before) txManager.settleByLedger();
-    for (let index = before; index < after; index++) {
+    for (let index = before; index < after && !signal.aborted; index++) {
       onBlock?.(store.block(index));
       if ((index - before + 1n) % BLOCKS_PER_YIELD === 0n) await setImmediate();
     }
