@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { parseWholeNumber } from "../apps/cli/src/options/shared-options.ts";
 import { SeededRandom } from "../packages/protocol/scp/src/simulator/random.ts";
-import { killTest } from "./kill/kill-test.ts";
+import { killLongSync, killTest } from "./kill/kill-test.ts";
 
 const { kills, seed } = new Command("npm run simulate -- kill")
   .option("--kills <number>", "number of kills", parseWholeNumber(1, 1_000_000), 100)
@@ -19,6 +19,15 @@ const random = new SeededRandom(seed);
 
 const directory = mkdtempSync(join(tmpdir(), "kill-test-"));
 try {
+  await killLongSync({
+    folder: join(directory, "long-sync"),
+    kills,
+    random: () => random.unit(),
+    onKill: (done) => {
+      if (done % 10 === 0)
+        process.stdout.write(`${done} kills of a long sync or a conversion, ledger valid\n`);
+    },
+  });
   const result = await killTest({
     folder: directory,
     kills,

@@ -1,9 +1,17 @@
 import { spawn } from "node:child_process";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { verifyChain } from "@mobilecoin-ts/ledger";
+import { numberedBlock } from "@mobilecoin-ts/ledger/testing";
 import { blocksOf, LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
+import { convertLedger } from "../../packages/node/ledger-store/src/convert-ledger.ts";
 
 const appender = fileURLToPath(new URL("append-blocks.ts", import.meta.url));
+const deferrer = fileURLToPath(new URL("defer-blocks.ts", import.meta.url));
+
+/** The steps of a long sync and a conversion, each with the maximum delay before its kill, in milliseconds. */
+const STEPS = Object.entries({ deferring: 20, indexing: 5, revealing: 5, discarding: 5, converting: 60 });
 
 /** The maximum delay, in milliseconds, between seeing the expected output and killing the process. */
 const MAX_RUN_MILLISECONDS = 60;
@@ -32,11 +40,11 @@ export interface KillTestResult {
 }
 
 /**
- * Starts the process that appends blocks, and kills it `delay` milliseconds after it prints `word`. Returns the index
+ * Starts a script that appends blocks, and kills it `delay` milliseconds after it prints `word`. Returns the index
  * of the last block that the process reported, and of the last block of the newest range that it started to write.
  */
 async function runAndKill(words: readonly string[], word: string, delay: number) {
-  const child = spawn(process.execPath, [appender, ...words], { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"] });
   let reported = "";
   const exited = new Promise<void>((resolve) => child.once("close", () => resolve()));
   child.stdout.setEncoding("utf8");
@@ -74,7 +82,11 @@ export async function killTest({ folder, kills, random, onKill }: KillTestOption
     // it has appended a block, so that the ledger grows even on a slow machine.
     const word = kill % 2 === 0 ? "ready" : "appended";
     const words = kill % THREADED_EVERY === 0 ? [folder, "threads"] : [folder];
-    const { lastReported, rangeEnd } = await runAndKill(words, word, random() * MAX_RUN_MILLISECONDS);
+    const { lastReported, rangeEnd } = await runAndKill(
+      [appender, ...words],
+      word,
+      random() * MAX_RUN_MILLISECONDS,
+    );
     await using store = LedgerStore.open(folder, { create: lastReported < 0n });
     blockCount = store.blockCount();
     if (![lastReported, rangeEnd].includes(blockCount - 1n)) {
@@ -92,4 +104,35 @@ export async function killTest({ folder, kills, random, onKill }: KillTestOption
   await using store = LedgerStore.open(folder, { readOnly: true });
   await verifyLedger(store);
   return { kills, blockCount, blocksAhead };
+}
+
+/**
+ * Kills a process in each step of a long sync and a conversion in turn. After each kill, the visible ledger must be valid and
+ * no reported block may be lost. A conversion must then produce a valid copy of exactly the visible blocks.
+ *
+ * @throws Error if a check fails.
+ */
+export async function killLongSync({ folder, kills, random, onKill }: KillTestOptions): Promise<void> {
+  const [ledger, copy] = [join(folder, "ledger"), join(folder, "copy")];
+  {
+    await using store = LedgerStore.open(ledger, { create: true });
+    if (store.blockCount() === 0n) store.appendBlock(numberedBlock(undefined));
+  }
+  for (let kill = 1; kill <= kills; kill++) {
+    const [step, maxDelay] = STEPS[(kill - 1) % STEPS.length]!;
+    const { lastReported } = await runAndKill([deferrer, ledger, copy], step, random() * maxDelay);
+    await convertLedger(ledger, copy);
+    {
+      await using store = LedgerStore.open(ledger, { readOnly: true });
+      await using converted = LedgerStore.open(copy, { readOnly: true });
+      if (store.deferred.storedCount() <= lastReported)
+        throw new Error(`after kill ${kill} (${step}): block ${lastReported} was reported, but is lost`);
+      if (converted.deferred.storedCount() !== store.blockCount())
+        throw new Error(`after kill ${kill} (${step}): the copy does not have exactly the visible blocks`);
+      await verifyLedger(store);
+      await verifyLedger(converted);
+      onKill?.(kill, store.blockCount());
+    }
+    rmSync(copy, { recursive: true });
+  }
 }

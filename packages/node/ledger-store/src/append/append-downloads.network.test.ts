@@ -116,7 +116,11 @@ function openNew(): LedgerStore {
 }
 
 /** Checks that a ledger has the same tables as one to which `blocks` were appended one at a time. */
-async function expectTablesOf(store: LedgerStore, blocks: readonly BlockData[], hasHiddenRows = store.deferred.count() > 0n): Promise<void> {
+async function expectTablesOf(
+  store: LedgerStore,
+  blocks: readonly BlockData[],
+  hasHiddenRows = store.deferred.count() > 0n,
+): Promise<void> {
   await using plain = openNew();
   for (const data of blocks) plain.appendBlock(data);
   const tables = [store, plain].map(({ folder }) => new LedgerTables(folder, true));

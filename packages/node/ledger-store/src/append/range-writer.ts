@@ -1,8 +1,8 @@
 import { bytesToHex, compareBytes, u64le } from "@mobilecoin-ts/crypto";
 import { type Block, blockCodec, NO_PARENT_ID } from "@mobilecoin-ts/ledger";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
-import { MetadataStore } from "../metadata-store.ts";
 import { BLOCK_COUNT_KEY, readBlockCount, STORED_COUNT_KEY, TX_OUT_COUNT_KEY } from "../count-keys.ts";
+import { MetadataStore } from "../metadata-store.ts";
 import { MintStore } from "../mint-store.ts";
 import { storeError } from "../store-error.ts";
 import { txOutsByBlockCodec } from "../stored-records.ts";

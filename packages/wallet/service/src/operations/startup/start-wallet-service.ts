@@ -15,7 +15,14 @@ import { warmUpProofs } from "./warm-up.ts";
 export interface WalletServiceOptions
   extends Pick<
       EngineOptions,
-      "passphrase" | "network" | "watcher" | "merging" | "pool" | "scryptCostLog2" | "connectLedgerDevice" | "downloadProgress"
+      | "passphrase"
+      | "network"
+      | "watcher"
+      | "merging"
+      | "pool"
+      | "scryptCostLog2"
+      | "connectLedgerDevice"
+      | "downloadProgress"
     >,
     ServeOptions {
   /** The data directory, which is created if necessary. */
