@@ -23,6 +23,7 @@ export function openSimulatedWallet(world: World, parts: WalletParts): Promise<O
     tombstoneDistance: world.plan.tombstoneDistance,
     damaged: new Set(),
     disconnect: async () => undefined,
+    logRecords: parts.records,
     ...parts,
   });
 }

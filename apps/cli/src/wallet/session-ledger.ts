@@ -28,6 +28,7 @@ export function sessionLedger(
   const fogResolver = ledger.fogResolver?.bind(ledger);
   return {
     scanThreads: ledger.scanThreads,
+    localLedger: ledger.localLedger,
     tokens: ledger.tokens,
     revertibleBlockCount: ledger.revertibleBlockCount,
     networkState: (options) => ledger.networkState(options),

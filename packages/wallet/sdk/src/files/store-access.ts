@@ -8,7 +8,7 @@ import type {
   ProposeOutcome,
   ProvenTxOut,
 } from "../network/ledger-access.ts";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import type { LocalLedger, ScannedBlock } from "../network/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 
@@ -24,6 +24,13 @@ const BLOCKS_PER_YIELD = 64;
  */
 export abstract class StoreAccess implements LedgerAccess {
   readonly scanThreads: ScanThreads;
+  readonly localLedger: LocalLedger = {
+    findBlock: (index) => {
+      const { store } = this;
+      return index < store.blockCount() ? scannedBlock(store, index) : undefined;
+    },
+    findSpend: (keyImage) => this.store.keyImageBlockIndex(keyImage),
+  };
 
   /** @param scanThreads The threads that scan outputs. Defaults to one per core. */
   constructor(scanThreads = nodeThreads()) {

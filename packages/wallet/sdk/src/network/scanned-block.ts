@@ -1,4 +1,4 @@
-import type { BlockCount, TxOut } from "@mobilecoin-ts/transaction";
+import type { BlockCount, BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 
 /** The size of a ledger. */
 export interface LedgerHeights {
@@ -8,6 +8,14 @@ export interface LedgerHeights {
   readonly txOutCount: bigint;
   /** An upper bound on the token ids of all outputs. If it is set, wallets scan about 25% faster. */
   readonly highestTokenId?: bigint;
+}
+
+/** Synchronous lookups in a ledger on this machine, which no server can observe. */
+export interface LocalLedger {
+  /** Returns a block, or undefined if the ledger does not have it yet. */
+  findBlock(index: BlockIndex): ScannedBlock | undefined;
+  /** Returns the index of the block that spent a key image. It must cover every block that `findBlock` returns. */
+  findSpend(keyImage: Uint8Array): BlockIndex | undefined;
 }
 
 /** The public part of a block that a wallet scans. */

@@ -1,5 +1,12 @@
 import { requireStoreName, type Store } from "./store.ts";
 
+const memoryStores = new WeakSet<Store>();
+
+/** Returns whether `memoryStore` created this store, in which case moving data to it frees no memory. */
+export function isMemoryStore(store: Store): boolean {
+  return memoryStores.has(store);
+}
+
 /**
  * Returns an in-memory store, whose contents are lost when the process exits. Use it in tests, or for wallets that must
  * not persist anything.
@@ -13,7 +20,7 @@ import { requireStoreName, type Store } from "./store.ts";
  */
 export function memoryStore(): Store {
   const records = new Map<string, Uint8Array>();
-  return {
+  const store: Store = {
     async get(name) {
       requireStoreName(name);
       return records.get(name)?.slice();
@@ -30,4 +37,6 @@ export function memoryStore(): Store {
     },
     async close() {},
   };
+  memoryStores.add(store);
+  return store;
 }

@@ -1,3 +1,4 @@
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
@@ -8,7 +9,9 @@ import { checkedBlocks } from "../scan/checked-blocks.ts";
 import { checkHere, InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
 import { ThreadChecker } from "../scan/thread-checker.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account-source.ts";
+import type { Spending, Spends } from "./key-image-log.ts";
 import { otherLedger } from "./ledger-binding.ts";
 import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
@@ -26,10 +29,17 @@ export class LedgerSource implements AccountSource {
   readonly pollInterval = 50;
   readonly #ledger: LedgerAccess;
   readonly #viewPrivateKey: Scalar;
+  readonly #logRecords: WalletRecords | undefined;
   #blockCount = 0n;
   #isLedgerChecked = false;
 
-  constructor(ledger: LedgerAccess, outputs: WalletState, viewPrivateKey: Scalar) {
+  constructor(
+    ledger: LedgerAccess,
+    outputs: WalletState,
+    viewPrivateKey: Scalar,
+    logRecords?: WalletRecords,
+  ) {
+    this.#logRecords = logRecords;
     this.#ledger = ledger;
     this.outputs = outputs;
     this.#viewPrivateKey = viewPrivateKey;
@@ -39,13 +49,42 @@ export class LedgerSource implements AccountSource {
     return { ledger: this.#blockCount, known: this.#blockCount };
   }
 
-  async sync({ signal, onProgress, throttle }: SourceSyncOptions): Promise<void> {
+  async sync(options: SourceSyncOptions): Promise<void> {
+    const { signal } = options;
+    const { outputs } = this;
     const heights = await abortable(this.#ledger.heights?.() ?? this.#ledger.networkState(), signal);
     await abortable(this.#requireSameLedger(heights), signal);
     const { blockCount } = heights;
     this.#blockCount = blockCount;
-    if (blockCount >= this.outputs.blockCount) await this.outputs.completeKeyImageLog(this.#ledger, signal);
-    if (blockCount <= this.outputs.blockCount) return;
+    if (blockCount < outputs.blockCount) return;
+    if (outputs.recheckFrom > 0n) await this.#recheckUnspent(signal);
+    // The state may have a log from an older release or from another source.
+    if (this.#ledger.localLedger !== undefined) outputs.dropKeyImageLog();
+    if (blockCount > outputs.blockCount) await this.#scan(heights, options);
+    if (outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
+    while (outputs.hasUnchecked) await this.verify(outputs.listUnchecked(), signal);
+  }
+
+  async #recheckUnspent(signal: AbortSignal | undefined): Promise<void> {
+    const { outputs } = this;
+    const keyImages = outputs.unspent().map(({ keyImage }) => keyImage);
+    if (keyImages.length > 0) {
+      const spends =
+        outputs.findLocalSpends(keyImages) ??
+        (await abortable(this.#rereadSpends(keyImages, signal), signal));
+      for (const [keyImage, spending] of spends) {
+        if (spending.spentIn < outputs.blockCount) outputs.noteSpent(hexToBytes(keyImage), spending);
+      }
+    }
+    outputs.recheckFrom = 0n;
+  }
+
+  #pageOut(signal: AbortSignal | undefined): Promise<void> {
+    return this.outputs.keyImageLog.pageOut(this.#logRecords, signal);
+  }
+
+  async #scan(heights: LedgerHeights, { signal, onProgress, throttle }: SourceSyncOptions): Promise<void> {
+    const { blockCount } = heights;
     using checker = this.#checkerFor(heights);
     const scan = checkedBlocks(this.#ledger.blocks(this.outputs.blockCount, blockCount), checker);
     try {
@@ -56,6 +95,7 @@ export class LedgerSource implements AccountSource {
           if (checked.opened.length > 0) await this.outputs.prepare(checked, signal);
           signal?.throwIfAborted();
           this.outputs.apply(block, checked);
+          if (this.outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
           onProgress?.({ blocks: this.outputs.blockCount, of: blockCount });
         }
         if (throttle !== undefined) await abortable(throttle(), signal);
@@ -68,7 +108,8 @@ export class LedgerSource implements AccountSource {
 
   applyBlock(block: ScannedBlock, { blockCount, highestTokenId }: LedgerHeights): boolean {
     const { outputs } = this;
-    if (!this.#isLedgerChecked || !outputs.hasCompleteLog || block.index !== outputs.blockCount) return false;
+    if (!this.#isLedgerChecked || block.index !== outputs.blockCount) return false;
+    if (outputs.hasUnchecked || outputs.recheckFrom > 0n || outputs.keyImageLog.needsPageOut) return false;
     const checked = checkHere([block], { viewPrivateKey: this.#viewPrivateKey, highestTokenId });
     // Finding an output's subaddress can take too long for a synchronous call.
     if (checked.opened.length > 0) return false;
@@ -100,10 +141,44 @@ export class LedgerSource implements AccountSource {
   }
 
   async verify(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void> {
-    const missing = await this.outputs.completeKeyImageLog(this.#ledger, signal);
-    if (missing !== undefined) throw missingBlock("NodeUnavailable", missing);
-    await this.outputs.load(txos.map(({ keyImage }) => keyImage));
-    this.outputs.verify(txos);
+    const { outputs } = this;
+    // An output that becomes unverified during the search may be older than the blocks that the search covers.
+    const wanted = txos.filter((txo) => outputs.selectUnverified([txo]).length > 0);
+    if (wanted.length === 0) return;
+    const keyImages = wanted.map(({ keyImage }) => keyImage);
+    const from = outputs.findSearchStart(outputs.selectUnverified(wanted));
+    const spends =
+      outputs.findSpends(keyImages, from) ??
+      (await outputs.keyImageLog.findStored(keyImages, from, this.#logRecords, signal)) ??
+      (await abortable(this.#rereadSpends(keyImages, signal), signal));
+    await outputs.load(keyImages);
+    outputs.verifyWithSpends(wanted, spends);
+    if (outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
+  }
+
+  /**
+   * Finds spends by reading all scanned blocks again. A narrower range would show a server when the account was paid,
+   * and `spentIn` would show it the key images.
+   */
+  async #rereadSpends(keyImages: readonly Uint8Array[], signal: AbortSignal | undefined): Promise<Spends> {
+    const { blockCount, coverage } = this.outputs;
+    const heights = await (this.#ledger.heights?.() ?? this.#ledger.networkState());
+    if (heights.blockCount < blockCount) throw missingBlock("NodeUnavailable", heights.blockCount);
+    await this.#requireSameLedger(heights);
+    const wanted = new Set(keyImages.map((keyImage) => bytesToHex(keyImage)));
+    const spends = new Map<string, Spending>();
+    let next = coverage.kind === "fromBlock" ? coverage.firstBlock : 0n;
+    for await (const block of this.#ledger.blocks(next, blockCount)) {
+      signal?.throwIfAborted();
+      if (block.index !== next) break;
+      for (const keyImage of block.keyImages) {
+        const hex = bytesToHex(keyImage);
+        if (wanted.has(hex)) spends.set(hex, { spentIn: block.index, spentAt: block.signedAt });
+      }
+      next++;
+    }
+    if (next < blockCount) throw missingBlock("NodeUnavailable", next);
+    return spends;
   }
 
   #checkerFor({ txOutCount, highestTokenId }: LedgerHeights): OutputChecker {

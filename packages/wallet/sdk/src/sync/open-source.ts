@@ -2,12 +2,15 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { SdkError } from "../error.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource, AccountSourceOptions } from "./account-source.ts";
 import { LedgerSource } from "./ledger-source.ts";
 import { WalletState } from "./wallet-state.ts";
 
 export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
   readonly account: AccountKeys;
+  /** The records to which the key image log is paged out. Without them, its older part is dropped. */
+  readonly logRecords?: WalletRecords | undefined;
 }
 
 /**
@@ -21,9 +24,18 @@ export function openSource(network: LedgerAccess | FogAccess, options: SourceOpt
   const { account, subaddresses, gapLimit, stored, firstBlock, issued, external } = options;
   const isFog = "openAccount" in network;
   if (isFog && account instanceof AccountKey) return network.openAccount({ ...options, account });
-  const outputs = new WalletState(account, subaddresses, gapLimit, stored, firstBlock, external);
+  const outputs = new WalletState(
+    account,
+    subaddresses,
+    gapLimit,
+    stored,
+    firstBlock,
+    external,
+    isFog ? undefined : network,
+  );
   if (issued !== undefined) outputs.track([...issued.overFog, ...issued.overLedger]);
-  if (!isFog) return new LedgerSource(network, outputs, account.viewPrivateKey);
+  if (!isFog) return new LedgerSource(network, outputs, account.viewPrivateKey, options.logRecords);
+  outputs.isWatchedOverFog = true;
   if (network.watchAccount !== undefined) return network.watchAccount(outputs);
   throw new SdkError(
     "SpendKeyNeeded",

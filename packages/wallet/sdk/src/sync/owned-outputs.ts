@@ -100,6 +100,11 @@ export abstract class OwnedOutputs {
     return [];
   }
 
+  /** @internal Whether an account with a spend key has unverified outputs, whose spends the next sync looks up. */
+  get hasUnchecked(): boolean {
+    return false;
+  }
+
   /** Adds the key images of unverified outputs. @throws SdkError `ForeignAnswer` if the key images are inconsistent. */
   verify(_keyImages: readonly SyncedTxo[]): void {}
 

@@ -46,7 +46,11 @@ test("a view-only state that an older release synced over Fog finds earlier spen
   ledger.append([], [owner.outputs.unspent()[0]!.keyImage]);
   const overFog = openSource(ledger.fog, { ...options, account: view });
   await overFog.sync({});
-  const state = { ...decodeStoredState(view, overFog.store()!), firstUnlogged: undefined };
+  const state = {
+    ...decodeStoredState(view, overFog.store()!),
+    firstUnlogged: undefined,
+    logLink: undefined,
+  };
   const source = openSource(ledger, {
     ...options,
     stored: joinPieces(new StateEncoder(view).piecesOf(state)),

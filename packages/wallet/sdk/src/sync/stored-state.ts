@@ -6,7 +6,7 @@ import type { StoredChangeKeys } from "../compat/change-keys.ts";
 import { type ContentPiece, PiecedList } from "../store/content-pieces.ts";
 import { type ChunkSummary, chunkCodec, type HistoryChunk, summaryCodec } from "./history-chunk.ts";
 import type { IndexRange } from "./index-ranges.ts";
-import type { LoggedBlock } from "./key-image-log.ts";
+import { type LoggedBlock, type LogLink, loggedBlockCodec, logLinkCodec } from "./key-image-log.ts";
 import type { Lock } from "./lock-output.ts";
 import {
   decoding,
@@ -42,14 +42,13 @@ export interface StoredState extends StoredOutputs {
   readonly unverified: readonly SubaddressTxOut[];
   /** The number of key images that signers have supplied. These key images cannot be recovered from the network. */
   readonly verifiedCount: bigint;
-  /**
-   * A log of each block's key images, used to detect spends later. It starts at the first output whose subaddress is
-   * untracked or whose key image is unknown.
-   */
+  /** The part of the `KeyImageLog` that is in memory. */
   readonly keyImages: readonly LoggedBlock[];
+  /** The rest of that log. Undefined if `keyImages` is the whole log, and in states from release 0.5 or earlier. */
+  readonly logLink?: LogLink | undefined;
   /**
-   * The first block whose key images are missing from `keyImages` because it came from Fog, or 0 if none are missing.
-   * Releases before 0.4 did not store it.
+   * The first block whose key images are needed but missing from `keyImages`, or 0 if none are missing. Releases before
+   * 0.4 did not store it.
    */
   readonly firstUnlogged?: bigint | undefined;
   /** The state of the Fog client; undefined for a wallet that reads blocks. */
@@ -95,6 +94,7 @@ interface Head
     | "txOutCount"
     | "firstBlock"
     | "firstUnlogged"
+    | "logLink"
     | "firstPublicKey"
     | "newestPublicKey"
     | "tokenIds"
@@ -120,11 +120,7 @@ interface Lists {
     readonly sharedSecret: Uint8Array;
     readonly spendPublicKey: Uint8Array;
   }[];
-  readonly keyImages: readonly {
-    readonly blockIndex: bigint;
-    readonly signedAt: bigint | undefined;
-    readonly packed: Uint8Array;
-  }[];
+  readonly keyImages: readonly LoggedBlock[];
   readonly unverified: readonly {
     readonly output: OutputRecord;
     readonly subaddressIndex: bigint;
@@ -153,6 +149,7 @@ const headFields: FieldsOf<Head> = {
   archived: f.repeated(22, summaryCodec),
   firstUnlogged: f.uint64(23, { optional: true }),
   newestPublicKey: f.bytes(25),
+  logLink: f.message(26, logLinkCodec, { optional: true }),
 };
 
 const output = f.message(1, outputCodec);
@@ -163,14 +160,7 @@ const listFields: FieldsOf<Lists> = {
     7,
     message("UnclaimedOutput", { output, sharedSecret: f.bytes(2), spendPublicKey: f.bytes(3) }),
   ),
-  keyImages: f.repeated(
-    8,
-    message("KeyImages", {
-      blockIndex: f.uint64(1),
-      signedAt: f.uint64(2, { optional: true }),
-      packed: f.bytes(3),
-    }),
-  ),
+  keyImages: f.repeated(8, loggedBlockCodec),
   unverified: f.repeated(
     9,
     message("UnverifiedOutput", { output, subaddressIndex: f.uint64(2), sharedSecret: f.bytes(3) }),
@@ -249,15 +239,7 @@ export class StateEncoder {
   readonly #unclaimed = new PiecedList((outputs: readonly UnclaimedTxOut[]) =>
     encodeLists({ unclaimed: outputs.map((found) => ({ ...found, output: recordOf(found) })) }),
   );
-  readonly #keyImages = new PiecedList((blocks: readonly LoggedBlock[]) =>
-    encodeLists({
-      keyImages: blocks.map(({ spending, packed }) => ({
-        blockIndex: spending.spentIn,
-        signedAt: spending.spentAt,
-        packed,
-      })),
-    }),
-  );
+  readonly #keyImages = new PiecedList((keyImages: readonly LoggedBlock[]) => encodeLists({ keyImages }));
   readonly #unverified = new PiecedList((outputs: readonly SubaddressTxOut[]) =>
     encodeLists({
       unverified: outputs.map(({ found, subaddressIndex }) => ({
@@ -332,10 +314,6 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
       outputs: owned.map(ownedOf),
       history: { chunks, archived, spent: spent.map(ownedOf), locks },
       unclaimed: stored.unclaimed.map(({ output, ...own }) => ({ ...foundOf(output), ...own })),
-      keyImages: stored.keyImages.map(({ blockIndex, signedAt, packed }) => ({
-        spending: { spentIn: blockIndex, spentAt: signedAt },
-        packed,
-      })),
       unverified: stored.unverified.map(({ output, subaddressIndex, sharedSecret }) => ({
         found: { ...foundOf(output), sharedSecret },
         subaddressIndex,

@@ -1,9 +1,10 @@
 import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, decryptMemo, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { findScanStart } from "../compat/account-state.ts";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import { SdkError } from "../error.ts";
+import type { LocalLedger, ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs, KEY_LENGTH, type OpenedOutput } from "../scan/check-outputs.ts";
 import { InlineChecker } from "../scan/output-checker.ts";
 import { scannableOutputs } from "../scan/scannable-outputs.ts";
@@ -13,7 +14,7 @@ import { ChangeFinder } from "./change-finder.ts";
 import type { Coverage } from "./coverage.ts";
 import { type ExternalSubaddresses, omitExternal } from "./external-subaddresses.ts";
 import type { IndexRange } from "./index-ranges.ts";
-import { KeyImageLog, type Spending } from "./key-image-log.ts";
+import { KeyImageLog, type Spending, type Spends } from "./key-image-log.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
 import {
   decodeStoredState,
@@ -39,7 +40,8 @@ import {
  * the view key, and are marked as spent when their key images appear in a block.
  *
  * Tracking a new subaddress also finds earlier payments to it, so the result does not depend on when tracking started.
- * For a view-only account, outputs are `unverified` until a signer supplies their key images.
+ * For a view-only account, outputs are `unverified` until a signer supplies their key images. With the spend key,
+ * an earlier payment is `unverified` only while its source has yet to check whether it was spent.
  */
 export class WalletState extends OwnedOutputs {
   /** The account's keys, including the spend key. Undefined for a view-only account. */
@@ -52,12 +54,16 @@ export class WalletState extends OwnedOutputs {
   /** The outputs for subaddresses that are not tracked yet, by spend public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
   readonly #unverified = new UnverifiedOutputs();
+  /** @internal The key images of the blocks that were applied while an output's own key image was unknown. */
+  readonly keyImageLog: KeyImageLog;
+  /** @internal Whether the source queries Fog for the spends that `verify` cannot find. */
+  isWatchedOverFog = false;
   /**
-   * A log of each block's key images. It starts at the first output whose subaddress is untracked or whose key image is
-   * unknown. The wallet uses it to check later whether such outputs were spent.
+   * @internal The first block that is missing from an older release's log, or 0. Outputs may have been added on the
+   * basis of that log, so the source checks all unspent outputs once, and then resets this value.
    */
-  readonly #keyImages: KeyImageLog;
-  #firstUnlogged: bigint;
+  recheckFrom: bigint;
+  readonly #localLedger: LocalLedger | undefined;
   readonly #firstBlock: bigint;
   #blockCount: BlockCount;
   #txOutCount: bigint;
@@ -84,16 +90,19 @@ export class WalletState extends OwnedOutputs {
     firstBlock?: bigint,
     /** @internal */
     external?: ExternalSubaddresses,
+    /** @internal The ledger from which a `LedgerSource` syncs this state. */
+    ledger?: { readonly localLedger?: LocalLedger | undefined },
   ) {
     const view = viewKeyOf(account);
     const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
     // Restart the scan if the stored state came from a Fog wallet or starts after `firstBlock`, because it may be
-    // missing outputs. Also restart if the spend key would verify outputs whose spends were not logged.
+    // missing outputs. Also restart if the spend key would verify outputs whose spends cannot be looked up.
     const start = firstBlock ?? 0n;
     const known =
       decoded === undefined ||
       decoded.fog !== undefined ||
       (account instanceof AccountKey &&
+        ledger === undefined &&
         decoded.unverified.length > 0 &&
         (decoded.firstUnlogged ?? 0n) > 0n) ||
       (firstBlock !== undefined && start < findScanStart(decoded, start))
@@ -106,8 +115,13 @@ export class WalletState extends OwnedOutputs {
     this.#subaddresses = new SubaddressBook(view, gapLimit, omitExternal(known.subaddresses, external));
     this.#external = external;
     this.#change = new ChangeFinder(view, gapLimit);
-    this.#keyImages = new KeyImageLog(known.keyImages);
-    this.#firstUnlogged = known.firstUnlogged ?? inferFirstUnlogged(known);
+    this.#localLedger = ledger?.localLedger;
+    this.keyImageLog = new KeyImageLog(known.keyImages, known.logLink);
+    this.recheckFrom = known.logLink === undefined ? (known.firstUnlogged ?? inferFirstUnlogged(known)) : 0n;
+    const discardsLog = ledger !== undefined && this.recheckFrom > 0n;
+    // If the gap is only inferred, the wallet still opens with the outputs that the log accounts for.
+    const mayBeComplete = known.firstUnlogged === undefined && known.keyImages.length > 0;
+    if (discardsLog && !mayBeComplete) this.keyImageLog.restart(known.blockCount);
     this.#blockCount = known.blockCount;
     this.#txOutCount = known.txOutCount;
     this.#verifiedCount = known.verifiedCount;
@@ -115,7 +129,7 @@ export class WalletState extends OwnedOutputs {
     this.#newest = { outputs: [{ publicKey: known.newestPublicKey }] };
     this.#firstBlock = findScanStart(known, start);
     for (const output of known.unclaimed) this.#addUnclaimed(output);
-    // If the spend key is now available, the stored unverified outputs are verified immediately. In a state saved by
+    // If the spend key is now available, the stored unverified outputs are verified. In a state saved by
     // release 0.2, those outputs include locks.
     this.#addEarlierOutputs(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
@@ -123,6 +137,7 @@ export class WalletState extends OwnedOutputs {
     for (const one of subaddresses) this.lookAt(one);
     // Releases before 0.4 did not search for the subaddress of change.
     for (const output of this.listUnclaimed()) this.#trackIfChange(output, output.spendPublicKey);
+    if (discardsLog) this.dropKeyImageLog();
   }
 
   /** The number of blocks applied. The state reflects the ledger through block `blockCount - 1`. */
@@ -163,19 +178,27 @@ export class WalletState extends OwnedOutputs {
    * content has not changed.
    */
   storedPieces(): readonly ContentPiece[] {
+    const { blocks, link } = this.keyImageLog;
+    const { storedOutputs } = this;
+    const unverified = this.#unverified.found;
+    const firstNeeded = this.findSearchStart([
+      ...storedOutputs.unclaimed,
+      ...unverified.map(({ found }) => found),
+    ]);
     return this.#encoder.piecesOf({
       ...EMPTY_STATE,
-      ...this.storedOutputs,
+      ...storedOutputs,
       blockCount: this.#blockCount,
       txOutCount: this.#txOutCount,
       firstBlock: this.#firstBlock,
       firstPublicKey: this.#firstPublicKey,
       newestPublicKey: this.#newestPublicKey,
       subaddresses: this.#subaddresses.ranges,
-      unverified: this.#unverified.found,
+      unverified,
       verifiedCount: this.#verifiedCount,
-      keyImages: this.#keyImages.blocks,
-      firstUnlogged: this.#firstUnlogged,
+      keyImages: blocks,
+      logLink: link.start > 0n && this.recheckFrom === 0n ? link : undefined,
+      firstUnlogged: firstNeeded < link.start ? firstNeeded : this.recheckFrom,
     });
   }
 
@@ -253,37 +276,73 @@ export class WalletState extends OwnedOutputs {
   /** @internal Applies a block from Fog, which lists only the key images that the account already knows. */
   applyFromFog(block: ScannedBlock, checked?: CheckedOutputs): void {
     this.apply(block, checked);
-    this.#firstUnlogged = this.#isWaiting ? this.#firstUnlogged || block.index : 0n;
+    this.recheckFrom = 0n;
+    this.dropKeyImageLog();
   }
 
-  /** @internal Whether `completeKeyImageLog` has nothing to read. */
-  get hasCompleteLog(): boolean {
-    return this.#firstUnlogged === 0n;
+  /** @internal Discards the logged key images, because the source can look them up. */
+  dropKeyImageLog(): void {
+    this.keyImageLog.restart(this.#isWaiting ? this.#blockCount : 0n);
+  }
+
+  /** @internal Returns the first block that could have spent one of these outputs, or `blockCount` if there is none. */
+  findSearchStart(outputs: readonly { readonly blockIndex: bigint }[]): bigint {
+    return outputs.reduce<bigint>(
+      (first, { blockIndex }) => (blockIndex < first ? blockIndex + 1n : first),
+      this.#blockCount,
+    );
+  }
+
+  /** @internal Returns the unverified outputs to which these key images belong. */
+  selectUnverified(txos: readonly SyncedTxo[]): UnverifiedTxOut[] {
+    return txos.flatMap(({ txOutPublicKey }) => this.#unverified.find(txOutPublicKey) ?? []);
+  }
+
+  /** @internal */
+  override get hasUnchecked(): boolean {
+    return this.derivesKeyImages && this.#unverified.size > 0;
+  }
+
+  /** @internal Returns the key images of the unverified outputs, if the account has a spend key. */
+  listUnchecked(): SyncedTxo[] {
+    const account = this.#account;
+    if (account === undefined) return [];
+    return this.#unverified.found.map(({ found, subaddressIndex }) => ({
+      txOutPublicKey: found.txOut.publicKey,
+      keyImage: ownedTxOut(account, found, subaddressIndex).keyImage,
+    }));
   }
 
   /**
-   * @internal Reads the key images that `applyFromFog` could not log. Returns the first block that is still missing,
-   * if the ledger is behind.
+   * @internal Returns the spends of these key images, or undefined if neither memory nor a local ledger has all the
+   * applied blocks since `from`. Throws the local ledger's errors.
    */
-  async completeKeyImageLog(
-    ledger: { blocks(start: bigint, end: bigint): AsyncIterable<ScannedBlock> },
-    signal?: AbortSignal,
-  ): Promise<bigint | undefined> {
-    if (this.hasCompleteLog) return undefined;
-    for await (const block of ledger.blocks(this.#firstUnlogged, this.#blockCount)) {
-      signal?.throwIfAborted();
-      this.#applyKeyImages(block);
-      this.#firstUnlogged = block.index + 1n;
+  findSpends(keyImages: readonly Uint8Array[], from: bigint): Spends | undefined {
+    return this.keyImageLog.find(keyImages, from) ?? this.findLocalSpends(keyImages);
+  }
+
+  /** @internal Works like `findSpends`, but uses only the local ledger. */
+  findLocalSpends(keyImages: readonly Uint8Array[]): Spends | undefined {
+    const ledger = this.#localLedger;
+    if (ledger === undefined) return undefined;
+    // A ledger that is behind, or that belongs to another chain, would report spent outputs as unspent.
+    const newest = ledger.findBlock(this.#blockCount - 1n);
+    if (newest === undefined || this.isOfOtherThan(newest)) return undefined;
+    const spends = new Map<string, Spending>();
+    for (const keyImage of keyImages) {
+      const spentIn = ledger.findSpend(keyImage);
+      if (spentIn !== undefined)
+        spends.set(bytesToHex(keyImage), { spentIn, spentAt: ledger.findBlock(spentIn)?.signedAt });
     }
-    if (this.#firstUnlogged < this.#blockCount) return this.#firstUnlogged;
-    this.#firstUnlogged = 0n;
-    return undefined;
+    return spends;
   }
 
   #applyKeyImages(block: ScannedBlock): void {
     const spending = { spentIn: block.index, spentAt: block.signedAt };
     for (const keyImage of block.keyImages) this.#spend(keyImage, spending);
-    if (this.#isWaiting) this.#keyImages.add(block);
+    if (!this.#isWaiting) return;
+    if (this.#localLedger === undefined) this.keyImageLog.add(block);
+    else this.keyImageLog.restart(block.index + 1n);
   }
 
   #findOutputs(block: ScannedBlock, { opened, spendPublicKeys }: CheckedOutputs): void {
@@ -325,11 +384,34 @@ export class WalletState extends OwnedOutputs {
     return this.#unverified.find(publicKey) ?? this.findByPublicKey(publicKey);
   }
 
-  /** Accepts the key images of unverified outputs, and marks any of those outputs that were already spent. */
+  /**
+   * Accepts the key images of unverified outputs, and marks any of those outputs that were already spent.
+   *
+   * @throws SdkError `StoredState` if the state was saved by a wallet that looks earlier spends up in its ledger or store.
+   */
   override verify(keyImages: readonly SyncedTxo[]): void {
+    const from = this.findSearchStart(this.selectUnverified(keyImages));
+    const spends = this.findSpends(
+      keyImages.map(({ keyImage }) => keyImage),
+      from,
+    );
+    if (spends === undefined && !this.isWatchedOverFog) {
+      throw new SdkError(
+        "StoredState",
+        `cannot check whether the outputs were spent, because the state lacks the key images since block ${from}; use the wallet's acceptKeyImages, or apply the blocks to a new state`,
+      );
+    }
+    this.verifyWithSpends(keyImages, spends ?? new Map());
+  }
+
+  /** @internal Works like `verify`, given all spends of these key images in the applied blocks. */
+  verifyWithSpends(keyImages: readonly SyncedTxo[], spends: Spends): void {
     const verified = this.#unverified.take(keyImages, (keyImage) => this.find(keyImage) !== undefined);
-    this.#verifiedCount += BigInt(verified.length);
-    this.#putWithSpends(verified.map(({ found, ...own }) => readTxOut(found, own)));
+    if (!this.derivesKeyImages) this.#verifiedCount += BigInt(verified.length);
+    this.#putWithSpends(
+      verified.map(({ found, ...own }) => readTxOut(found, own)),
+      spends,
+    );
   }
 
   /**
@@ -377,25 +459,37 @@ export class WalletState extends OwnedOutputs {
     this.#addEarlierOutputs(claimed);
   }
 
-  /**
-   * Adds outputs from earlier blocks. For a view-only account, they are added as unverified, because their key images
-   * are unknown.
-   */
+  /** Adds outputs from earlier blocks. They are unverified unless their key images and spends are available now. */
   #addEarlierOutputs(outputs: readonly SubaddressTxOut[]): void {
     const account = this.#account;
-    if (account === undefined) for (const output of outputs) this.#addUnverified(output);
-    else
-      this.#putWithSpends(outputs.map((output) => ownedTxOut(account, output.found, output.subaddressIndex)));
+    if (outputs.length === 0) return;
+    const owned =
+      account && outputs.map((output) => ownedTxOut(account, output.found, output.subaddressIndex));
+    let spends: Spends | undefined;
+    try {
+      spends =
+        owned &&
+        this.findSpends(
+          owned.map(({ keyImage }) => keyImage),
+          this.findSearchStart(owned),
+        );
+    } catch {
+      // The next sync repeats the lookup, and reports the local ledger's error.
+    }
+    if (owned !== undefined && spends !== undefined) this.#putWithSpends(owned, spends);
+    else for (const output of outputs) this.#addUnverified(output);
   }
 
-  /** Adds owned outputs from earlier blocks, and applies any spends that have happened since. */
-  #putWithSpends(outputs: readonly WalletTxOut[]): void {
-    if (outputs.length === 0) return;
-    for (const output of outputs) this.put(output);
-    const late = new Set(outputs.map(({ keyImage }) => bytesToHex(keyImage)));
-    for (const [keyImage, spending] of this.#keyImages.find(late))
-      this.#spend(hexToBytes(keyImage), spending);
-    if (!this.#isWaiting) this.#keyImages.clear();
+  /** Adds owned outputs together with their spends, so that no watcher sees a spent output as unspent. */
+  #putWithSpends(outputs: readonly WalletTxOut[], spends: Spends): void {
+    for (const output of outputs) {
+      const spending = spends.get(bytesToHex(output.keyImage));
+      // A later spend is recorded when its block is applied.
+      this.put(
+        spending !== undefined && spending.spentIn < this.#blockCount ? { ...output, ...spending } : output,
+      );
+    }
+    if (!this.#isWaiting) this.dropKeyImageLog();
   }
 
   /**
@@ -414,10 +508,10 @@ export class WalletState extends OwnedOutputs {
 
 /**
  * Infers `firstUnlogged` for a state from an older release. A block that pays the account has key images unless it
- * mints, so if none were logged for it, the block probably came from Fog. A wrong guess only rereads some blocks.
+ * mints, so if none were logged for it, the block probably came from Fog. A wrong guess only costs a lookup.
  */
 function inferFirstUnlogged({ unclaimed, unverified, keyImages }: StoredState): bigint {
-  const logged = new Set(keyImages.map(({ spending }) => spending.spentIn));
+  const logged = new Set(keyImages.map(({ blockIndex }) => blockIndex));
   const blocks = [...unclaimed, ...unverified.map(({ found }) => found)].map(({ blockIndex }) => blockIndex);
   return blocks.every((block) => logged.has(block)) ? 0n : blocks.sort((a, b) => Number(a - b))[0]! + 1n;
 }

@@ -30,6 +30,7 @@ export class WatchSource implements AccountSource {
     this.#ledger = ledger;
     this.#keyImages = new KeyImagePoller(ledger);
     this.outputs = outputs;
+    outputs.isWatchedOverFog = true;
   }
 
   get heights(): ServiceHeights {
@@ -43,7 +44,7 @@ export class WatchSource implements AccountSource {
     try {
       const spent = await this.#querySpends(signal, ledgerCheck);
       const of = this.#blockCount;
-      if (this.outputs.blockCount >= of) return;
+      if (this.outputs.blockCount >= of && !this.outputs.hasUnchecked) return;
       // With a spend key, the scan finds key images that the query did not include. The query is repeated after every
       // scan, even an interrupted one, so that it does not reveal whether the account was paid.
       const { derivesKeyImages } = this.outputs;
@@ -64,7 +65,15 @@ export class WatchSource implements AccountSource {
         }
       }
       if (!derivesKeyImages) return;
-      this.#noteEarlier((await collectSpends(this.#keyImages.query(this.#listUnspent(), { signal }))).spent);
+      const unchecked = this.outputs.listUnchecked();
+      const late = unchecked.map(({ keyImage }) => keyImage);
+      await this.outputs.load(late);
+      const result = await collectSpends(
+        this.#keyImages.query([...this.#listUnspent(), ...late], { signal }),
+      );
+      this.#noteEarlier(result.spent);
+      if (result.blockCount >= this.outputs.blockCount)
+        this.outputs.verifyWithSpends(unchecked, result.spent);
     } catch (error) {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
@@ -90,7 +99,7 @@ export class WatchSource implements AccountSource {
     });
     if (blockCount < this.outputs.blockCount) throw missingBlock("FogUnavailable", blockCount);
     await this.outputs.load(keyImages);
-    this.outputs.verify(txos);
+    this.outputs.verifyWithSpends(txos, spent);
     this.#noteEarlier(spent);
   }
 

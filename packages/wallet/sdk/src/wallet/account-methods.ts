@@ -48,7 +48,7 @@ export abstract class AccountMethods {
 
   /**
    * Returns the public address for a subaddress index, and starts tracking that subaddress. The wallet also finds
-   * earlier payments to it.
+   * earlier payments to it, no later than the next `sync`.
    *
    * @throws RangeError if the index is not an unsigned 64-bit integer.
    * @example

@@ -12,7 +12,7 @@ import type { Network } from "../network/network.ts";
 import { requireSameCopy } from "../package-copy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { localSigner, type TransactionSigner } from "../signing/transaction-signer.ts";
-import { memoryStore } from "../store/memory-store.ts";
+import { isMemoryStore, memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
 import type { ExternalSubaddresses } from "../sync/external-subaddresses.ts";
@@ -153,6 +153,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
     firstBlock: options.firstBlock ?? firstBlockOf(options.account),
     external: options.external,
+    logRecords: isMemoryStore(store) ? undefined : records,
     rescan: options.rescan ?? options.readsAnew,
     access: connection ?? (network as FogAccess | LedgerAccess),
     tombstoneDistance: options.tombstoneDistance,

@@ -97,8 +97,8 @@ export class Wallet {
 
   /**
    * Returns the public address for a subaddress index, for example to give each customer a separate address. The wallet
-   * starts tracking the subaddress and also finds earlier payments to it. If the wallet uses Fog, those payments appear
-   * after the next `sync`.
+   * starts tracking the subaddress and also finds earlier payments to it. Without a local ledger, those payments
+   * may appear only after the next `sync`.
    *
    * @throws RangeError if the index is not an unsigned 64-bit integer.
    */

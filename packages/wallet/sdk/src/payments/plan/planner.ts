@@ -306,9 +306,10 @@ export class Planner {
   ) {
     const { ledger, reservations, random } = this.#options;
     // The older an unverified output is, the more likely it has been spent.
-    const unverified = spendsUnverified
-      ? ledger.owned.unverified.filter(({ amount }) => amount.tokenId === tokenId).reverse()
-      : [];
+    const unverified =
+      spendsUnverified && !ledger.owned.hasUnchecked
+        ? ledger.owned.unverified.filter(({ amount }) => amount.tokenId === tokenId).reverse()
+        : [];
     const held: { readonly output: UnverifiedTxOut; readonly since: bigint }[] = [];
     const unreserved = (outputs: readonly UnverifiedTxOut[]) =>
       outputs.filter(isSelectable).filter((output) => {

@@ -20,8 +20,14 @@ export class AccountTxos {
   readonly #reservations = new Map<string, readonly string[]>();
   /** The number of pending payments that hold each hex key. */
   readonly #holders = new Map<string, number>();
-  readonly #all = new BalanceSheet();
+  readonly #isViewOnly: boolean;
+  readonly #all: BalanceSheet;
   readonly #bySubaddress = new Map<bigint, BalanceSheet>();
+
+  constructor(isViewOnly: boolean) {
+    this.#isViewOnly = isViewOnly;
+    this.#all = new BalanceSheet(isViewOnly);
+  }
 
   /** Records an output's current state. */
   put(txo: OwnTxo): void {
@@ -118,7 +124,9 @@ export class AccountTxos {
     subaddress?: { readonly index: bigint; readonly totals: Totals },
   ): ReadonlyMap<bigint, TokenBalance> {
     const tokenIds = new Set([...this.#all.tokenIds, ...totals.tokens.map(({ tokenId }) => tokenId)]);
-    const sheet = subaddress ? (this.#bySubaddress.get(subaddress.index) ?? new BalanceSheet()) : this.#all;
+    const sheet = subaddress
+      ? (this.#bySubaddress.get(subaddress.index) ?? new BalanceSheet(this.#isViewOnly))
+      : this.#all;
     const { tokens } = subaddress?.totals ?? totals;
     return new Map(
       [...tokenIds]
@@ -149,7 +157,7 @@ export class AccountTxos {
   #count({ txo: { subaddressIndex, amount }, category }: Held, change: "add" | "remove"): void {
     this.#all[change](category, amount);
     if (subaddressIndex === undefined) return;
-    const sheet = this.#bySubaddress.get(subaddressIndex) ?? new BalanceSheet();
+    const sheet = this.#bySubaddress.get(subaddressIndex) ?? new BalanceSheet(this.#isViewOnly);
     sheet[change](category, amount);
     if (sheet.isEmpty) this.#bySubaddress.delete(subaddressIndex);
     else this.#bySubaddress.set(subaddressIndex, sheet);

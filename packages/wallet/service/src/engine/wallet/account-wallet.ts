@@ -97,7 +97,7 @@ export interface OpenedAccount extends AddressOwner {
 export class AccountWallet {
   readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock">;
   readonly wallet: OpenWallet;
-  readonly txos = new AccountTxos();
+  readonly txos: AccountTxos;
   readonly index: AccountIndex;
   readonly deposits: AccountDeposits;
   readonly payments: PaymentIndexer;
@@ -132,6 +132,7 @@ export class AccountWallet {
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet, totals: Totals) {
     this.owner = owner;
     this.wallet = wallet;
+    this.txos = new AccountTxos(!(owner.keys instanceof AccountKey));
     this.#context = context;
     this.isFirstSync = wallet.blockCount === 0n || totals.outputSource === "";
     this.deposits = new AccountDeposits(owner, ["fogOnly", "recovered"].includes(wallet.coverage.kind));

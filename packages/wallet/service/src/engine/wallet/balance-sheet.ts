@@ -15,7 +15,16 @@ interface TokenSums {
 /** Running totals by token. They are updated with each output, so a query does not have to sum the outputs. */
 export class BalanceSheet {
   readonly #tokens = new Map<bigint, TokenSums>();
+  readonly #spendsUnverified: boolean;
   #count = 0;
+
+  /**
+   * @param spendsUnverified Whether unverified outputs count toward `maxSpendable`. As in full-service, they do for a
+   * view-only account, because an unsigned transaction can spend them.
+   */
+  constructor(spendsUnverified: boolean) {
+    this.#spendsUnverified = spendsUnverified;
+  }
 
   get isEmpty(): boolean {
     return this.#count === 0;
@@ -25,7 +34,7 @@ export class BalanceSheet {
     const { sums, spendable } = this.#sumsOf(tokenId);
     this.#count++;
     sums[category] += value;
-    if (isSpendable(category)) spendable.add(value);
+    if (this.#isSpendable(category)) spendable.add(value);
   }
 
   /** Reverses an earlier `add`. */
@@ -33,7 +42,7 @@ export class BalanceSheet {
     const { sums, spendable } = this.#sumsOf(tokenId);
     this.#count--;
     sums[category] -= value;
-    if (isSpendable(category)) spendable.remove(value);
+    if (this.#isSpendable(category)) spendable.remove(value);
   }
 
   /** The ids of all tokens that were ever added to this balance sheet. */
@@ -60,6 +69,10 @@ export class BalanceSheet {
     };
   }
 
+  #isSpendable(category: BalanceCategory): boolean {
+    return category === "unspent" || (category === "unverified" && this.#spendsUnverified);
+  }
+
   #sumsOf(tokenId: bigint): TokenSums {
     let sums = this.#tokens.get(tokenId);
     if (sums === undefined) {
@@ -73,12 +86,4 @@ export class BalanceSheet {
 function emptySums(): TokenSums {
   const sums = { unverified: 0n, unspent: 0n, pending: 0n, orphaned: 0n };
   return { sums, spendable: new SortedValues() };
-}
-
-/**
- * Returns whether a category counts toward `maxSpendable`. As in full-service, unverified outputs count, because an
- * unsigned transaction can spend them.
- */
-function isSpendable(category: BalanceCategory): boolean {
-  return category === "unspent" || category === "unverified";
 }
