@@ -54,7 +54,10 @@ export function openEnvironment(
     keyEncoding: "binary",
     encoding: "binary",
   });
-  if (!readOnly) endLineAfterFailedWrites(root);
+  if (!readOnly) {
+    clearStaleReadersBeforeWrites(root);
+    endLineAfterFailedWrites(root);
+  }
   // Without locks, nothing may be read until the caller has checked that there is no writer.
   if (!hasReaderTable(root)) return root;
   const tables = [...root.getKeys()].map((name) => new TextDecoder().decode(name));
@@ -68,6 +71,18 @@ export function openEnvironment(
       data: { folder: directory },
     },
   );
+}
+
+/**
+ * Releases the snapshots of killed readers before each transaction. LMDB reuses no page that was freed after the oldest
+ * snapshot, so every write would otherwise grow the file. The check takes one system call per reading process.
+ */
+function clearStaleReadersBeforeWrites(root: Environment): void {
+  const transact = root.transactionSync.bind(root);
+  root.transactionSync = (action, flags) => {
+    root.readerCheck();
+    return transact(action, flags);
+  };
 }
 
 /**

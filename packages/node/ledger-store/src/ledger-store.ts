@@ -50,8 +50,8 @@ export interface OpenLedgerOptions {
   /** Creates an empty ledger if none exists. */
   readonly create?: boolean;
   /**
-   * Whether the operating system reads ahead in the ledger file. Defaults to true, which suits scans. Set it to false in
-   * a process that only appends and looks up outputs, so that unneeded pages do not fill the page cache.
+   * Whether the operating system reads ahead in the ledger file. Defaults to true for a read-only ledger, which
+   * suits scans, and to false for a writer, because appending looks up random index pages.
    */
   readonly readAhead?: boolean;
 }

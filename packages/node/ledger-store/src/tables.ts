@@ -94,7 +94,7 @@ export class LedgerTables {
   constructor(
     directory: string,
     readOnly: boolean,
-    { readAhead, isWriterThread = false, newFormat = LATEST_FORMAT }: TablesOptions = {},
+    { readAhead = readOnly, isWriterThread = false, newFormat = LATEST_FORMAT }: TablesOptions = {},
   ) {
     this.#directory = directory;
     this.absoluteDirectory = resolve(directory);

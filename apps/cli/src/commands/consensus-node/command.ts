@@ -231,7 +231,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
     if (options.originBlockPath !== undefined) {
       await initializeFromOrigin(options.ledgerPath, options.originBlockPath, stop, print);
     }
-    const store = keep(LedgerStore.open(options.ledgerPath, { create: true, readAhead: false }));
+    const store = keep(LedgerStore.open(options.ledgerPath, { create: true }));
     const { adminListenUri, enclaveWorkers, mintingTrustRoot, scpDebugDump, corsOrigins } = options;
     keep(
       await startValidator({

@@ -32,7 +32,7 @@ export function addLedgerFromArchiveCommand(program: Command, { terminal }: Comm
         readonly numBlocks?: bigint;
       }) => {
         const fetcher = archiveFetcher(options.txSourceUrl.map(archiveUrl));
-        await using store = LedgerStore.open(options.ledgerDb, { create: true, readAhead: false });
+        await using store = LedgerStore.open(options.ledgerDb, { create: true });
         await interruptible("appended blocks are kept; run the same command again to resume", (signal) =>
           importWithProgress(store, fetcher, { blockCount: options.numBlocks, signal }, terminal),
         );

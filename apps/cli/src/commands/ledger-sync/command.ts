@@ -98,7 +98,7 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
 
 async function sync(options: SyncOptions, terminal: Terminal): Promise<void> {
   using sources = await openSources(options);
-  await using store = LedgerStore.open(options.ledgerDb, { create: true, readAhead: false });
+  await using store = LedgerStore.open(options.ledgerDb, { create: true });
   const { network, peers, archives } = sources;
   const task = { store, network, peers, archives, acceptOrigin: true };
   await (options.once ? syncOnce(task, options, terminal) : follow(task, options));
