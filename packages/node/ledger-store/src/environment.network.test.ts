@@ -40,7 +40,7 @@ test("a reader that opened a database twice keeps its snapshot until it is kille
   const measureGrowth = async () => {
     const before = statSync(join(directory, "data.mdb")).size;
     for (let i = 0; i < 12; i++) {
-      root.transactionSync(() => table.putSync("key", new Uint8Array(500)));
+      root.transactionSync(() => table.putSync(Uint8Array.of(1), new Uint8Array(500)));
       await root.flushed;
     }
     return statSync(join(directory, "data.mdb")).size - before;

@@ -70,7 +70,8 @@ export async function importArchive(
   const signal = AbortSignal.any([ended.signal, ...(options.signal === undefined ? [] : [options.signal])]);
   const supply: BlockSupply = {
     findEnd: async () => blockCount ?? NO_END,
-    takeMerged: (index, limit, stopped) => archives.takeMerged(index, limit, stopped),
+    takeMerged: (index, limit, stopped) =>
+      archives.takeMerged(index, limit, stopped, undefined, (later) => later < (blockCount ?? NO_END)),
     accepts: () => true,
     async fetchBlock(index, stopped) {
       const data = await archives.block(index, { signal: stopped });

@@ -2,9 +2,10 @@ import { growingPause, sleep, systemClock } from "@mobilecoin-ts/runtime";
 import { archiveAddress } from "./archive-address.ts";
 import { isTransient, retryAfterMsOf } from "./archive-fault.ts";
 import { inOnePart, type OpenArchiveFile, openOverHttp, readWhole } from "./archive-http.ts";
+import type { MergedFiles } from "./archive-merged-file.ts";
 import { DEFAULT_MERGE_BUCKETS } from "./archive-path.ts";
 import { ArchiveReader, type ReadBlockOptions } from "./archive-reader.ts";
-import { ArchiveRotation, type MergedFiles, type MergedRun } from "./archive-rotation.ts";
+import { ArchiveRotation, type MergedRun } from "./archive-rotation.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
 
@@ -115,8 +116,9 @@ export class ArchiveFetcher {
     limit: number,
     signal: AbortSignal,
     onProgress?: () => void,
+    isWanted?: (index: bigint) => boolean,
   ): Promise<MergedRun | undefined> {
-    return this.#rotation.takeMerged(index, limit, signal, onProgress);
+    return this.#rotation.takeMerged(index, limit, signal, onProgress, isWanted);
   }
 
   /**

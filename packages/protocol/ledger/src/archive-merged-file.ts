@@ -17,6 +17,34 @@ const MAX_RUN_BYTES = 1024 * 1024;
  */
 const IDLE_TIMEOUT_MS = { blocks: 5_000, runs: 30_000 };
 
+/** The merged files of one archive. A merged file can be opened only at its first block. */
+export interface MergedFiles {
+  /** Returns whether a merged file could start at a block. */
+  canStartAt(index: bigint): boolean;
+  /**
+   * Starts downloading the largest merged file that starts at a block, if there is one.
+   *
+   * @param maxBlocks The preferred size limit. A larger file is used only if there is no other.
+   */
+  open(index: bigint, signal: AbortSignal, maxBlocks?: number): Promise<void>;
+  /** Returns whether an open merged file can still provide a block. */
+  covers(index: bigint): boolean;
+  /** @internal Returns the open merged file that covers a block. */
+  fileAt?(index: bigint): MergedFile | undefined;
+  /** @internal Returns the sizes of the merged files that could start at a block, largest first. */
+  listSizes?(index: bigint): readonly bigint[];
+  /**
+   * @internal Opens a file of at most `size` blocks, which pauses after `allowance` bytes until it is read. Returns undefined
+   * if there is none or the request fails. The caller must cancel the file.
+   */
+  prefetch?(
+    index: bigint,
+    size: bigint,
+    allowance: number,
+    signal: AbortSignal,
+  ): Promise<MergedFile | undefined>;
+}
+
 /** Splits a merged archive file into encoded blocks, yielding each as soon as it is complete. */
 async function* splitMergedFile(parts: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const queue = new ByteQueue();
@@ -97,11 +125,18 @@ class ByteQueue {
 export class MergedFile {
   readonly first: bigint;
   readonly throughput: Throughput = new Throughput();
-  readonly #size: bigint;
+  /** The number of blocks in the whole file. */
+  readonly size: bigint;
+  /** Resolves when the download has ended, for any reason. */
+  readonly finished: Promise<void>;
   readonly #stop: AbortController;
   /** The buffered blocks in ascending order, keyed by block index. */
   readonly #waiting = new Map<bigint, Uint8Array>();
   #waitingBytes = 0;
+  #receivedBytes = 0;
+  #wholeBlockBytes = 0;
+  /** The number of bytes that may be received before the first block is requested. */
+  #allowance: number | undefined;
   /** The index of the next block to arrive. */
   #next: bigint;
   #ended = false;
@@ -113,6 +148,7 @@ export class MergedFile {
   /**
    * @param stop The controller that aborts the transfer of `parts`.
    * @param onEnd Called once when the download ends. `isValid` is true if the file was valid and not truncated.
+   * @param allowance The number of bytes at which a prefetched file pauses until a block is requested.
    */
   constructor(
     first: bigint,
@@ -120,12 +156,14 @@ export class MergedFile {
     parts: AsyncIterable<Uint8Array>,
     stop: AbortController,
     onEnd: (isValid: boolean) => void,
+    allowance?: number,
   ) {
+    this.#allowance = allowance;
     this.first = first;
     this.#stop = stop;
-    this.#size = size;
+    this.size = size;
     this.#next = first;
-    void this.#receive(parts).then((isValid) => {
+    this.finished = this.#receive(parts).then((isValid) => {
       this.#ended = true;
       this.#changed();
       onEnd(isValid);
@@ -134,13 +172,30 @@ export class MergedFile {
 
   /** Returns whether the block at an index is buffered or may still arrive. */
   covers(index: bigint): boolean {
-    if (index < this.first || index >= this.first + this.#size) return false;
+    if (index < this.first || index >= this.first + this.size) return false;
     return this.#waiting.has(index) || (!this.#ended && index >= this.#next);
   }
 
   /** Returns whether the block at an index is buffered. */
   has(index: bigint): boolean {
     return this.#waiting.has(index);
+  }
+
+  get receivedBytes(): number {
+    return this.#receivedBytes;
+  }
+
+  get receivedBlocks(): number {
+    return Number(this.#next - this.first);
+  }
+
+  /** The average size of the received blocks. */
+  get bytesPerBlock(): number {
+    return this.#wholeBlockBytes / this.receivedBlocks;
+  }
+
+  get isDownloading(): boolean {
+    return !this.#ended;
   }
 
   get isExhausted(): boolean {
@@ -153,6 +208,7 @@ export class MergedFile {
    * @param onProgress Called whenever bytes arrive during the wait.
    */
   async waitFor(index: bigint, signal?: AbortSignal, onProgress?: () => void): Promise<void> {
+    this.#allowance = undefined;
     this.#waiters += 1;
     this.#changed();
     try {
@@ -187,6 +243,7 @@ export class MergedFile {
     }
     this.#lastRequestedAt = performance.now();
     this.#idleMs = IDLE_TIMEOUT_MS.runs;
+    this.#allowance = undefined;
     this.#changed();
     return run;
   }
@@ -205,9 +262,10 @@ export class MergedFile {
         if (this.#ended) break;
         this.#waiting.set(this.#next, bytes);
         this.#waitingBytes += bytes.length;
+        this.#wholeBlockBytes += bytes.length;
         this.#next += 1n;
         this.#changed();
-        if (this.#next === this.first + this.#size || !(await this.#shouldContinue())) break;
+        if (this.#next === this.first + this.size || !(await this.#shouldContinue())) break;
       }
       return this.#next > this.first;
     } catch {
@@ -218,9 +276,24 @@ export class MergedFile {
 
   async *#notifyOnChunks(parts: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const part of parts) {
+      this.#receivedBytes += part.length;
       yield part;
       this.#changed();
+      // The pause is between chunks, so that an incomplete block counts toward the allowance too.
+      if (this.#isOverAllowance) await this.#awaitFirstRequest();
+      if (this.#ended) return;
     }
+  }
+
+  get #isOverAllowance(): boolean {
+    return this.#allowance !== undefined && this.#receivedBytes >= this.#allowance;
+  }
+
+  /** Waits until a block is requested. Cancels the download if that takes so long that the server may disconnect. */
+  async #awaitFirstRequest(): Promise<void> {
+    const timer = setTimeout(() => this.cancel(), IDLE_TIMEOUT_MS.runs);
+    while (this.#isOverAllowance && !this.#ended) await this.#change.promise;
+    clearTimeout(timer);
   }
 
   /**
@@ -229,6 +302,7 @@ export class MergedFile {
    */
   async #shouldContinue(): Promise<boolean> {
     while (!this.#ended) {
+      if (this.#allowance !== undefined) return true;
       if (this.#waiters > 0) {
         // The waiting caller needs the newest block or a later one, so drop the oldest ones.
         for (const index of this.#waiting.keys()) {

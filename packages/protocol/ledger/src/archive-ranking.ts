@@ -13,6 +13,9 @@ const RESPONSE_TOLERANCE_MS = 250;
 /** How long an archive stays ranked low without being used: at first, at most, and the growth each time it is ranked low again. */
 const DEMOTION = { firstMs: 15_000, mostMs: 3_600_000, growth: 4 };
 
+/** How long an archive that failed to provide a merged file is not used for prefetching. */
+const MISS_MS = 30_000;
+
 /** What is known about an archive. */
 export interface Standing<Archive> {
   readonly archive: Archive;
@@ -22,6 +25,8 @@ export interface Standing<Archive> {
   misses: number;
   /** The number of the next search that probes this archive. */
   nextSearch: number;
+  /** The time at which it last failed to provide a merged file. */
+  missedAt: number;
   /** The duration of its last timed request. */
   responseMs: number | undefined;
   /** Its newest merged file, whose throughput is the archive's measured speed. */
@@ -46,6 +51,7 @@ export class ArchiveRanking<Archive> {
       failures: 0,
       misses: 0,
       nextSearch: 0,
+      missedAt: Number.NEGATIVE_INFINITY,
       responseMs: undefined,
       file: undefined,
       usedAt: 0,
@@ -91,6 +97,11 @@ export class ArchiveRanking<Archive> {
     return [...standings.slice(start), ...standings.slice(0, start)].sort(
       (a, b) => penaltyOf(a) - penaltyOf(b),
     );
+  }
+
+  /** Returns whether an archive has recently failed to provide a merged file. */
+  hasMissed({ missedAt }: Standing<Archive>): boolean {
+    return Math.abs(this.#clock.now() - missedAt) < MISS_MS;
   }
 
   /** Returns whether an archive's merged files trickle, while another working archive has only single files. */

@@ -3,9 +3,8 @@ import { archiveFileAddress, shownAddress } from "./archive-address.ts";
 import { decodeArchiveBlock } from "./archive-block.ts";
 import { isDenied } from "./archive-fault.ts";
 import { type OpenArchiveFile, readWhole } from "./archive-http.ts";
-import { MAX_BLOCK_FILE_BYTES, MergedFile } from "./archive-merged-file.ts";
+import { MAX_BLOCK_FILE_BYTES, MergedFile, type MergedFiles } from "./archive-merged-file.ts";
 import { archiveBlockPath, mergedArchivePath } from "./archive-path.ts";
-import type { MergedFiles } from "./archive-rotation.ts";
 import { type Block, blocksEqual } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
@@ -47,6 +46,8 @@ export class ArchiveReader {
   readonly #open: OpenArchiveFile;
   readonly #mergeBuckets: readonly bigint[];
   #merged: MergedFile[] = [];
+  /** The files that a `Prefetcher` has opened. It limits their total size, and cancels them. */
+  #prefetched: MergedFile[] = [];
   readonly #searches = new Set<Search>();
   #mergedFailures = 0;
   #lastSearched = 0n;
@@ -55,7 +56,9 @@ export class ArchiveReader {
 
   readonly mergedFiles: MergedFiles = {
     canStartAt: (index) => this.#mergeBuckets.some((size) => index % size === 0n),
-    open: (index, signal) => this.#search(index, signal),
+    open: (index, signal, maxBlocks) => this.#search(index, signal, maxBlocks),
+    listSizes: (index) => this.#listSizes(index),
+    prefetch: (index, size, allowance, signal) => this.#prefetch(index, size, allowance, signal),
     covers: (index) => this.#findMerged(index) !== undefined,
     fileAt: (index) => this.#findMerged(index),
   };
@@ -182,27 +185,62 @@ export class ArchiveReader {
   }
 
   #findMerged(index: bigint): MergedFile | undefined {
-    return this.#merged.find((file) => file.covers(index));
+    const files = [...this.#merged, ...this.#prefetched];
+    return files.find((file) => file.has(index)) ?? files.find((file) => file.covers(index));
+  }
+
+  #listSizes(index: bigint): bigint[] {
+    return this.#mergeBuckets.filter((size) => index % size === 0n);
+  }
+
+  async #prefetch(
+    index: bigint,
+    size: bigint,
+    allowance: number,
+    signal: AbortSignal,
+  ): Promise<MergedFile | undefined> {
+    const sizes = this.#listSizes(index).filter((other) => other <= size);
+    const file = await this.#openMerged(index, sizes, signal, allowance);
+    if (signal.aborted) file?.cancel();
+    this.#prefetched = this.#prefetched.filter(({ isExhausted }) => !isExhausted);
+    if (file !== undefined) this.#prefetched.push(file);
+    return file;
   }
 
   /**
    * Looks for a merged file that starts at a block. Merged files are only an optimization, so the reader can always
    * fall back to single-block files.
    */
-  async #search(index: bigint, signal: AbortSignal | undefined): Promise<void> {
-    const sizes = this.#mergeBuckets.filter((size) => index % size === 0n);
+  async #search(
+    index: bigint,
+    signal: AbortSignal | undefined,
+    maxBlocks = Number.POSITIVE_INFINITY,
+  ): Promise<void> {
+    const sizes = this.#listSizes(index);
     const [largest] = sizes;
     if (largest === undefined || index === this.#lastMissed || this.mergedFiles.covers(index)) return;
     if (this.#mergedFailures >= MAX_MERGED_FAILURES && index < this.#lastSearched + MERGED_RETRY_BLOCKS)
       return;
     this.#lastSearched = index;
-    const search = { from: index, end: index + largest, done: this.#openMerged(index, sizes, signal) };
+    const order = [
+      ...sizes.filter((size) => size <= maxBlocks),
+      ...sizes.filter((size) => size > maxBlocks).reverse(),
+    ];
+    const done = this.#openMerged(index, order, signal).then((file) => {
+      if (file !== undefined) this.#merged = [...this.#merged, file].slice(-MAX_MERGED_FILES);
+    });
+    const search = { from: index, end: index + largest, done };
     this.#searches.add(search);
     await search.done;
     this.#searches.delete(search);
   }
 
-  async #openMerged(index: bigint, sizes: readonly bigint[], signal: AbortSignal | undefined): Promise<void> {
+  async #openMerged(
+    index: bigint,
+    sizes: readonly bigint[],
+    signal: AbortSignal | undefined,
+    allowance?: number,
+  ): Promise<MergedFile | undefined> {
     const stop = new AbortController();
     const stopped = signal === undefined ? stop.signal : AbortSignal.any([signal, stop.signal]);
     const recordResult = (isValid: boolean): void => {
@@ -214,16 +252,17 @@ export class ArchiveReader {
       try {
         const parts = await this.#open(url, stopped);
         if (parts === undefined) continue;
-        const file = new MergedFile(index, size, parts, stop, recordResult);
-        this.#merged = [...this.#merged, file].slice(-MAX_MERGED_FILES);
-        return;
+        return new MergedFile(index, size, parts, stop, recordResult, allowance);
       } catch (error) {
         // An object store that forbids listing reports a missing file as "access denied".
         if (isDenied(error)) continue;
-        return recordResult(false);
+        recordResult(false);
+        return undefined;
       }
     }
-    this.#lastMissed = index;
+    // A file that is missing during a prefetch may be published before it is needed.
+    if (allowance === undefined) this.#lastMissed = index;
+    return undefined;
   }
 }
 

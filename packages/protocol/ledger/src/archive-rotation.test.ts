@@ -1,8 +1,8 @@
 import { sleep, systemClock } from "@mobilecoin-ts/runtime";
 import { f, message } from "@mobilecoin-ts/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { MergedFile } from "./archive-merged-file.ts";
-import { ArchiveRotation, type MergedFiles } from "./archive-rotation.ts";
+import { MergedFile, type MergedFiles } from "./archive-merged-file.ts";
+import { ArchiveRotation } from "./archive-rotation.ts";
 
 const BLOCK_COUNT = 110n;
 const BLOCK = message<{ block: Uint8Array }>("Merged", { block: f.bytesView(1) }).encode({

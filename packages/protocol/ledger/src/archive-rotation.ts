@@ -1,5 +1,6 @@
 import { abortable, type Clock, withTimeLimit } from "@mobilecoin-ts/runtime";
-import type { MergedFile } from "./archive-merged-file.ts";
+import type { MergedFiles } from "./archive-merged-file.ts";
+import { Prefetcher } from "./archive-prefetcher.ts";
 import { type RaceRequest, raceSources, raceTimer } from "./archive-race.ts";
 import {
   ArchiveRanking,
@@ -8,18 +9,6 @@ import {
   MIN_MEASURED_MS,
   type Standing,
 } from "./archive-ranking.ts";
-
-/** The merged files of one archive. A merged file can be opened only at its first block. */
-export interface MergedFiles {
-  /** Returns whether a merged file could start at a block. */
-  canStartAt(index: bigint): boolean;
-  /** Starts downloading the largest merged file that starts at a block, if there is one. */
-  open(index: bigint, signal: AbortSignal): Promise<void>;
-  /** Returns whether an open merged file can still provide a block. */
-  covers(index: bigint): boolean;
-  /** @internal Returns the open merged file that covers a block. */
-  fileAt?(index: bigint): MergedFile | undefined;
-}
 
 /** Consecutive blocks from a merged file. They are not decoded or verified yet. */
 export interface MergedRun {
@@ -52,6 +41,7 @@ export class ArchiveRotation<
 > {
   readonly #ranking: ArchiveRanking<Archive>;
   readonly #clock: Clock;
+  readonly #prefetcher: Prefetcher<Archive>;
   #searchCount = 0;
   #search: Promise<void> | undefined;
   #searchedIndex: bigint | undefined;
@@ -66,6 +56,7 @@ export class ArchiveRotation<
 
   constructor(archives: readonly Archive[], clock: Clock) {
     this.#ranking = new ArchiveRanking(archives, clock);
+    this.#prefetcher = new Prefetcher(this.#ranking, clock);
     this.#clock = clock;
   }
 
@@ -90,17 +81,28 @@ export class ArchiveRotation<
   /**
    * @internal Waits for a block of a merged file, and returns it with the following blocks that have arrived, up to `limit`
    * in total. Returns undefined if no merged file has the block, or if the signal aborts.
+   *
+   * @param isWanted Returns whether the caller will read a later block. If it is set, other archives download those blocks
+   * in parallel until the signal aborts.
    */
   async takeMerged(
     index: bigint,
     limit: number,
     signal: AbortSignal,
     onProgress?: () => void,
+    isWanted?: (index: bigint) => boolean,
   ): Promise<MergedRun | undefined> {
+    if (isWanted !== undefined && this.#ranking.standings.length > 1) {
+      this.#prefetcher.moveTo({ index, isWanted, signal });
+      const openedAt = await this.#prefetcher.awaitResponse(index, this.#lateMs);
+      // A download that has only just started has no speed to compare.
+      this.#comparedAt = Math.max(this.#comparedAt, openedAt);
+    }
     const archive = (await this.#awaitMerged(index, signal, onProgress))?.archive;
     const file = archive?.mergedFiles?.fileAt?.(index);
     const blocks = file?.takeRun(index, limit) ?? [];
     if (archive === undefined || blocks.length === 0) return undefined;
+    this.#prefetcher.advanceTo(index + BigInt(blocks.length));
     return {
       blocks,
       reject: () => {
@@ -119,8 +121,7 @@ export class ArchiveRotation<
   ): Promise<T | undefined> {
     return raceSources(order, request, {
       clock: this.#clock,
-      // On a slow link, a request is late only in comparison with the previous one.
-      delayMs: Math.max(SECOND_REQUEST_MS, 2 * this.#lastResponseMs),
+      delayMs: this.#lateMs,
       isOptional,
       signal,
       onTimed: (archive, ms) => {
@@ -138,6 +139,11 @@ export class ArchiveRotation<
     this.#ranking.record(archive, ({ failures }) => ({ failures: failures + 1 }));
   }
 
+  /** The time after which a request is late. On a slow link, it is late only in comparison with the previous one. */
+  get #lateMs(): number {
+    return Math.max(SECOND_REQUEST_MS, 2 * this.#lastResponseMs);
+  }
+
   /** Returns the archive whose merged file has delivered a block, or undefined if none can. */
   async #awaitMerged(
     index: bigint,
@@ -153,6 +159,7 @@ export class ArchiveRotation<
       this.#search = undefined;
     }
     while (!signal?.aborted) {
+      this.#prefetcher.update();
       const holders = this.#findHolders(index);
       const first = holders.find(({ file }) => file?.has(index) ?? true);
       if (first !== undefined) {
@@ -194,7 +201,11 @@ export class ArchiveRotation<
     const finished = new AbortController();
     const arrivals = holders.flatMap(({ file }) => file?.waitFor(index, finished.signal, onProgress) ?? []);
     const leftMs = Math.max(SECOND_REQUEST_MS - Math.abs(this.#clock.now() - this.#comparedAt), 0);
-    const change = raceTimer([...arrivals, ...this.#secondProbes.values()], this.#clock, leftMs);
+    const change = raceTimer(
+      [...arrivals, ...this.#secondProbes.values(), this.#prefetcher.awaitOpening(finished.signal)],
+      this.#clock,
+      leftMs,
+    );
     // Only an abort rejects, and the caller checks the signal.
     await abortable(change, signal).catch(() => {});
     finished.abort();
@@ -242,13 +253,19 @@ export class ArchiveRotation<
     const candidates = this.#ranking
       .rank()
       .filter((entry) => !this.#ranking.isSlowerThanSingles(entry))
+      .toSorted((a, b) => Number(this.#ranking.hasMissed(a)) - Number(this.#ranking.hasMissed(b)))
       .toSorted((a, b) => a.failures - b.failures || a.misses - b.misses)
       .filter(({ nextSearch }, position) => position === 0 || nextSearch <= this.#searchCount);
     const entries = new Map(candidates.map((entry) => [entry.archive, entry]));
     const silent = new Set(entries.keys());
     const probe: RaceRequest<Archive, true> = async (archive, request) => {
+      const startedAt = this.#clock.now();
       const isOpen = await this.#probe(entries.get(archive)!, index, request);
-      if (request.aborted) return undefined;
+      if (request.aborted) {
+        if (this.#clock.now() - startedAt >= SECOND_REQUEST_MS)
+          entries.get(archive)!.missedAt = this.#clock.now();
+        return undefined;
+      }
       silent.delete(archive);
       onProgress?.();
       return isOpen || undefined;
@@ -265,7 +282,8 @@ export class ArchiveRotation<
     const files = entry.archive.mergedFiles;
     try {
       await withTimeLimit(this.#clock, PROBE_LIMIT_MS, signal, "the request timed out", async (limited) => {
-        if (files !== undefined) await abortable(files.open(index, limited), limited);
+        if (files !== undefined)
+          await abortable(files.open(index, limited, this.#prefetcher.maxBlocks), limited);
       });
     } catch {
       if (signal?.aborted) return false;
@@ -277,6 +295,7 @@ export class ArchiveRotation<
         failures: 0,
         misses: 0,
         nextSearch: 0,
+        missedAt: Number.NEGATIVE_INFINITY,
         file: files.fileAt?.(index),
       }));
       return true;
@@ -286,6 +305,7 @@ export class ArchiveRotation<
   }
 
   #recordMiss(entry: Standing<Archive>): void {
+    entry.missedAt = this.#clock.now();
     entry.nextSearch = this.#searchCount + Math.min(2 ** entry.misses++, MAX_SKIPPED_SEARCHES);
   }
 }

@@ -24,8 +24,9 @@ export {
   fetchOverHttp,
 } from "./archive-fetcher.ts";
 export { inOnePart, type OpenArchiveFile, openOverHttp } from "./archive-http.ts";
+export type { MergedFiles } from "./archive-merged-file.ts";
 export { archiveBlockPath, DEFAULT_MERGE_BUCKETS, mergedArchivePath } from "./archive-path.ts";
-export { ArchiveRotation, type MergedFiles } from "./archive-rotation.ts";
+export { ArchiveRotation } from "./archive-rotation.ts";
 export {
   BLOCK_ID_LENGTH,
   type Block,

@@ -12,12 +12,14 @@ import {
 import { numberedBlock } from "@mobilecoin-ts/ledger/testing";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { abortable, type Clock } from "@mobilecoin-ts/runtime";
+import { silentLogger } from "@mobilecoin-ts/service";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { networkOfPeers } from "../network/quorum-set-json.ts";
 import { type ArchiveSourceOptions, archiveFetcher, archiveSource } from "../sources/contents-source.ts";
 import { FakeClock } from "../testing/fake-clock.ts";
 import { fakePeer } from "../testing/fake-sources.ts";
 import { sampleChain } from "../testing/sample-chain.ts";
+import { SourceRotation, withContents } from "./download-contents.ts";
 import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
 
 const chain: BlockData[] = [];
@@ -32,6 +34,7 @@ const FILES: Readonly<Record<string, ReadonlyMap<string, Uint8Array>>> = {
   complete: new Map([...singles, ...merged]),
   lagging: new Map([...singles.slice(0, 15), ...merged.slice(0, 1)]),
   unmerged: new Map(singles),
+  garbled: new Map([...singles, ...merged].map(([path, bytes]) => [path, bytes.with(20, bytes[20]! ^ 1)])),
   corrupt: new Map([
     [
       merged[0]![0],
@@ -175,4 +178,40 @@ test("does not time out while it stores blocks that are already downloaded", asy
   const metadataFor = ({ index }: Block) => clock.sleep(index % 50n === 0n ? 20_000 : 0).then(() => metadata);
   const { sync } = createSync(blocks, { archives: [source], clock, metadataFor });
   expect((await sync.attempt()).appended).toBe(blocks.length);
+});
+
+test.each([1, 3])("rejected downloads from %i archives do not postpone the timeout", async (count) => {
+  const clock = new FakeClock();
+  await expect(
+    readWithSync(createArchives(Array<string>(count).fill("garbled")), clock),
+  ).rejects.toMatchObject({
+    code: "NoTransactionData",
+    message: expect.stringContaining("was rejected"),
+  });
+  expect(clock.now()).toBeLessThan(35_000);
+});
+
+test("local work before and between requests does not count toward the timeout", async () => {
+  const clock = new FakeClock();
+  const { urls, options } = createArchives(["unmerged"]);
+  const download = {
+    headers: {
+      at: (index: bigint) => headers[Number(index)]!,
+      findEnd: async () => 3n,
+      expects: () => false,
+    },
+    sources: new SourceRotation([archiveSource(urls[0]!, options)], clock),
+    needsMetadata: false,
+    clock,
+    log: silentLogger,
+    signal: undefined,
+  };
+  const received: unknown[] = [];
+  await withContents(download, async (supply, signal) => {
+    for (const index of [1n, 2n]) {
+      await clock.sleep(700_000);
+      received.push((await supply.fetchBlock(index, signal))?.index);
+    }
+  });
+  expect(received).toEqual([1n, 2n]);
 });

@@ -10,6 +10,7 @@ import { abortable, type Clock, pause, reasonOf, withTimeLimit } from "@mobileco
 import type { Logger } from "@mobilecoin-ts/service";
 import { type ContentsSource, loggedName } from "../sources/contents-source.ts";
 import type { HeaderFeed } from "./header-feed.ts";
+import { WaitingClock } from "./waiting-clock.ts";
 
 /** The longest time without any data, and without a whole block. The latter applies even if data keeps trickling in. */
 const DATA_IDLE_MS = 30_000;
@@ -19,7 +20,7 @@ const SOURCE_IDLE_MS = 15_000;
 const MAX_RETRY_DELAY_S = 60;
 
 export interface DownloadOptions {
-  readonly headers: Pick<HeaderFeed, "at" | "findEnd">;
+  readonly headers: Pick<HeaderFeed, "at" | "findEnd" | "expects">;
   readonly sources: SourceRotation;
   /** Whether the sources must supply the blocks' metadata. */
   readonly needsMetadata: boolean;
@@ -57,17 +58,18 @@ export class SourceRotation extends ArchiveRotation<ContentsSource> {
 /**
  * Runs `work` with a supply of the contents of the agreed headers (03 section 2.12 steps 6 and 7). A block that no source
  * has is retried with backoff. If the sources stay idle for too long, the signal passed to `work` aborts, and this function
- * returns normally. Unlike in the reference, the timeout is reset whenever data arrives.
+ * returns normally. Unlike in the reference, the timeout is reset whenever data arrives, unless it comes from a source
+ * whose copy of that block was already rejected. Only the time during which `work` has a pending request counts.
  */
 export function withContents(
   options: DownloadOptions,
   work: (supply: BlockSupply, signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  const { clock } = options;
+  const clock = new WaitingClock(options.clock);
   const reason = "timed out waiting for the archives";
   return withTimeLimit(clock, BLOCK_IDLE_MS, options.signal, reason, (outer, onBlock) =>
     withTimeLimit(clock, DATA_IDLE_MS, outer, reason, (limited, onData) =>
-      work(new AgreedContents(options, onData, onBlock), limited).catch((error: unknown) => {
+      work(new AgreedContents(options, clock, onData, onBlock), limited).catch((error: unknown) => {
         if (!limited.aborted || error !== limited.reason) throw error;
       }),
     ),
@@ -77,35 +79,52 @@ export function withContents(
 /** Supplies only blocks that match the agreed headers. */
 class AgreedContents implements BlockSupply {
   readonly #options: DownloadOptions;
+  readonly #waiting: WaitingClock;
   readonly #onData: () => void;
   readonly #onBlock: () => void;
 
-  constructor(options: DownloadOptions, onData: () => void, onBlock: () => void) {
+  constructor(options: DownloadOptions, waiting: WaitingClock, onData: () => void, onBlock: () => void) {
     this.#options = options;
+    this.#waiting = waiting;
     this.#onData = onData;
     this.#onBlock = onBlock;
   }
 
   findEnd(index: bigint): Promise<bigint> {
-    return this.#options.headers.findEnd(index);
+    return this.#waiting.runDuring(this.#options.headers.findEnd(index));
   }
 
   takeMerged(index: bigint, limit: number, signal: AbortSignal) {
-    return this.#options.sources.takeMerged(index, limit, signal, this.#onData);
+    const { sources, headers } = this.#options;
+    return this.#waiting.runDuring(
+      sources.takeMerged(index, limit, signal, this.#onData, (later) => headers.expects(later)),
+    );
   }
 
   accepts(prepared: PreparedBlock): boolean {
     return this.#check(this.#options.headers.at(prepared.index), prepared) === undefined;
   }
 
-  async fetchBlock(index: bigint, signal: AbortSignal): Promise<PreparedBlock | undefined> {
+  fetchBlock(index: bigint, signal: AbortSignal): Promise<PreparedBlock | undefined> {
+    return this.#waiting.runDuring(this.#fetchWithRetries(index, signal));
+  }
+
+  async #fetchWithRetries(index: bigint, signal: AbortSignal): Promise<PreparedBlock | undefined> {
     const { headers, sources, clock } = this.#options;
     const expected = headers.at(index);
+    const rejected = new Set<ContentsSource>();
     for (let attempt = 1; !signal.aborted; attempt++) {
-      const order = await sources.orderFor(index, signal, this.#onData);
-      const prepared = await sources.race(order, signal, (source, request, onData) =>
-        this.#fetchFrom(source, expected, request, onData),
-      );
+      const order = await sources.orderFor(index, signal, attempt === 1 ? this.#onData : undefined);
+      const prepared = await sources.race(order, signal, async (source, request, onData) => {
+        let hasData = false;
+        const result = await this.#fetchFrom(source, expected, request, () => {
+          hasData = true;
+          onData();
+          if (!rejected.has(source)) this.#onData();
+        });
+        if (result === undefined && hasData) rejected.add(source);
+        return result;
+      });
       if (prepared !== undefined) return prepared;
       await pause(clock, Math.min(attempt, MAX_RETRY_DELAY_S) * 1_000, signal);
     }
@@ -130,7 +149,6 @@ class AgreedContents implements BlockSupply {
           const onProgress = (): void => {
             reset();
             onData();
-            this.#onData();
           };
           return abortable(source.fetchBlock(expected.index, expected, limited, onProgress), limited);
         },

@@ -53,6 +53,13 @@ export class HeaderFeed implements Disposable {
     return this.#end;
   }
 
+  /** Returns whether the feed is expected to reach a block, even if its header has not been fetched yet. */
+  expects(index: bigint): boolean {
+    if (index < this.#end) return true;
+    const { network, limit } = this.#options;
+    return this.#next !== undefined && index - this.first < limit && network.isBehind(index - 1n);
+  }
+
   /** Returns a header below `end` that has not been taken. */
   at(index: bigint): Block {
     const header = this.#headers.get(index);
