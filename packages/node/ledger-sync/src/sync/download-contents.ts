@@ -160,7 +160,8 @@ class AgreedContents implements BlockSupply {
         return prepared;
       }
       sources.failed(source, reason);
-      log.debug(describe(reason), "trying the next source");
+      if (prepared === undefined) log.debug(describe(reason), "trying the next source");
+      else log.warn(describe(reason), "failed to fetch a valid block from a source");
     } catch (error) {
       if (signal.aborted) return undefined;
       sources.failed(source, reasonOf(error));
