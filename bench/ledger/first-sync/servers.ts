@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createReadStream } from "node:fs";
-import { createServer } from "node:http";
+import { createServer, type RequestListener } from "node:http";
 import { pipeline } from "node:stream/promises";
 import { create } from "@bufbuild/protobuf";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
@@ -11,12 +11,15 @@ import { BlockchainAPI, BlocksResponseSchema } from "@mobilecoin-ts/wire/gen/con
 import type { Chain } from "./chain.ts";
 import { NODE_COUNT, QUORUM_SIZE } from "./nodes.ts";
 
-/** An archive and the nodes of a chain, on loopback. */
+/** The archives and the nodes of a chain, on loopback. */
 export interface ChainServers extends AsyncDisposable {
+  /** The first of `archives`. */
   readonly archive: string;
+  /** One archive per node. All have the same files. */
+  readonly archives: readonly string[];
   readonly peers: readonly string[];
   readonly quorumSet: string;
-  /** The bytes that the archive has sent so far. */
+  /** The bytes that the archives have sent so far. */
   readonly sentBytes: () => number;
 }
 
@@ -26,7 +29,7 @@ const FEE = 400_000_000n;
 export async function serveChain(chain: Chain): Promise<ChainServers> {
   await using servers = new AsyncDisposableStack();
   let sentBytes = 0;
-  const web = createServer(({ url = "" }, response) => {
+  const serveFile: RequestListener = ({ url = "" }, response) => {
     const range = locateFile(chain, url.slice(1));
     if (range === undefined) return void response.writeHead(404).end();
     const file = createReadStream(chain.file, { ...range, highWaterMark: 1 << 20 });
@@ -37,10 +40,14 @@ export async function serveChain(chain: Chain): Promise<ChainServers> {
     pipeline(file, response.writeHead(200, { "content-length": range.end + 1 - range.start })).catch(
       () => {},
     );
+  };
+  const archives = await Array.fromAsync({ length: NODE_COUNT }, async () => {
+    const web = createServer(serveFile);
+    await once(web.listen(0, "127.0.0.1"), "listening");
+    servers.defer(() => web.close().closeAllConnections());
+    const address = web.address();
+    return `http://127.0.0.1:${typeof address === "object" ? address?.port : address}/`;
   });
-  await once(web.listen(0, "127.0.0.1"), "listening");
-  servers.defer(() => web.close().closeAllConnections());
-  const address = web.address();
 
   const { number: no } = BlocksResponseSchema.field.blocks;
   const wireType = WireType.LengthDelimited;
@@ -73,7 +80,8 @@ export async function serveChain(chain: Chain): Promise<ChainServers> {
   });
   const running = servers.move();
   return {
-    archive: `http://127.0.0.1:${typeof address === "object" ? address?.port : address}/`,
+    archive: archives[0]!,
+    archives,
     peers: peers.map((peer) => `insecure-mc://${peer}/`),
     quorumSet: JSON.stringify({
       threshold: QUORUM_SIZE,

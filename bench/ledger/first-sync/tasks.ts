@@ -38,13 +38,12 @@ export interface Setting {
   readonly directory: string;
 }
 
-function listNetworkFlags({ peers, quorumSet, archive }: ChainServers): string[] {
+function listNetworkFlags({ peers, quorumSet, archives }: ChainServers): string[] {
   return [
     ...peers.flatMap((peer) => ["--peer", peer]),
     "--quorum-set",
     quorumSet,
-    "--tx-source-url",
-    archive,
+    ...archives.flatMap((archive) => ["--tx-source-url", archive]),
   ];
 }
 

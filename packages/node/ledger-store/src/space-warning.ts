@@ -1,8 +1,11 @@
 import { statfsSync } from "node:fs";
 import type { LedgerStore } from "./ledger-store.ts";
 
-/** The stored size of a block with one payment and the attestation evidence of SGX hardware. */
-const TYPICAL_BLOCK_BYTES = 23_000;
+/**
+ * The disk space for a block with one payment, by format version. Version 1 stores the attestation evidence of SGX hardware
+ * with each block. The figure for version 2 includes the temporary files of deferred indexes.
+ */
+const TYPICAL_BLOCK_BYTES = { 1: 23_000, 2: 4_000 };
 /** The number of blocks from which a download is checked, and from which a ledger's own average is representative. */
 const MANY_BLOCKS = 1_000;
 
@@ -12,7 +15,8 @@ export function findSpaceWarning(store: LedgerStore, targetBlockCount: bigint): 
   const missing = Number(targetBlockCount) - stored;
   if (missing < MANY_BLOCKS) return undefined;
   const needed =
-    missing * Math.max(TYPICAL_BLOCK_BYTES, stored < MANY_BLOCKS ? 0 : store.fileSize() / stored);
+    missing *
+    Math.max(TYPICAL_BLOCK_BYTES[store.formatVersion], stored < MANY_BLOCKS ? 0 : store.fileSize() / stored);
   const { bavail, bsize } = statfsSync(store.absoluteFolder);
   const free = bavail * bsize;
   if (free >= needed) return undefined;
