@@ -33,7 +33,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network",
-      todo: "The node rejects transactions until it has caught up from the archives in its `tx_source_urls`. Check that those archives are reachable, that the node's disk is healthy, and whether `ArchiveIsBehind` is firing.",
+      todo: "The node rejects transactions until it has caught up from the archives in its `tx_source_urls`. Its height does not move during a [long sync](archives.md#the-first-sync), so wait if its log shows progress. Otherwise, check that those archives are reachable, that the node's disk is healthy, and whether `ArchiveIsBehind` is firing.",
       example: {
         [gauge("cur_slot_num", ',instance="a"')]: "100+1x30",
         [gauge("cur_slot_num", ',instance="b"')]: "90x30",

@@ -202,7 +202,7 @@ export const explorerAlerts: AlertGroup = {
       lasting: "10m",
       severity: "warning",
       summary: "The ledger that the explorer {{ $labels.instance }} reads is {{ $value }} blocks behind",
-      todo: "The process that writes to the `--ledger-db` directory has stopped. Restart `ledger-sync` or the consensus node.",
+      todo: "The process that writes to the `--ledger-db` directory has stopped, or is in a [long sync](archives.md#the-first-sync). If its log shows progress, wait. Otherwise, restart `ledger-sync` or the consensus node.",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="a"}': "100+1x40",
         'explorer_ledger_blocks{instance="e"}': "80x40",

@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { archiveBlockPath, sampleLedger } from "@mobilecoin-ts/ledger";
 import { exportArchive, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { prepareBlock } from "@mobilecoin-ts/ledger-store/internal";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
@@ -115,4 +116,26 @@ test("converts a ledger to version 1 and back, and rejects invalid requests", as
   await using first = LedgerStore.open(old);
   await using second = LedgerStore.open(compact);
   expect([first.formatVersion, second.formatVersion]).toEqual([1, 2]);
+});
+
+test("warns that verifying, showing, exporting and converting omit the blocks of an unfinished sync", async () => {
+  const partial = join(directory, "partial");
+  {
+    await using source = LedgerStore.open(join(directory, "ledger"), { readOnly: true });
+    await using store = LedgerStore.open(partial, { create: true });
+    store.appendBlock(source.blockData(0n));
+    const range = [1n, 2n, 3n].map((index) => prepareBlock(source.blockData(index)));
+    await store.appendPrepared(range, () => {}, undefined, true);
+  }
+  for (const args of [
+    ["verify", partial],
+    ["show", "latest", partial],
+    ["export", `${partial}-archive`, partial],
+    ["convert", partial, `${partial}-copy`],
+    ["convert", "--to-reference", partial, `${partial}-reference`],
+  ]) {
+    expect(await run(...args), args.join(" ")).toContain("omits 3 downloaded blocks");
+  }
+  await run("import", partial, full());
+  expect(await run("verify", partial)).toMatch(/^Blocks 0 to 4 are valid/);
 });

@@ -207,6 +207,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       ),
     )
     .action(async (origin: string, directory: string, options: ConvertOptions) => {
+      await warnIfSyncUnfinished(context, origin);
       if (options.toReference) {
         await runConversion((conversion) => convertLedgerToReference(origin, directory, conversion));
         return printLine(terminal, `${directory} now has a copy of the ledger for the reference programs.`);
@@ -246,7 +247,24 @@ async function openLedger(
   directory: string | undefined,
   options: SharedOptions,
 ): Promise<LedgerStore> {
-  return LedgerStore.open(directory ?? (await devnetLedgerDirectory(context, options)), { readOnly: true });
+  const path = directory ?? (await devnetLedgerDirectory(context, options));
+  await warnIfSyncUnfinished(context, path);
+  return LedgerStore.open(path, { readOnly: true });
+}
+
+/** Prints a warning if a ledger has deferred blocks, which would otherwise appear to be lost. */
+async function warnIfSyncUnfinished({ terminal }: CommandContext, directory: string): Promise<void> {
+  try {
+    await using store = LedgerStore.open(directory, { readOnly: true });
+    const count = store.deferred.count();
+    if (count === 0n) return;
+    terminal.err.write(
+      `warning: this command omits ${count} downloaded blocks that are not indexed yet; to include them, let the sync or import finish, or run it again if it has stopped\n`,
+    );
+  } catch (error) {
+    // The command reports an unreadable ledger itself, and a conversion also accepts the reference's file format.
+    if (!(error instanceof LedgerError)) throw error;
+  }
 }
 
 /** Returns the ledger directory of the local network. */
@@ -315,7 +333,9 @@ async function verify(
       { advice: "check the path" },
     );
   }
-  return verifyLedgerFolder(first ?? (await devnetLedgerDirectory(context, options)), {
+  const directory = first ?? (await devnetLedgerDirectory(context, options));
+  await warnIfSyncUnfinished(context, directory);
+  return verifyLedgerFolder(directory, {
     ...(options.threads === undefined ? {} : { threads: options.threads }),
     signal,
     onProgress: (share, { txOuts }) => show(`${Math.floor(100 * share)} %: ${txOuts} outputs verified`),

@@ -42,7 +42,7 @@ export const blockSummary = named("BlockSummary", "A block in a list or in the e
 export const freshness = named("Freshness", "The progress of the index, the ledger and the network", {
   state: described(
     z.enum(["current", "indexing", "behind"]),
-    "`indexing`: the index lags behind the ledger. `behind`: the ledger lags behind the nodes",
+    "`indexing`: the index lags behind the ledger. `behind`: the ledger lags behind the nodes, or its sync is unfinished",
   ),
   ledgerBlockCount: decimal,
   networkBlockCount: nullable(decimal, "The highest block count that a node reported"),

@@ -14,4 +14,7 @@ export type LedgerReader = Pick<
   | "keyImageBlockIndex"
   | "txOut"
   | "txOutIndexByPublicKey"
->;
+> & {
+  /** @internal The blocks of a long sync that are stored, but not visible yet. */
+  readonly deferred?: { count(): bigint };
+};

@@ -1,5 +1,6 @@
 import type * as Api from "../api-types.ts";
 import type { ExplorerContext } from "../explorer-context.ts";
+import type { LedgerReader } from "../index/ledger-reader.ts";
 import type { KnownNode } from "../network/known-node.ts";
 import { blockSummary } from "./blocks.ts";
 
@@ -17,7 +18,7 @@ export async function statusAnswer(context: ExplorerContext): Promise<Api.Status
     outputCount: `${last === undefined ? 0n : ledger().block(last).cumulativeTxOutCount}`,
     keyImageCount: `${last === undefined ? 0n : index.block(last).cumulativeKeyImageCount}`,
     freshness: {
-      ...freshnessOf(ledger().blockCount(), blockCount, nodes),
+      ...freshnessOf(ledger(), blockCount, nodes),
       ...(progress && {
         indexing: {
           blocksPerSecond: Math.round(progress.blocksPerSecond),
@@ -43,12 +44,14 @@ export function secondsOf(timeMs: number | undefined): Api.Seconds | null {
  */
 const MAX_NORMAL_LAG = 1n;
 
-function freshnessOf(inLedger: bigint, inIndex: bigint, nodes: readonly KnownNode[]): Api.Freshness {
+function freshnessOf(ledger: LedgerReader, inIndex: bigint, nodes: readonly KnownNode[]): Api.Freshness {
   const { blockCount: inNetwork, heardAt } = nodes.reduce<Pick<KnownNode, "blockCount" | "heardAt">>(
     (highest, node) => ((node.blockCount ?? -1n) > (highest.blockCount ?? -1n) ? node : highest),
     {},
   );
-  const isBehind = inNetwork !== undefined && inNetwork > inLedger + MAX_NORMAL_LAG;
+  const inLedger = ledger.blockCount();
+  const isSyncUnfinished = (ledger.deferred?.count() ?? 0n) > 0n;
+  const isBehind = isSyncUnfinished || (inNetwork !== undefined && inNetwork > inLedger + MAX_NORMAL_LAG);
   const isIndexing = inLedger > inIndex + MAX_NORMAL_LAG;
   return {
     state: isBehind ? "behind" : isIndexing ? "indexing" : "current",

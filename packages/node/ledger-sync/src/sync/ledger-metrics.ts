@@ -15,6 +15,7 @@ export function observeLedger(registry: MetricsRegistry, ledger: LedgerStore): v
     labels: LABELS,
     collect(gauge) {
       gauge.set(labelled("num_blocks"), Number(ledger.blockCount()));
+      gauge.set(labelled("num_deferred_blocks"), Number(ledger.deferred.count()));
       gauge.set(labelled("num_txos"), Number(ledger.txOutCount()));
       gauge.set(labelled("db_file_size"), ledger.fileSize());
     },
