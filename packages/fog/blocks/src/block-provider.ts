@@ -65,6 +65,8 @@ export interface TxOutLocations {
 export interface BlockProvider extends AsyncDisposable {
   /** Returns the number of blocks, which is also the index of the next block. */
   blockCount(): Promise<bigint>;
+  /** @internal Returns the number of blocks that an unfinished sync has downloaded, but not made visible. */
+  deferredBlockCount?(): Promise<bigint>;
   latestBlock(): Promise<Block>;
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks>;
   /** Returns only the key images and timestamps of blocks. Implement it if that is faster than `blocks`. */

@@ -79,6 +79,10 @@ class LedgerBlocks implements BlockProvider {
     return reading(() => this.#ledger.blockCount());
   }
 
+  async deferredBlockCount(): Promise<bigint> {
+    return reading(() => this.#ledger.deferred.count());
+  }
+
   async latestBlock(): Promise<Block> {
     return reading(() => this.#ledger.latestBlock());
   }

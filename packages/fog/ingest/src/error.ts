@@ -34,6 +34,8 @@ export type IngestErrorCode =
   | "FailedRemoteSetPeers"
   /** Another server registered this key concurrently. */
   | "CreatingNewIngressKey"
+  /** A new key cannot start, because a long sync of the ledger has not finished. */
+  | "LedgerNotSynced"
   /** The key changed while it was being sent to a peer. */
   | "UnexpectedKeyInEnclave"
   /** The key in the saved state does not match the enclave's key. */

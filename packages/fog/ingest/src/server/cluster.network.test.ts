@@ -69,6 +69,28 @@ test("fails over from the active server to a backup without losing a payment", a
   expect(await cluster.valuesOf(user)).toEqual([1n, 2n, 3n]);
 });
 
+test("deferred blocks prevent a new key, but not a failover", async () => {
+  const { chain, database } = cluster;
+  await using first = await cluster.start("syncing");
+  await using backup = await cluster.start("syncing backup");
+  await makePeers(first, backup);
+  await chain.addDeferred();
+  await expect(first.client.activate()).rejects.toThrow(/failed_precondition.*long ledger sync/);
+  const key = keyOf(await first.client.status());
+  expect(await database.ingressKeyStatus(key)).toBeUndefined();
+
+  await chain.ledger.deferred.publish();
+  const nextBlockIndex = chain.ledger.blockCount();
+  expect(await first.client.activate()).toMatchObject({ mode: Active, nextBlockIndex });
+
+  await first[Symbol.asyncDispose]();
+  await makePeers(backup);
+  await chain.addDeferred();
+  expect(await backup.client.activate()).toMatchObject({ mode: Active, nextBlockIndex });
+  await chain.ledger.deferred.publish();
+  await caughtUp(backup);
+});
+
 test("an active server resumes after a restart and decommissions its previous egress key", async () => {
   const user = new FogUser();
   const { next } = await cluster.database.userEvents(0n);

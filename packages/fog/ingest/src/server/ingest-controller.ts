@@ -19,7 +19,7 @@ export interface IngestControllerOptions {
   readonly backups: Backups;
   readonly publisher: ReportPublisher;
   readonly database: RecoveryDatabase;
-  readonly blocks: Pick<BlockProvider, "blockCount">;
+  readonly blocks: BlockProvider;
   readonly logger: Logger;
 }
 
@@ -36,7 +36,7 @@ export class IngestController {
    * already active.
    *
    * @throws IngestError `ServerNotIdle`, `KeyAlreadyRetired`, `KeyReportedLost`, `CreatingNewIngressKey`,
-   * `PublishReport`; RecoveryError; BlockProviderError; any error from `Backups.prepare`
+   * `LedgerNotSynced`, `PublishReport`; RecoveryError; BlockProviderError; any error from `Backups.prepare`
    */
   async activate(): Promise<void> {
     const { state, enclave, backups, publisher, database } = this.#options;
@@ -74,6 +74,13 @@ export class IngestController {
 
   async #beginKey(ingressPublicKey: Uint8Array): Promise<bigint> {
     const { blocks, database } = this.#options;
+    const deferred = (await blocks.deferredBlockCount?.()) ?? 0n;
+    if (deferred > 0n) {
+      throw new IngestError(
+        "LedgerNotSynced",
+        `cannot start a new ingress key during a long ledger sync: ${deferred} downloaded blocks are not indexed yet; finish the sync or import, then activate again`,
+      );
+    }
     try {
       return await database.newIngressKey(ingressPublicKey, await blocks.blockCount());
     } catch (cause) {

@@ -11,6 +11,7 @@ const STATUSES: Partial<Record<IngestErrorCode, Code>> = {
   PeerHoldsOutstandingKey: Code.FailedPrecondition,
   LastKeyHolder: Code.FailedPrecondition,
   KeyReportedLost: Code.FailedPrecondition,
+  LedgerNotSynced: Code.FailedPrecondition,
   InvalidPeerUri: Code.InvalidArgument,
   MissingOurResponderId: Code.InvalidArgument,
   Connection: Code.Unavailable,

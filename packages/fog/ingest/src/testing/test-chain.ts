@@ -1,6 +1,7 @@
 import { Scalar } from "@mobilecoin-ts/curve";
-import { type Block, makeChildBlock, makeOriginBlock, signBlock } from "@mobilecoin-ts/ledger";
+import { type BlockData, makeChildBlock, makeOriginBlock, signBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { prepareBlock } from "@mobilecoin-ts/ledger-store/internal";
 import { blockVersion, keyImageOf, type TxOut } from "@mobilecoin-ts/transaction";
 import { outputToNobody } from "./fog-user.ts";
 
@@ -15,16 +16,21 @@ export class TestChain implements AsyncDisposable {
 
   constructor(folder: string) {
     this.ledger = LedgerStore.open(folder, { create: true });
-    if (this.ledger.blockCount() === 0n) this.#append(makeOriginBlock([outputToNobody(1n, VERSION)]));
+    if (this.ledger.blockCount() === 0n)
+      this.ledger.appendBlock(sign(makeOriginBlock([outputToNobody(1n, VERSION)])));
   }
 
   /** Appends a block and returns its index. */
   add(...outputs: TxOut[]): bigint {
-    const keyImages = [keyImageOf(Scalar.random())];
-    const contents = { keyImages, outputs, validatedMintConfigTxs: [], mintTxs: [] };
-    const block = makeChildBlock(this.ledger.latestBlock(), blockVersion(VERSION), contents);
-    this.#append({ block, contents });
-    return block.index;
+    const data = this.#createNext(outputs);
+    this.ledger.appendBlock(data);
+    return data.block.index;
+  }
+
+  /** Stores a block without making it visible, as a long sync does. */
+  addDeferred(): Promise<void> {
+    const data = this.#createNext([outputToNobody(1n, VERSION)]);
+    return this.ledger.appendPrepared([prepareBlock(data)], () => {}, undefined, true);
   }
 
   /** Appends blocks that contain no outputs for Fog users. */
@@ -32,12 +38,21 @@ export class TestChain implements AsyncDisposable {
     for (let i = 0; i < count; i++) this.add(outputToNobody(1n, VERSION));
   }
 
-  #append({ block, contents }: ReturnType<typeof makeOriginBlock> & { readonly block: Block }): void {
-    const signature = signBlock(block, SIGNER, SIGNED_AT + block.index);
-    this.ledger.appendBlock({ block, contents, signature, metadata: undefined });
+  #createNext(outputs: readonly TxOut[]): BlockData {
+    const keyImages = [keyImageOf(Scalar.random())];
+    const contents = { keyImages, outputs, validatedMintConfigTxs: [], mintTxs: [] };
+    return sign({
+      block: makeChildBlock(this.ledger.latestBlock(), blockVersion(VERSION), contents),
+      contents,
+    });
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.ledger.close();
   }
+}
+
+function sign({ block, contents }: Pick<BlockData, "block" | "contents">): BlockData {
+  const signature = signBlock(block, SIGNER, SIGNED_AT + block.index);
+  return { block, contents, signature, metadata: undefined };
 }
