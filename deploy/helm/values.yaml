@@ -42,6 +42,7 @@ sgx:
 
 consensus:
   blockVersion: 4
+  # A new installation needs only 64Gi for 4 million blocks. See docs/operators/sizing.md.
   disk: 512Gi
   # Wallets connect to clientHost, and other nodes connect to peerHost. A node may have its own `image`.
   nodes:
@@ -57,6 +58,7 @@ archive:
 
 # The ledger copies of Fog, the wallet service and the explorer.
 ledger:
+  # A new installation needs only 64Gi for 4 million blocks. See docs/operators/sizing.md.
   disk: 512Gi
   # Nodes to follow in addition to consensus.nodes, such as { uri: "mc://node.example.org/", archive: "https://example.org/blocks/" }.
   externalNodes: []
