@@ -95,6 +95,19 @@ describe.each(["an unverified deposit", "an untracked subaddress"])("%s", (trigg
     );
   });
 
+  test("a standalone state completes the log of a wallet's state", async () => {
+    const { ledger, txos, open } = await setUp("a local ledger");
+    const source = open();
+    await source.sync({});
+    const state = new WalletState(keys, [UNTRACKED], 1n, source.store());
+    expect(await state.completeKeyImageLog({ blocks: (start) => ledger.blocks(start, 3n) })).toBe(3n);
+    expect(state.hasCompleteLog).toBe(false);
+    expect(await state.completeKeyImageLog(ledger)).toBeUndefined();
+    expect(state.hasCompleteLog).toBe(true);
+    if (isViewOnly) state.verify(txos);
+    expect(state.outputs).toMatchObject(EXPECTED);
+  });
+
   test.each(["deleted", "replaced"])("a %s chunk does not hide the spend", async (damage) => {
     const { records, open, learn } = await setUp("a store");
     const source = open();

@@ -1,5 +1,5 @@
 import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, decryptMemo, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { findScanStart } from "../compat/account-state.ts";
@@ -55,7 +55,7 @@ export class WalletState extends OwnedOutputs {
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
   readonly #unverified = new UnverifiedOutputs();
   /** @internal The key images of the blocks that were applied while an output's own key image was unknown. */
-  readonly keyImageLog: KeyImageLog;
+  keyImageLog: KeyImageLog;
   /** @internal Whether the source queries Fog for the spends that `verify` cannot find. */
   isWatchedOverFog = false;
   /**
@@ -181,10 +181,6 @@ export class WalletState extends OwnedOutputs {
     const { blocks, link } = this.keyImageLog;
     const { storedOutputs } = this;
     const unverified = this.#unverified.found;
-    const firstNeeded = this.findSearchStart([
-      ...storedOutputs.unclaimed,
-      ...unverified.map(({ found }) => found),
-    ]);
     return this.#encoder.piecesOf({
       ...EMPTY_STATE,
       ...storedOutputs,
@@ -198,7 +194,7 @@ export class WalletState extends OwnedOutputs {
       verifiedCount: this.#verifiedCount,
       keyImages: blocks,
       logLink: link.start > 0n && this.recheckFrom === 0n ? link : undefined,
-      firstUnlogged: firstNeeded < link.start ? firstNeeded : this.recheckFrom,
+      firstUnlogged: this.#firstUnlogged,
     });
   }
 
@@ -278,6 +274,48 @@ export class WalletState extends OwnedOutputs {
     this.apply(block, checked);
     this.recheckFrom = 0n;
     this.dropKeyImageLog();
+  }
+
+  /** The first block whose key images are needed but not in memory, or 0 if there is none. */
+  get #firstUnlogged(): bigint {
+    const unverified = this.#unverified.found.map(({ found }) => found);
+    const firstNeeded = this.findSearchStart([...this.listUnclaimed(), ...unverified]);
+    return firstNeeded < this.keyImageLog.link.start ? firstNeeded : this.recheckFrom;
+  }
+
+  /** Whether `completeKeyImageLog` has nothing to read. */
+  get hasCompleteLog(): boolean {
+    return this.#firstUnlogged === 0n;
+  }
+
+  /**
+   * Reads the key images that a wallet's saved state omits into memory, so that the state works without a wallet. If the
+   * ledger is behind, it changes nothing and returns the first missing block. Throws the ledger's errors.
+   */
+  async completeKeyImageLog(
+    ledger: { blocks(start: bigint, end: bigint): AsyncIterable<ScannedBlock> },
+    signal?: AbortSignal,
+  ): Promise<bigint | undefined> {
+    if (this.hasCompleteLog) return undefined;
+    const log = new KeyImageLog([]);
+    // An older release's gap can affect any output.
+    const from = this.recheckFrom > 0n ? this.#firstBlock : this.#firstUnlogged;
+    let next = from;
+    log.restart(from);
+    for await (const block of ledger.blocks(from, this.#blockCount)) {
+      signal?.throwIfAborted();
+      if (block.index !== next) break;
+      log.add(block);
+      next++;
+    }
+    if (next < this.#blockCount) return next;
+    const unspent = this.unspent().map(({ keyImage }) => keyImage);
+    for (const [keyImage, spending] of log.find(unspent, from) ?? [])
+      this.#spend(hexToBytes(keyImage), spending);
+    this.keyImageLog = log;
+    this.recheckFrom = 0n;
+    if (this.hasUnchecked) this.verify(this.listUnchecked());
+    return undefined;
   }
 
   /** @internal Discards the logged key images, because the source can look them up. */
@@ -398,7 +436,7 @@ export class WalletState extends OwnedOutputs {
     if (spends === undefined && !this.isWatchedOverFog) {
       throw new SdkError(
         "StoredState",
-        `cannot check whether the outputs were spent, because the state lacks the key images since block ${from}; use the wallet's acceptKeyImages, or apply the blocks to a new state`,
+        `cannot check whether the outputs were spent, because the state lacks the key images since block ${from}; use the wallet's acceptKeyImages, or call completeKeyImageLog first`,
       );
     }
     this.verifyWithSpends(keyImages, spends ?? new Map());
