@@ -279,7 +279,7 @@ export class WalletState extends OwnedOutputs {
   /** The first block whose key images are needed but not in memory, or 0 if there is none. */
   get #firstUnlogged(): bigint {
     const unverified = this.#unverified.found.map(({ found }) => found);
-    const firstNeeded = this.findSearchStart([...this.listUnclaimed(), ...unverified]);
+    const firstNeeded = this.findSearchStart([...this.storedOutputs.unclaimed, ...unverified]);
     return firstNeeded < this.keyImageLog.link.start ? firstNeeded : this.recheckFrom;
   }
 
