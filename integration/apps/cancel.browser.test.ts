@@ -33,12 +33,13 @@ test.skipIf(chromiumPath === undefined)(
     const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
     const unlock = async () => (await wallet.isLocked()) && wallet.unlock();
     await unlock();
-    await button("Cancel payment").click();
+    // The button moves when the payment becomes delayed, so a click could miss it.
+    await button("Cancel payment").press("Enter");
     await button("Close").click();
     await page.reload();
     await unlock();
     await wallet.waitForStatus("pending", "delayed");
-    await button("Cancel payment").click();
+    await button("Cancel payment").press("Enter");
     await button("Stop payment").click();
     await sender.waitForStatus("stopped");
     await button("Finish canceling").click();

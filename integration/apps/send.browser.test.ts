@@ -115,7 +115,8 @@ test.skipIf(chromiumPath === undefined)(
     await button("Sending…").waitFor();
     rings.resolve();
     await wallet.waitForStatus("pending", "delayed");
-    await button("Cancel payment").click();
+    // The button moves when the payment becomes delayed, so a click could miss it.
+    await button("Cancel payment").press("Enter");
     // The first step also writes to the vault. If that is slow, it must not close the sheet of the second step.
     const vault = await blockVault(page);
     await button("Stop payment").click();
