@@ -1,4 +1,4 @@
-/** If a command is not installed, a package runner downloads and runs the package of the same name, whoever published it. */
+/** If a command is not installed, a package runner downloads and runs the package with that name, regardless of its publisher. */
 
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
