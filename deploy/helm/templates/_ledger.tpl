@@ -41,7 +41,7 @@ s3://{{ $archive.bucket }}/{{ .name }}?region={{ $archive.region }}&endpoint={{ 
   args: [ledger, import, {{ $ledger }}, {{ quote . }}, --blocks, "1"]
 {{- else }}
     - { name: origin, mountPath: /origin }
-  args: [ledger, import, {{ $ledger }}, /origin]
+  args: [ledger, import, {{ $ledger }}, /origin, --blocks, "1"]
 {{- end }}
 {{- end }}
 
