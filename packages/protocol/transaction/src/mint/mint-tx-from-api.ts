@@ -5,7 +5,7 @@ import {
   type SignerSet,
 } from "@mobilecoin-ts/crypto";
 import type * as Api from "@mobilecoin-ts/wire/gen/external_pb";
-import { type ApiBytes, apiOptional, apiPublicKey, apiWrapped, conversionError } from "../tx/api-fields.ts";
+import { type ApiBytes, apiOptional, apiPublicKeys, apiWrapped, conversionError } from "../tx/api-fields.ts";
 import { ENCRYPTED_FOG_HINT_LENGTH } from "../tx-out/tx-out.ts";
 import type { MintConfigTx, MintTx, ValidatedMintConfigTx } from "./mint-tx.ts";
 
@@ -64,12 +64,16 @@ function multiSig(message: Api.Ed25519MultiSig | undefined, field: string): Uint
  * @throws TransactionError `ArrayCastError` (area `conversion`).
  */
 export function mintTxFromApi({ prefix, signature }: Api.MintTx): MintTx {
+  const [viewPublicKey, spendPublicKey] = apiPublicKeys([
+    [prefix?.viewPublicKey, "prefix.view_public_key"],
+    [prefix?.spendPublicKey, "prefix.spend_public_key"],
+  ]);
   return {
     prefix: {
       tokenId: prefix?.tokenId ?? 0n,
       amount: prefix?.amount ?? 0n,
-      viewPublicKey: apiPublicKey(prefix?.viewPublicKey, "prefix.view_public_key"),
-      spendPublicKey: apiPublicKey(prefix?.spendPublicKey, "prefix.spend_public_key"),
+      viewPublicKey,
+      spendPublicKey,
       nonce: prefix?.nonce ?? NO_BYTES,
       tombstoneBlock: prefix?.tombstoneBlock ?? 0n,
       eFogHint: apiOptional(prefix?.eFogHint, ENCRYPTED_FOG_HINT_LENGTH, "prefix.e_fog_hint"),

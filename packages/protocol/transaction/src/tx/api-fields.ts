@@ -51,14 +51,21 @@ export function apiOptional(
 /** The error code for an invalid key. The reference uses `KeyCastError` only for the keys of outputs. */
 type KeyErrorCode = Extract<TransactionErrorCodes["conversion"], "ArrayCastError" | "KeyCastError">;
 
-/** Returns a 32-byte public key. Throws an error with the given code if it is not a valid point. */
-export function apiPublicKey(
-  message: ApiBytes | undefined,
-  field: string,
+type KeyField = readonly [message: ApiBytes | undefined, field: string];
+
+/**
+ * Returns two 32-byte public keys, because decoding two points takes no longer than decoding one. Throws an error with the
+ * given code for the first key that is not a valid point.
+ */
+export function apiPublicKeys(
+  fields: readonly [KeyField, KeyField],
   code: KeyErrorCode = "ArrayCastError",
-): Uint8Array {
-  const bytes = message?.data ?? new Uint8Array(0);
-  if (bytes.length !== 32) throw conversionError(code, field, `must be 32 bytes long, got ${bytes.length}`);
-  if (Point.tryDecode(bytes) === undefined) throw conversionError(code, field, "is not a valid point");
-  return bytes;
+): readonly [Uint8Array, Uint8Array] {
+  const [[first], [second]] = fields;
+  const keys = [first?.data ?? new Uint8Array(0), second?.data ?? new Uint8Array(0)] as const;
+  const invalid = Point.tryDecodeBatch(keys).indexOf(undefined);
+  if (invalid < 0) return keys;
+  const { length } = keys[invalid]!;
+  const reason = length === 32 ? "is not a valid point" : `must be 32 bytes long, got ${length}`;
+  throw conversionError(code, fields[invalid]![1], reason);
 }

@@ -7,7 +7,7 @@ import {
   type ApiBytes,
   apiArray,
   apiOptional,
-  apiPublicKey,
+  apiPublicKeys,
   apiWrapped,
   conversionError,
 } from "./api-fields.ts";
@@ -44,10 +44,18 @@ function scalar(message: ApiBytes | undefined, field: string): Uint8Array {
  * the wrong length, or `KeyCastError` if a key is missing or invalid.
  */
 export function txOutFromApi(message: Api.TxOut, field = "tx_out"): TxOut {
+  const amount = maskedAmount(message.maskedAmount, field);
+  const [targetKey, publicKey] = apiPublicKeys(
+    [
+      [message.targetKey, `${field}.target_key`],
+      [message.publicKey, `${field}.public_key`],
+    ],
+    "KeyCastError",
+  );
   return {
-    maskedAmount: maskedAmount(message.maskedAmount, field),
-    targetKey: apiPublicKey(message.targetKey, `${field}.target_key`, "KeyCastError"),
-    publicKey: apiPublicKey(message.publicKey, `${field}.public_key`, "KeyCastError"),
+    maskedAmount: amount,
+    targetKey,
+    publicKey,
     eFogHint: apiWrapped(message.eFogHint, ENCRYPTED_FOG_HINT_LENGTH, `${field}.e_fog_hint`),
     eMemo: apiOptional(message.eMemo, ENCRYPTED_MEMO_LENGTH, `${field}.e_memo`),
   };
