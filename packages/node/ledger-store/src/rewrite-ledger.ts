@@ -4,6 +4,7 @@ import type { ConversionOptions } from "./create-database.ts";
 import { type FormatVersion, LATEST_FORMAT } from "./format-version.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { MetadataStore } from "./metadata-store.ts";
+import { splitMetadata } from "./split-metadata.ts";
 import { LedgerTables } from "./tables.ts";
 
 export interface RewriteOptions extends ConversionOptions {
@@ -35,7 +36,7 @@ export async function rewriteLedger(
       (table) => (batch) =>
         tables.write(() => {
           for (const [key, value] of batch) {
-            if (table === "blockMetadata") metadata.put(key, value);
+            if (table === "blockMetadata") metadata.put(key, splitMetadata(value));
             else tables.put(table, key, value);
           }
         }),

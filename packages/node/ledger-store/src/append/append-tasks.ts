@@ -22,6 +22,7 @@ export function prepareFiles(files: readonly Uint8Array[]): PreparedBlock[] {
       const { data, storedMetadata } = decoder.decode(file);
       blocks.push(prepareVerifiedBlock(data, storedMetadata));
       releaseBytes(file);
+      if (storedMetadata !== undefined) releaseBytes(storedMetadata);
     }
   } catch {
     // The caller fetches the invalid block again, which reports the error if no archive has a valid copy.
@@ -31,7 +32,7 @@ export function prepareFiles(files: readonly Uint8Array[]): PreparedBlock[] {
 
 /** Moves the bytes of blocks into one buffer. A message can transfer that much faster than it copies many small ones. */
 export function packBlocks(blocks: readonly PreparedBlock[]): PreparedBlock[] {
-  const arrays = blocks.flatMap(({ id, rows, signature, metadata }) => [id, rows, signature, metadata]);
+  const arrays = blocks.flatMap(({ id, rows, signature, metadata }) => [id, rows, signature, metadata?.row]);
   const buffer = new Uint8Array(arrays.reduce((size, bytes) => size + (bytes?.length ?? 0), 0));
   let end = 0;
   const move = (bytes: Uint8Array): Uint8Array => {
@@ -46,7 +47,7 @@ export function packBlocks(blocks: readonly PreparedBlock[]): PreparedBlock[] {
     id: move(block.id),
     rows: move(block.rows),
     signature: block.signature && move(block.signature),
-    metadata: block.metadata && move(block.metadata),
+    metadata: block.metadata && { row: move(block.metadata.row), parts: block.metadata.parts },
   }));
 }
 

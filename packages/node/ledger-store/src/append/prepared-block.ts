@@ -10,6 +10,7 @@ import {
 } from "@mobilecoin-ts/ledger";
 import { type BlockIndex, merkleLeafOfHash, txOutCodec, txOutHash } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { type SplitMetadata, splitMetadata } from "../split-metadata.ts";
 import { keyImageListCodec } from "../stored-records.ts";
 
 /**
@@ -22,9 +23,9 @@ export interface PreparedBlock extends Pick<BlockContents, "mintTxs" | "validate
   readonly version: number;
   /** The encoded `BlockRows`. */
   readonly rows: Uint8Array;
-  /** The signature and the metadata in their stored encodings. */
+  /** The signature in its stored encoding. */
   readonly signature: Uint8Array | undefined;
-  readonly metadata: Uint8Array | undefined;
+  readonly metadata: SplitMetadata | undefined;
   /** The number of key images and output keys to index. */
   readonly keyCount: number;
   readonly faults: readonly BlockFault[];
@@ -97,7 +98,7 @@ export function prepareVerifiedBlock(
       merkleLeaves: hashes.map(merkleLeafOfHash),
     }),
     signature: signature && blockSignatureCodec.encode(signature),
-    metadata: storedMetadata,
+    metadata: storedMetadata && splitMetadata(storedMetadata),
     mintTxs,
     validatedMintConfigTxs,
     keyCount: keyImages.length + 2 * outputs.length,
@@ -110,5 +111,6 @@ export function prepareVerifiedBlock(
  * a large ledger, each indexed key changes a different page.
  */
 export function estimateWrittenBytes({ keyCount, rows, metadata }: PreparedBlock): number {
-  return PAGE_BYTES * keyCount + rows.length + (metadata?.length ?? 0);
+  const metadataBytes = metadata?.parts.reduce((sum, { bytes }) => sum + bytes.length, metadata.row.length);
+  return PAGE_BYTES * keyCount + rows.length + (metadataBytes ?? 0);
 }
