@@ -57,6 +57,22 @@ test("an account without Fog is rejected, or reported if it is already stored", 
   await engine.importAccount({ viewAccountKey: AccountKey.random().viewAccountKey() });
 });
 
+test("over Fog, only a new account uses the network's Fog service by default", async () => {
+  const { network, open } = await overFog();
+  const addressFog = network.reports.fogAt("insecure-fog://localhost");
+  await using engine = await open(Object.assign(network.fog, { addressFog }));
+  const created = await engine.createAccount();
+  const keys = { mnemonic: created.secrets().mnemonic! };
+  expect(created.mainAddress.fogReportUrl).toBe(addressFog.reportUrl);
+  await engine.removeAccount(created.id);
+  const migrated = { keys, options: {}, comments: new Map(), transactions: [] };
+  await expect(engine.takeOver(migrated)).rejects.toThrow(/without Fog/);
+  await expect(engine.importAccount(keys)).rejects.toThrow(`{"report_url":"${addressFog.reportUrl}"`);
+  expect((await engine.importAccount(keys, { fog: addressFog })).id).toBe(created.id);
+  const fog = network.reports.fogAt("insecure-fog://localhost:1");
+  expect((await engine.createAccount({ fog })).mainAddress.fogReportUrl).toBe(fog.reportUrl);
+});
+
 test("an account with more than 1000 addresses opens over Fog", async () => {
   const { network, accountKey, open } = await overFog();
   const overLedger = await open(network);

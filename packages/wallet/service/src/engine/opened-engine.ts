@@ -37,7 +37,7 @@ import { mapEntries } from "../storage/database/table.ts";
 import { MigratedRows } from "../storage/migrated-rows.ts";
 import type { EngineRecords } from "../storage/stored-value.ts";
 import type { Tables } from "../storage/tables.ts";
-import { requireIndexLimit, requireNewKeys } from "./accounts/admission.ts";
+import { requireIndexLimit, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
 import { AdmittedAccounts } from "./accounts/admitted-accounts.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
@@ -461,15 +461,20 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   ): Promise<ManagedAccount> {
     return this.#changes.run(async () => {
       if (this.#closing.signal.aborted) throw shuttingDown();
-      const { connection, tables } = this.#options;
+      const { connection, tables, network } = this.#options;
       const isNew = origin === "created";
-      const value = { ...newRecord(imported, options, isNew), migratedId };
+      const networkFog = "openAccount" in network ? network.addressFog : undefined;
+      // Payers may already have an imported account's addresses, and Fog would miss payments to those without Fog.
+      const fog = options.fog ?? (isNew ? networkFog : undefined);
+      const value = { ...newRecord(imported, { ...options, ...(fog && { fog }) }, isNew), migratedId };
       const { mainAddress } = value;
       const owner = { id: migratedId ?? accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
       const sameId = this.#accounts.get(owner.id);
       const similar = origin === "migrated" ? [] : this.#admitted.findByViewKey(owner);
       requireNewKeys(owner, sameId ? [sameId] : similar);
       requireIndexLimit(options);
+      if (networkFog && origin === "imported" && "mnemonic" in imported)
+        requireVisibleToFog(owner, networkFog);
       const last = (options.subaddressIndexLimit ?? options.nextSubaddressIndex ?? FIRST_ASSIGNED) - 1n;
       new TrackedSubaddresses(owner, this.ledger, 0n, []).add({ first: 0n, last });
       // An interrupted removal of this account may have left rows behind.

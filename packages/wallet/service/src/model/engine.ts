@@ -202,7 +202,10 @@ export interface AccountOptions {
   /** Selects caller-named indices, and tracks all subaddresses below this index without assigning them. */
   readonly subaddressIndexLimit?: bigint;
   readonly requireSpendSubaddress?: boolean;
-  /** The Fog service to include in the account's addresses. */
+  /**
+   * The Fog service to include in the account's addresses. If the service has no ledger, it defaults to the network's
+   * for a new account. An import has no default.
+   */
   readonly fog?: FogOfAddresses;
 }
 

@@ -84,6 +84,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly network: Network;
   /** @internal */
   readonly tokens: Network["tokens"];
+  /** @internal */
+  readonly addressFog: FogAccess["addressFog"];
   readonly #services: NetworkServices;
   /** @internal */
   readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
@@ -103,6 +105,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     bindToCopy(this);
     this.network = network;
     this.tokens = network.tokens;
+    this.addressFog = network.fog;
     this.#services = new NetworkServices(network, options);
     this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));
     this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;

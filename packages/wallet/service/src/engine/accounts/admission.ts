@@ -1,4 +1,5 @@
-import { AccountKey, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import { AccountKey, DEFAULT_SUBADDRESS, type FogInfo } from "@mobilecoin-ts/account";
+import { base64 } from "@scure/base";
 import type { AccountOptions, ServiceAccount } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import type { AccountKeys } from "../../model/records/account-record.ts";
@@ -15,15 +16,27 @@ export function isInvisibleToFog({ keys, mainAddress }: AddressOwner): boolean {
 /**
  * Checks that an account can be used on a service that has no ledger.
  *
+ * @param networkFog The Fog settings that the error suggests.
  * @throws WalletServiceError `InvalidArgument` if payments to the account would be missed.
  */
-export function requireVisibleToFog(owner: AddressOwner): void {
+export function requireVisibleToFog(owner: AddressOwner, networkFog?: FogInfo): void {
   if (!isInvisibleToFog(owner)) return;
   throw new WalletServiceError(
     "InvalidArgument",
     "this service has no ledger and finds payments through Fog, so it would never see payments to an account without Fog: " +
-      "pass `fog_info` with the network's Fog report URL and authority key, or start the service with `--ledger-db`",
+      "pass `fog_info` with the network's Fog report URL and authority key, or start the service with `--ledger-db`" +
+      (networkFog
+        ? `. An account that was created over this network's Fog has \`fog_info\` ${formatFogInfo(networkFog)}`
+        : ""),
   );
+}
+
+function formatFogInfo({ reportUrl, reportId, authoritySpki }: FogInfo): string {
+  return JSON.stringify({
+    report_url: reportUrl,
+    report_id: reportId,
+    authority_spki: base64.encode(authoritySpki),
+  });
 }
 
 /**
