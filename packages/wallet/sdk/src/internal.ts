@@ -5,11 +5,13 @@ export type { StatementRange } from "./history/statement-range.ts";
 export { requireLock } from "./payments/cancel.ts";
 export { markStopped } from "./payments/errors.ts";
 export { listLocks } from "./payments/lock.ts";
+export { isMoveId } from "./payments/merge.ts";
 export {
   type Conditions,
   computeMaxPayment,
   isPoolShort,
   type PoolSize,
+  planMove,
   planSplits,
 } from "./payments/plan/output-planner.ts";
 export { fetchRings, stateForRings } from "./payments/plan/rings.ts";

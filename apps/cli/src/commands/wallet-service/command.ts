@@ -57,6 +57,8 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--watcher-db": "MC_WATCHER_DB",
     "--fog-ingest-enclave-css": "MC_FOG_INGEST_ENCLAVE_CSS",
     "--validator": "MC_VALIDATOR",
+    "--move-invoice-funds": "MC_MOVE_INVOICE_FUNDS",
+    "--move-invoice-funds-after": "MC_MOVE_INVOICE_FUNDS_AFTER",
     "--t3-api-key": "T3_API_KEY",
     "--deposits-webhook-url": "MC_DEPOSITS_WEBHOOK_URL",
   })
@@ -181,6 +183,16 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "split outputs until each account has this many of at least this value, so that concurrent payments can share a block; the value is in smallest units (for example, 0:64:100000000000000)",
       parsePoolSize,
     )
+    .option(
+      "--move-invoice-funds <token:fees...>",
+      "move the funds of invoices to where the recovery phrase finds them, within a daily fee budget in smallest units (for example, 0:80000000000)",
+      parseFeeBudgets,
+    )
+    .option(
+      "--move-invoice-funds-after <seconds>",
+      "time for which an invoice payment waits for others to share the fee of its move (default: 600)",
+      parseWholeNumber(0, 604_800),
+    )
     .addOption(deviceEmulatorOption())
     .addOption(proxyOption())
     .addOption(logOption())
@@ -230,6 +242,22 @@ function mergingLimit(text: string, before: MergingLimits = new Map()): MergingL
   }
   const [tokenId = 0n, payable = 0n, dailyFees = 0n] = text.split(":").map(BigInt);
   return new Map([...before, [tokenId, { payable, dailyFees }]]);
+}
+
+function parseFeeBudgets(text: string, before?: ReadonlyMap<bigint, bigint>): ReadonlyMap<bigint, bigint> {
+  const budgets = new Map(before);
+  for (const part of text.trim().split(/[\s,]+/)) {
+    const [tokenId = 0n, dailyFees = 0n] = /^\d{1,20}:\d{1,20}$/.test(part)
+      ? part.split(":").map(BigInt)
+      : [];
+    if (dailyFees === 0n) {
+      throw new InvalidArgumentError(
+        "Expected a token id and a daily fee budget above 0 in smallest units, such as 0:80000000000.",
+      );
+    }
+    budgets.set(tokenId, dailyFees);
+  }
+  return budgets;
 }
 
 function parsePoolSize(text: string, before: PoolSizes = new Map()): PoolSizes {

@@ -54,6 +54,8 @@ export interface WalletServiceOptions
   readonly t3ApiKey?: string;
   readonly merge?: NonNullable<EngineOptions["merging"]>;
   readonly outputPool?: NonNullable<EngineOptions["pool"]>;
+  readonly moveInvoiceFunds?: ReadonlyMap<bigint, bigint>;
+  readonly moveInvoiceFundsAfter?: number;
   readonly mobilecoind: boolean;
   readonly mobilecoindListenUri: ServiceUri;
   readonly mobilecoindJsonPort: number;
@@ -151,6 +153,12 @@ async function serve(
           ...(apiKey && { apiKey }),
           ...(options.merge && { merging: options.merge }),
           ...(options.outputPool && { pool: options.outputPool }),
+          ...(options.moveInvoiceFunds && {
+            invoiceMoves: {
+              dailyFees: options.moveInvoiceFunds,
+              delayMs: options.moveInvoiceFundsAfter && options.moveInvoiceFundsAfter * 1_000,
+            },
+          }),
           ...(depositsWebhookUrl && { depositsWebhookUrl }),
           ...(options.checkoutPort !== undefined && {
             checkout: {
@@ -213,10 +221,13 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
     "--watcher-db (MC_WATCHER_DB)": watcherDb,
     "--t3-uri (T3_URI)": t3Uri,
     "--merge": options.merge,
+    "--move-invoice-funds (MC_MOVE_INVOICE_FUNDS)": options.moveInvoiceFunds,
   }).find(([, value]) => value !== undefined);
   if (offline && online !== undefined) return `--offline (MC_OFFLINE) cannot be used with ${online[0]}`;
   if (watcherDb !== undefined && txSourceUrl.length === 0 && !options.syncLedger)
     return "--watcher-db (MC_WATCHER_DB) requires --tx-source-url or --sync-ledger";
+  if (options.moveInvoiceFundsAfter !== undefined && options.moveInvoiceFunds === undefined)
+    return "--move-invoice-funds-after requires --move-invoice-funds";
   if ((t3Uri === undefined) !== (t3ApiKey === undefined))
     return "--t3-uri and --t3-api-key must be used together";
   return undefined;

@@ -24,6 +24,12 @@ export interface Methods {
       balance_per_token: {
         [k: string]: Balance;
       };
+      /**
+       * The invoice funds that the recovery phrase alone does not find, in smallest units by token id.
+       */
+      backup_only_per_token?: {
+        [k: string]: string;
+      };
       coverage?: Coverage;
     };
   };

@@ -4,13 +4,13 @@ import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transactio
 import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type AmountLike, amountWithToken, readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
-import { insufficientFunds } from "./errors.ts";
+import { insufficientFunds, outputReserved } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import type { Payment } from "./payment.ts";
 import { sumOf } from "./plan/inputs.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
-import { planMerges } from "./plan/output-planner.ts";
+import { type Conditions, planMerges } from "./plan/output-planner.ts";
 import { requireAcceptableFee } from "./plan/planner.ts";
 import type { FeeOptions, WaitOptions } from "./prepared-payment.ts";
 import type { PaymentTerms } from "./terms.ts";
@@ -70,6 +70,41 @@ export async function* mergeSteps(
     if (approved === undefined) return;
     await approved;
   }
+}
+
+/** Selects the inputs of a move among the outputs that no open payment uses. An empty result sends nothing. */
+export type SelectMove = (unused: readonly WalletTxOut[], conditions: Conditions) => readonly WalletTxOut[];
+
+/** Implements `OpenWallet.moveOutputs`. */
+export async function moveOutputs(
+  core: PaymentContext,
+  tokenId: bigint,
+  select: SelectMove,
+  waiting: WaitOptions,
+): Promise<Payment | undefined> {
+  const { drafter, journal, planner } = core.pipeline;
+  const { inputs, fee } = await drafter.exclusively(async () => {
+    const conditions = await planner.readConditions(tokenId);
+    return { inputs: select(planner.listUnused(tokenId), conditions), fee: conditions.fee };
+  }, waiting.signal);
+  if (inputs.length === 0) return undefined;
+  const plan = { stepsLeft: 1, inputs, tokenId, amount: sumOf(inputs), fee };
+  const merge = mergeIntent(core, plan, readU64le(core.random(8)));
+  const id = `move ${merge.id}`;
+  const requireInputs = () => {
+    if (journal.open.has(id)) return inputs;
+    // A payment that was built since the selection has priority, even if it has not been submitted.
+    const unused = new Set(planner.listUnused(tokenId).map(({ globalIndex }) => globalIndex));
+    if (!inputs.every(({ globalIndex }) => unused.has(globalIndex))) throw outputReserved();
+    return inputs;
+  };
+  const intent = { ...merge, id, inputs: requireInputs };
+  return core.spend({ id, signal: waiting.signal }, () => core.pay(intent, waiting));
+}
+
+/** Returns whether `moveOutputs` sent the merge with this payment id. */
+export function isMoveId(id: string): boolean {
+  return /^move merge [0-9a-f]{32}$/.test(id);
 }
 
 export interface NextMerge extends Pick<MergeStep, "stepsLeft" | "tokenId" | "amount" | "fee"> {

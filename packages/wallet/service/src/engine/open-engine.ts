@@ -20,6 +20,7 @@ import { changePassphrase, openKeyring } from "../storage/keyring.ts";
 import { StrictRecords } from "../storage/strict-records.ts";
 import { Tables } from "../storage/tables.ts";
 import type { MergingLimits } from "./accounts/auto-merging.ts";
+import type { InvoiceMoveLimits } from "./accounts/invoice-moves.ts";
 import type { PoolSizes } from "./accounts/output-pool.ts";
 import { migrateReleasedTables } from "./compat/released-tables.ts";
 import { DepositTimes } from "./deposits/deposit-times.ts";
@@ -61,6 +62,8 @@ export interface EngineOptions {
    * block. By default, outputs are never split.
    */
   readonly pool?: PoolSizes;
+  /** Enables moving the funds of invoices to the change subaddress, where the recovery phrase finds them. */
+  readonly invoiceMoves?: InvoiceMoveLimits;
   /** The base-2 logarithm of the scrypt cost for a new store. Defaults to 17. */
   readonly scryptCostLog2?: number;
   /**
@@ -153,6 +156,7 @@ export async function openEngineOn(
     isStalled: () => options.syncStall?.() !== undefined,
     tombstoneDistance,
     pool,
+    invoiceMoves: options.invoiceMoves,
     merging: options.merging ?? new Map(),
     changePassphrase: (current, next) => changePassphrase(store, current, next),
   });

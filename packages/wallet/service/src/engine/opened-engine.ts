@@ -40,6 +40,7 @@ import type { Tables } from "../storage/tables.ts";
 import { requireIndexLimit, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
 import { AdmittedAccounts } from "./accounts/admitted-accounts.ts";
 import { AutoMerging, type MergingLimits } from "./accounts/auto-merging.ts";
+import { type InvoiceMoveLimits, InvoiceMoves } from "./accounts/invoice-moves.ts";
 import { ManagedAccount, type ManagedAccountContext } from "./accounts/managed-account.ts";
 import { OutputPool, type PoolSizes } from "./accounts/output-pool.ts";
 import { openAccountStatement } from "./accounts/statement.ts";
@@ -94,6 +95,7 @@ export interface OpenedEngineOptions
   readonly shutdown: AbortSignal | undefined;
   readonly tombstoneDistance: bigint | undefined;
   readonly merging: MergingLimits;
+  readonly invoiceMoves: InvoiceMoveLimits | undefined;
   readonly pool: PoolSizes;
   readonly logger: Logger;
   readonly changePassphrase: (current: string, next: string) => Promise<void>;
@@ -113,6 +115,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
   readonly #feed: DepositFeed;
   readonly #follower: BlockFollower;
   readonly #balanceChecks: BalanceChecks;
+  readonly #moves: InvoiceMoves | undefined;
   readonly #listeners = new Set<(event: EngineEvent) => void>();
   /** Serializes the addition and removal of accounts. */
   readonly #changes = new TaskQueue();
@@ -214,10 +217,22 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     });
     this.#feed = feed;
     this.#balanceChecks = new BalanceChecks(options);
-    const merging = new AutoMerging(options.merging, pool, async function* (id) {
+    async function* listMerges(id: string) {
       await writer.flush();
       yield* stream(connection, queries.logs.listMerges(id));
-    });
+    }
+    const merging = new AutoMerging(options.merging, pool, listMerges);
+    this.#moves =
+      options.invoiceMoves &&
+      new InvoiceMoves({
+        ...options,
+        ...options.invoiceMoves,
+        engine: this,
+        accounts,
+        pool,
+        readConditions,
+        listMerges,
+      });
     this.#follower = new BlockFollower({
       ...options,
       accounts,
@@ -268,6 +283,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       throw error;
     }
     engine.#follower.start(engine.#closing.signal);
+    void engine.#moves?.run(engine.#closing.signal);
     return engine;
   }
 

@@ -329,6 +329,11 @@ export interface ServiceAccount extends AccountLists {
    * number of outputs.
    */
   balances(): ReadonlyMap<bigint, TokenBalance>;
+  /**
+   * The funds on invoice subaddresses by token id, which the recovery phrase alone does not find. They count until the
+   * ledger shows them as spent.
+   */
+  readonly backupOnlyFunds?: ReadonlyMap<bigint, bigint> | undefined;
 
   /**
    * Builds and stores a transaction without submitting it. The status of its log is `signed`, or `built` if the

@@ -46,8 +46,10 @@ export class ApiClient {
     expect(this.#api.methods.get(method)?.result.safeParse(result).error).toBeUndefined();
     const fact = this.#facts[method];
     // full-service cannot run over Fog, so it has no counterpart of `coverage`.
-    const { coverage: _, ...shared } = result ?? {};
-    if (fact !== undefined) expect(mismatch(this.#isOverFog ? shared : result, fact, method)).toBeUndefined();
+    const { coverage: _, backup_only_per_token: invoiceFunds = {}, ...shared } = result ?? {};
+    // It has no invoices either.
+    const isExtended = this.#isOverFog || Object.keys(invoiceFunds).length > 0;
+    if (fact !== undefined) expect(mismatch(isExtended ? shared : result, fact, method)).toBeUndefined();
     return result;
   }
 

@@ -6,6 +6,7 @@ import {
   MAX_VALUE,
   type PoolOutput,
   planMerges,
+  planMove,
   planSplits,
   planSweep,
 } from "./output-planner.ts";
@@ -139,4 +140,17 @@ describe("splitting", () => {
       }),
     );
   });
+});
+
+test.each<[string, bigint[], bigint[], bigint[]]>([
+  ["waits for a full batch", [], [500n, 600n], []],
+  ["takes the largest outputs of a full batch", [], [50n, 60n, 70n, 80n], [80n, 70n, 60n]],
+  ["takes a single due output", [100n], [], [100n]],
+  ["never costs more than a tenth of its value", [33n, 33n, 33n, 33n], [], []],
+  ["is not started early by dust", [10n, 10n, 10n], [500n], []],
+  ["takes dust along, but no empty output", [500n, 0n], [1n], [500n, 1n]],
+  ["fits into one output", [1n << 63n, 1n << 63n], [], [1n << 63n]],
+])("a move %s", (_, due, waiting, expected) => {
+  const outputs = [...due, ...waiting].map((value, i) => ({ value, isDue: i < due.length }));
+  expect(planMove(outputs, { fee: 10n, txOutCount: 33n }).map(({ value }) => value)).toEqual(expected);
 });

@@ -1,5 +1,5 @@
 /**
- * Plans merges and splits from the values of an account's outputs.
+ * Plans merges, moves and splits from the values of an account's outputs.
  *
  * There is one sequence of merges for any set of outputs: each merge spends the largest outputs. Every plan is a prefix
  * of that sequence, so the maximum, a quote, a sweep and the merges themselves agree, and a plan that is made again
@@ -15,6 +15,9 @@ const MERGE_OUTPUTS = 2n;
 
 /** A pool is refilled once it has fewer than this share of its outputs, so that a payment rarely causes a split. */
 const REFILL_SHARE = 0.75;
+
+/** A move must be worth this many fees, so that dust cannot use up a fee budget. */
+const MIN_MOVE_FEES = 10n;
 
 /** The network's conditions for transactions in one token. */
 export interface Conditions {
@@ -109,6 +112,31 @@ export function planSweep(values: readonly bigint[], conditions: Conditions, res
     if (amount > best.amount) best = { amount, merges };
   }
   return best;
+}
+
+export interface MovableOutput {
+  readonly value: bigint;
+  /** Whether the output has waited long enough for others to share its fee. */
+  readonly isDue: boolean;
+}
+
+/**
+ * Returns the inputs of the next move, which is a merge that takes outputs off their subaddresses. It spends the largest
+ * outputs once they fill a transaction, or once the due ones justify a fee. Until then, the result is empty. Dust only fills
+ * spare inputs.
+ */
+export function planMove<Output extends MovableOutput>(
+  outputs: readonly Output[],
+  { fee, txOutCount }: Conditions,
+): readonly Output[] {
+  const slots = countInputSlots(txOutCount);
+  const largest = outputs.filter(({ value }) => value > 0n).sort((a, b) => compare(b.value, a.value));
+  const total = (some: readonly Output[]) => sum(some.slice(0, slots).map(({ value }) => value));
+  const batch = largest.slice(0, slots);
+  const isFull = batch.length === slots && batch.every(({ value }) => value > fee);
+  if (total(isFull ? batch : largest.filter(({ isDue }) => isDue)) < MIN_MOVE_FEES * fee) return [];
+  while (total(batch) > MAX_VALUE) batch.pop();
+  return batch;
 }
 
 /** The size of an account's pool of spendable outputs in one token. */

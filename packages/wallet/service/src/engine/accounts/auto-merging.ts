@@ -1,7 +1,7 @@
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { isMoveId } from "@mobilecoin-ts/sdk/internal";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { sumByToken } from "../../model/amounts.ts";
-import type { ServiceAccount } from "../../model/engine.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import type { ManagedAccount } from "./managed-account.ts";
 import { isPayingItself, type OutputPool } from "./output-pool.ts";
@@ -71,7 +71,8 @@ export class AutoMerging {
     const goal = { tokenId, amount: limit.payable };
     try {
       for await (const step of account.opened.wallet.merge(goal, { signal })) {
-        if ((await this.#feesOfDay(account, tokenId)) + step.fee > limit.dailyFees) return;
+        const spent = await sumDailyFees(this.#listMerges(account.id), tokenId, "merges");
+        if (spent + step.fee > limit.dailyFees) return;
         if (this.#pool.isPaused(account)) return;
         await step.approve();
       }
@@ -80,16 +81,26 @@ export class AutoMerging {
       if (!(error instanceof SdkError && error.is("InsufficientFunds"))) throw error;
     }
   }
+}
 
-  async #feesOfDay({ id }: ServiceAccount, tokenId: bigint): Promise<bigint> {
-    const since = BigInt(Date.now() - DAY_MS);
-    let fees = 0n;
-    for await (const log of this.#listMerges(id)) {
-      if (log.createdAt <= since) break;
-      if (log.status !== "failed" && log.feeTokenId === tokenId) fees += log.fee;
-    }
-    return fees;
+/**
+ * Returns the fees of the last 24 hours, including those of pending transactions. Moves and other merges have separate budgets.
+ *
+ * @param merges An account's merges, most recently submitted first.
+ */
+export async function sumDailyFees(
+  merges: AsyncIterable<LogRecord>,
+  tokenId: bigint,
+  budget: "merges" | "moves",
+): Promise<bigint> {
+  const since = BigInt(Date.now() - DAY_MS);
+  let fees = 0n;
+  for await (const log of merges) {
+    if (log.createdAt <= since) break;
+    if (isMoveId(log.idempotencyKey) !== (budget === "moves")) continue;
+    if (log.status !== "failed" && log.feeTokenId === tokenId) fees += log.fee;
   }
+  return fees;
 }
 
 /**

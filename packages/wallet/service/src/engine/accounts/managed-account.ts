@@ -322,6 +322,10 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     return this.#context.queries.balances(this.id);
   }
 
+  get backupOnlyFunds(): ReadonlyMap<bigint, bigint> {
+    return this.#opened.txos.invoiceFunds;
+  }
+
   isSenderOf({ txOut, subaddressIndex, sharedSecret }: Txo, address: PublicAddress): boolean {
     if (!(this.keys instanceof AccountKey)) {
       throw new WalletServiceError(

@@ -2,7 +2,13 @@ import { AccountKey, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import { type Conditions, isPoolShort, type PoolSize, planSplits } from "@mobilecoin-ts/sdk/internal";
+import {
+  type Conditions,
+  isMoveId,
+  isPoolShort,
+  type PoolSize,
+  planSplits,
+} from "@mobilecoin-ts/sdk/internal";
 import { type Amount, MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import { validateSenderMemo } from "@mobilecoin-ts/transaction/memos";
 import type { LogRecord } from "../../model/records/log-record.ts";
@@ -136,6 +142,8 @@ export function isPayingItself({ opened, mainAddress }: ManagedAccount, tokenId:
  */
 function isMerged({ keys, mainAddress }: ManagedAccount, txo: OwnTxo, log: LogRecord | undefined): boolean {
   const { amount, memo, memoPayload, subaddressIndex, txOut } = txo;
+  // A move of invoice funds prepares no large payment, so it must not stop the splits.
+  if (log?.isMerge && isMoveId(log.idempotencyKey)) return false;
   if (memo?.kind === "defragmentation") return true;
   if (log !== undefined) {
     const { inputs, outputs } = log;

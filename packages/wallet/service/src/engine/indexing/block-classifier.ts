@@ -160,6 +160,8 @@ export class BlockClassifier {
     if ([...reserved, ...claims].some((change) => this.#recordsPaymentToSelf(change, output)))
       return "ambiguous";
     if (value >= room) return "deposit";
+    // An invoice can be paid again in the block that moves its funds. The move's memo accounts for those inputs.
+    if (isInvoiceIndex(subaddressIndex) && unexplained === 0n) return "deposit";
     const spentHere = this.#spentFrom(subaddressIndex);
     const takesAnyChange = subaddressIndex <= LEGACY_CHANGE_SUBADDRESS;
     const unverified = this.#facts.unverified(takesAnyChange ? undefined : subaddressIndex);

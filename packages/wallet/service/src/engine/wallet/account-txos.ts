@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Conditions } from "@mobilecoin-ts/sdk/internal";
 import type { TokenBalance, TxoStatus } from "../../model/engine.ts";
+import { isInvoiceIndex } from "../../model/records/invoice-record.ts";
 import { type OwnTxo, stateOf } from "../../model/records/own-txo.ts";
 import type { Totals } from "../../storage/tables.ts";
 import { type BalanceCategory, BalanceSheet } from "./balance-sheet.ts";
@@ -23,6 +24,8 @@ export class AccountTxos {
   readonly #isViewOnly: boolean;
   readonly #all: BalanceSheet;
   readonly #bySubaddress = new Map<bigint, BalanceSheet>();
+  readonly #onInvoices = new Set<OwnTxo>();
+  readonly #invoiceFunds = new Map<bigint, bigint>();
 
   constructor(isViewOnly: boolean) {
     this.#isViewOnly = isViewOnly;
@@ -72,6 +75,16 @@ export class AccountTxos {
       if (found.push(txo) === limit) break;
     }
     return found;
+  }
+
+  /** The outputs with a value on invoice subaddresses, including those that pending payments spend. */
+  get onInvoices(): ReadonlySet<OwnTxo> {
+    return this.#onInvoices;
+  }
+
+  /** The total value of `onInvoices`, by token id. */
+  get invoiceFunds(): ReadonlyMap<bigint, bigint> {
+    return new Map([...this.#invoiceFunds].filter(([, value]) => value > 0n));
   }
 
   /** Returns whether a subaddress has an output that is not known to be spent. */
@@ -154,12 +167,18 @@ export class AccountTxos {
     if (held !== undefined) this.put(held.txo);
   }
 
-  #count({ txo: { subaddressIndex, amount }, category }: Held, change: "add" | "remove"): void {
+  #count({ txo, category }: Held, change: "add" | "remove"): void {
+    const { subaddressIndex, amount } = txo;
     this.#all[change](category, amount);
     if (subaddressIndex === undefined) return;
     const sheet = this.#bySubaddress.get(subaddressIndex) ?? new BalanceSheet(this.#isViewOnly);
     sheet[change](category, amount);
     if (sheet.isEmpty) this.#bySubaddress.delete(subaddressIndex);
     else this.#bySubaddress.set(subaddressIndex, sheet);
+    if (!isInvoiceIndex(subaddressIndex) || amount.value === 0n) return;
+    const before = this.#invoiceFunds.get(amount.tokenId) ?? 0n;
+    this.#invoiceFunds.set(amount.tokenId, change === "add" ? before + amount.value : before - amount.value);
+    if (change === "add") this.#onInvoices.add(txo);
+    else this.#onInvoices.delete(txo);
   }
 }

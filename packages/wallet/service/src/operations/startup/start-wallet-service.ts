@@ -20,6 +20,7 @@ export interface WalletServiceOptions
       | "watcher"
       | "merging"
       | "pool"
+      | "invoiceMoves"
       | "scryptCostLog2"
       | "connectLedgerDevice"
       | "downloadProgress"

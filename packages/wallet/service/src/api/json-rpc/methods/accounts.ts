@@ -1,4 +1,4 @@
-import { bool, decimal, omitIfUndefined } from "../../shared/values/results.ts";
+import { bool, decimal, described, mapOf, omitIfUndefined } from "../../shared/values/results.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { accountModel, coverageModel } from "../models/account.ts";
@@ -16,13 +16,28 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       networkBlockHeight: decimal,
       localBlockHeight: decimal,
       balancePerToken: balancesModel,
+      backupOnlyPerToken: omitIfUndefined(
+        described(
+          mapOf(decimal),
+          "The invoice funds that the recovery phrase alone does not find, in smallest units by token id.",
+        ),
+      ),
       coverage: omitIfUndefined(coverageModel),
     },
     run(context, { accountId }) {
       const account = settled(context.engine, accountId);
       // Some clients of full-service, which always has a ledger, reject additional members.
-      const coverage = context.engine.ledger.isOverFog ? account : undefined;
-      return { account, ...blockHeights(context), balancePerToken: account.balances(), coverage };
+      const { isOverFog } = context.engine.ledger;
+      const coverage = isOverFog ? account : undefined;
+      const { backupOnlyFunds } = account;
+      const backupOnlyPerToken = isOverFog || backupOnlyFunds?.size ? backupOnlyFunds : undefined;
+      return {
+        account,
+        ...blockHeights(context),
+        balancePerToken: account.balances(),
+        backupOnlyPerToken,
+        coverage,
+      };
     },
   });
 
