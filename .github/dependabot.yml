@@ -1,4 +1,4 @@
-# Container images are not listed, because they are inputs of the enclaves. See docs/releases.md.
+# Container images are not listed, because they are inputs of the enclaves. See docs/internals/releasing.md.
 version: 2
 updates:
   - package-ecosystem: npm

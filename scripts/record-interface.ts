@@ -1,4 +1,4 @@
-/** Records this checkout's exports, declarations, CLI options and API descriptions as release fixtures. See docs/releases.md. */
+/** Records this checkout's exports, declarations, CLI options and API descriptions as release fixtures. See docs/internals/releasing.md. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";

@@ -1,4 +1,4 @@
-/** Updates the checked-in list of public names. See docs/releases.md. */
+/** Updates the checked-in list of public names. See docs/internals/releasing.md. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { listPublicEntries, listPublicNames, PUBLIC_NAMES_FILE } from "./release/public-names.ts";

@@ -1,4 +1,4 @@
-/** Every client starts from nothing and pays, on a network shaped like the main network. See docs/rehearsal.md. */
+/** Every client starts from nothing and pays, on a network shaped like the main network. See docs/internals/rehearsal.md. */
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";

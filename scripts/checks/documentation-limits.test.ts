@@ -10,7 +10,7 @@ const GUIDES = [
   "docs/sdk/*.md",
   "docs/wallet-service/!(compatibility).md",
 ];
-const RELEASE_HISTORY = "{CHANGELOG.md,docs/upgrading.md,docs/stored-data.md,docs/adr/*}";
+const RELEASE_HISTORY = "{CHANGELOG.md,docs/upgrading.md,docs/stored-data.md,docs/internals/adr/*}";
 
 const read = (page: string) => readFileSync(join(root, page), "utf8").trim();
 

@@ -1,5 +1,5 @@
 /**
- * Enforces the trust boundary in docs/architecture.md. The rule covers enclave code (packages/x/src/enclave) and the
+ * Enforces the trust boundary in docs/internals/architecture.md. The rule covers enclave code (packages/x/src/enclave) and the
  * files that it imports from its own package. These files must not import host code, packages that need the network or
  * file system, or Node.js built-ins that are not on the allowlist.
  */

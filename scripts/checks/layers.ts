@@ -1,5 +1,5 @@
 /**
- * Enforces the layering rule in docs/architecture.md. Each package belongs to a layer and must not import from a higher
+ * Enforces the layering rule in docs/internals/architecture.md. Each package belongs to a layer and must not import from a higher
  * one. Imports between packages must be acyclic and use declared entry points. The first two layers and the SDK must
  * run in a browser.
  */

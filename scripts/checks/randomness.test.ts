@@ -1,4 +1,4 @@
-/** Checks where randomness comes from. docs/randomness.md lists the values and their direct tests. */
+/** Checks where randomness comes from. docs/internals/randomness.md lists the values and their direct tests. */
 import { expect, test } from "vitest";
 import { countProductUses, findProductUses, readProductSources } from "./name-uses.ts";
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 
-// docs/rules.md links each rule to its code and its test. Both must mention the rule's error code.
+// docs/internals/rules.md links each rule to its code and its test. Both must mention the rule's error code.
 
 const root = new URL("../../", import.meta.url);
 const read = (path: string) => readFileSync(fileURLToPath(new URL(path, root)), "utf8");
@@ -15,8 +15,8 @@ interface Row {
 }
 
 const rows: Row[] = [
-  ...read("docs/rules.md").matchAll(
-    /^\| (.+?) \| (`.+?`) \| \[.+?\]\(\.\.\/(.+?)\) \| \[.+?\]\(\.\.\/(.+?)\) \|$/gm,
+  ...read("docs/internals/rules.md").matchAll(
+    /^\| (.+?) \| (`.+?`) \| \[.+?\]\(\.\.\/\.\.\/(.+?)\) \| \[.+?\]\(\.\.\/\.\.\/(.+?)\) \|$/gm,
   ),
 ].map(([, rule = "", codes = "", source = "", test = ""]) => ({
   rule,

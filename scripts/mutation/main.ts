@@ -1,4 +1,4 @@
-// `npm test -- --mutate`. See docs/mutation-testing.md. Mutated sources exist only in memory.
+// `npm test -- --mutate`. See docs/internals/mutation-testing.md. Mutated sources exist only in memory.
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { dirname, sep } from "node:path";

@@ -4,5 +4,5 @@ import { OFFERS } from "./mutations/offers.ts";
 import { PROOFS } from "./mutations/proofs.ts";
 import { VALIDATION } from "./mutations/validation.ts";
 
-/** The mutations of the transaction verifier. See docs/forgery-testing.md. */
+/** The mutations of the transaction verifier. See docs/internals/forgery-testing.md. */
 export const MUTATIONS: readonly VerifierMutation[] = [...PROOFS, ...DIGESTS, ...OFFERS, ...VALIDATION];

@@ -1,4 +1,4 @@
-/** Everything that is proved about the curve kernel's results. docs/proofs.md describes it in prose. */
+/** Everything that is proved about the curve kernel's results. docs/internals/proofs.md describes it in prose. */
 import type { CurveVariant } from "../kernels.ts";
 import type { Claim } from "./claim.ts";
 import { DIGIT_CLAIMS } from "./digit-claims.ts";

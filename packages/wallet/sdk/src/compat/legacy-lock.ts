@@ -1,6 +1,6 @@
 /**
  * Recognizes the locks of release 0.2. That release used the change as the lock, and the lock's public key depended on
- * the subaddress that received it. See "Release 0.2" in docs/adr/0009.
+ * the subaddress that received it. See "Release 0.2" in docs/internals/adr/0009.
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";

@@ -3,7 +3,7 @@
  *
  * A cancellation is an ordinary payment of 0 to the account itself that has another payment's lock. The ledger accepts a
  * lock once, so at most one of the two lands, and the idempotency key never pays afterwards. The cancellation has its own
- * record, but only the evidence for the cancelled payment's key decides the result. See "Cancelling" in docs/adr/0009.
+ * record, but only the evidence for the cancelled payment's key decides the result. See "Cancelling" in docs/internals/adr/0009.
  */
 import { abortable } from "@mobilecoin-ts/runtime";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";

@@ -3,7 +3,7 @@
  *
  * A lock is an output whose public key depends only on the account and the idempotency key. The ledger accepts each
  * output public key only once, so two transactions with the same lock cannot both be confirmed. If a third party takes
- * a lock's key, the payment uses the next key in a sequence, called the next generation. See docs/adr/0009.
+ * a lock's key, the payment uses the next key in a sequence, called the next generation. See docs/internals/adr/0009.
  */
 import {
   AccountKey,

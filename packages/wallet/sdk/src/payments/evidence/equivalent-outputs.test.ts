@@ -1,4 +1,4 @@
-/** The outputs of an adopted transaction that an equivalent transaction may lack. See docs/adr/0007. */
+/** The outputs of an adopted transaction that an equivalent transaction may lack. See docs/internals/adr/0007. */
 import { formatMemo, type InputRules } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
 import { createTx } from "../../testing/attempts.ts";

@@ -1,4 +1,4 @@
-/** The conclusions of docs/adr/0009 about the output that has a lock's public key. */
+/** The conclusions of docs/internals/adr/0009 about the output that has a lock's public key. */
 import { formatMemo, type TxOut } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
 import { viewKeyOf } from "../../signing/account-keys.ts";

@@ -1,5 +1,5 @@
 /**
- * Determines which payment, if any, was made with an idempotency key, using only the ledger. docs/adr/0009 explains
+ * Determines which payment, if any, was made with an idempotency key, using only the ledger. docs/internals/adr/0009 explains
  * each rule.
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";

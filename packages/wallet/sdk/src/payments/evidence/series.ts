@@ -1,7 +1,7 @@
 /**
  * A series is a sequence of lock keys that several payments share. Each payment takes the first free key, and the ledger
  * accepts each key once. A payment therefore lands only if its wallet had found all earlier payments of the series when
- * it built the transaction. See "Series" in docs/adr/0009.
+ * it built the transaction. See "Series" in docs/internals/adr/0009.
  */
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { seriesUnscanned } from "../errors.ts";

@@ -1,4 +1,4 @@
-/** The transitions of docs/adr/0007, one per row. */
+/** The transitions of docs/internals/adr/0007, one per row. */
 import { expect, test } from "vitest";
 import { SdkError } from "../../error.ts";
 import { createAttempt, createUnsignedAttempt } from "../../testing/attempts.ts";

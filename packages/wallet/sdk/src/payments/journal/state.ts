@@ -1,4 +1,4 @@
-/** The payment state machine. See docs/adr/0007 for a diagram and the reasoning behind each transition. */
+/** The payment state machine. See docs/internals/adr/0007 for a diagram and the reasoning behind each transition. */
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import {

@@ -1,5 +1,5 @@
 /**
- * Decides which outputs are deposits. See docs/wallet-service/deposits.md for the rules, and docs/adr/0014 for the
+ * Decides which outputs are deposits. See docs/wallet-service/deposits.md for the rules, and docs/internals/adr/0014 for the
  * rationale.
  */
 import {
