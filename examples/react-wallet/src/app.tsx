@@ -8,7 +8,11 @@ import { Receive } from "./receive";
 import { Send } from "./send";
 import { type Login, Welcome } from "./welcome";
 
-/** To use real funds, pass `mainnet` as the network, choose another store name, and remove "Get test MOB". */
+/**
+ * Browsers cannot call the public servers, which send no CORS headers. To use real funds, run
+ * `mobilecoin gateway --network mainnet`, proxy `/mob/` on this app's origin to it, and set `VITE_NETWORK` to the full
+ * URL of `/mob/network.json`. Also choose another store name, and remove "Get test MOB".
+ */
 const network: string = import.meta.env.VITE_NETWORK ?? LOCAL_NETWORK;
 
 async function unlock({ phrase, password }: Login) {

@@ -28,3 +28,13 @@ export function cookiesForUpstream(prefix: string, cookie = ""): string | undefi
     .filter((pair) => COOKIE.test(pair));
   return pairs.length === 0 ? undefined : pairs.slice(0, MAX_COOKIES).join("; ");
 }
+
+/** Returns the `Set-Cookie` values that delete a client's cookies for a server, which the page cannot do itself. */
+export function expireCookies(prefix: string, cookie: string | undefined, isSecure: boolean): string[] {
+  const pairs = cookiesForUpstream(prefix, cookie)?.split("; ") ?? [];
+  return cookiesForClient(
+    prefix,
+    pairs.map((pair) => `${pair}; Max-Age=0`),
+    isSecure,
+  );
+}

@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import { TLSSocket } from "node:tls";
 import { reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { type Counter, type Logger, type MetricsRegistry, RateLimiter } from "@mobilecoin-ts/service";
-import { cookiesForClient, cookiesForUpstream } from "./cookies.ts";
+import { cookiesForClient, cookiesForUpstream, expireCookies } from "./cookies.ts";
 import type { Route } from "./routes.ts";
 
 export const PROTOBUF = "application/x-protobuf";
@@ -72,7 +72,10 @@ export class Relay {
         this.#calls.inc({ server, status });
         if (status === "canceled") return;
         this.#logFailure(server, status, reasonOf(isTimeout ? signal.reason : error));
-        if (!response.headersSent) response.writeHead(isTimeout ? 504 : 502).end();
+        if (response.headersSent) return;
+        const statusCode = isTimeout ? 504 : 502;
+        setCookies(route, response, statusCode);
+        response.writeHead(statusCode).end();
       }
     });
   }
@@ -127,11 +130,7 @@ export class Relay {
       const value = headers[name];
       if (value !== undefined) response.setHeader(name, value);
     }
-    const isSecure = response.req.socket instanceof TLSSocket;
-    response.setHeader(
-      "set-cookie",
-      cookiesForClient(route.cookiePrefix, headers["set-cookie"] ?? [], isSecure),
-    );
+    setCookies(route, response, statusCode, headers["set-cookie"]);
     // The type is fixed, so that an upstream server cannot serve a page or a script from the wallet's origin.
     response.writeHead(statusCode, { "content-type": PROTOBUF });
     async function* limited(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
@@ -144,4 +143,21 @@ export class Relay {
     }
     await pipeline(limited(upstream), response, { signal });
   }
+}
+
+/** Passes on a server's cookies. After a server error, deletes them instead, because their replica may be gone. */
+function setCookies(
+  { cookiePrefix }: Route,
+  response: ServerResponse,
+  status: number,
+  received: readonly string[] = [],
+): void {
+  const { socket, headers } = response.req;
+  const isSecure = socket instanceof TLSSocket;
+  // Status 501 rejects only one method, and the attested session continues.
+  const cookies =
+    status >= 500 && status !== 501
+      ? expireCookies(cookiePrefix, headers.cookie, isSecure)
+      : cookiesForClient(cookiePrefix, received, isSecure);
+  response.setHeader("set-cookie", cookies);
 }

@@ -210,6 +210,15 @@ test("keeps each Fog ledger session on its replica after concurrent first calls"
   expect(await Promise.all(later.map(call))).toEqual(pins);
 });
 
+test.each<[string, RequestListener]>([
+  ["responds with 503", (_, response) => response.writeHead(503, { "set-cookie": "route=1" }).end()],
+  ["closes the connection", (_, response) => response.destroy()],
+])("deletes a server's cookie if its load balancer %s", async (_, respond) => {
+  const { post, auth } = await start(respond);
+  const { headers } = await post(auth, { cookie: "app=1; mc-relay.route=1" });
+  expect(headers.getSetCookie()).toEqual(["mc-relay.route=1; HttpOnly; SameSite=Strict; Max-Age=0"]);
+});
+
 test("passes on an upstream error, but not its content type or other headers", async () => {
   const { post, auth } = await start((_, response) => {
     response.writeHead(429, { "retry-after": "7", "content-type": "text/html", "clear-site-data": '"*"' });

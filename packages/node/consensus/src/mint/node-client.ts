@@ -131,6 +131,9 @@ const RETRYABLE_CODES: ReadonlySet<Code> = new Set([
   Code.ResourceExhausted,
 ]);
 
+/** The other status codes that a reset stream can have. */
+const RESET_CODES: ReadonlySet<Code> = new Set([Code.Canceled, Code.Internal, Code.PermissionDenied]);
+
 async function responded<T>(call: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   try {
     return await call;
@@ -138,7 +141,10 @@ async function responded<T>(call: Promise<T>, signal: AbortSignal | undefined): 
     // If the caller aborted the call, throw its abort reason.
     signal?.throwIfAborted();
     const error = ConnectError.from(cause);
-    if (RETRYABLE_CODES.has(error.code)) {
+    // A reset stream has no metadata. It is not a rejection, because the node may have accepted the request.
+    const isResponseLost =
+      cause instanceof ConnectError && [...cause.metadata].length === 0 && RESET_CODES.has(cause.code);
+    if (isResponseLost || RETRYABLE_CODES.has(error.code)) {
       throw new ConsensusError(
         "NodeUnavailable",
         `the node is not responding: ${error.rawMessage}; check its address or retry later`,

@@ -2,7 +2,7 @@ import type { SecureClientSessionOptions } from "node:http2";
 import type { Duplex } from "node:stream";
 import { Code, ConnectError, type Interceptor, type Transport } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
-import { growingPause, sleep } from "@mobilecoin-ts/runtime";
+import { growingPause } from "@mobilecoin-ts/runtime";
 import { type ConnectionProxy, getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/wire";
 import { ServiceError } from "../error.ts";
@@ -70,14 +70,8 @@ export interface GrpcTransport extends Transport, Disposable {
 
 const MAX_RESPONSE_BYTES = 2 ** 31 - 1;
 
-/** The codes that a call can get if its connection is lost. A truncated message results in INVALID_ARGUMENT. */
-const STREAM_FAILURES: ReadonlySet<Code> = new Set([
-  Code.Internal,
-  Code.Unknown,
-  Code.Aborted,
-  Code.Canceled,
-  Code.InvalidArgument,
-]);
+/** The codes that may mean that a load balancer's cookie names a replica that is gone. */
+const UNREACHABLE_CODES: ReadonlySet<Code> = new Set([Code.Unavailable, Code.DeadlineExceeded]);
 
 /**
  * Creates a gRPC transport to a service. It uses one HTTP/2 connection, which is opened by the first call, kept alive,
@@ -125,11 +119,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
       metadataInterceptor(metadata, cookies),
       (next) => async (request) => {
         await connection.ready(request.signal);
-        try {
-          return await next(request);
-        } catch (error) {
-          throw await connection.classifyError(error, request.signal);
-        }
+        return next(request);
       },
     ],
   });
@@ -143,7 +133,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
         return await unaryCalls.call(method, signal, deadlineMs, header, message);
       } catch (error) {
         metadata.handleError(ConnectError.from(error));
-        throw await connection.classifyError(error, signal);
+        throw error;
       }
     },
     stream: (...call) => transport.stream(...call),
@@ -194,16 +184,6 @@ class Connection {
 
   get #bypassesProxy(): boolean {
     return this.#isDirect && getDefaultProxy() !== undefined;
-  }
-
-  /** Returns a call's error, converted to UNAVAILABLE if the connection was lost during the call. */
-  async classifyError(error: unknown, signal: AbortSignal | undefined): Promise<unknown> {
-    // A stream fails a moment before its connection does.
-    await sleep(1);
-    const state = this.#sessions.state();
-    const isLost = state === "closed" || state === "error";
-    const isClosedByCaller = this.#sessions.ended && ConnectError.from(error).code === Code.Canceled;
-    return isLost && !isClosedByCaller && signal?.aborted !== true ? asUnavailable(error) : error;
   }
 
   async ready(signal: AbortSignal): Promise<void> {
@@ -265,23 +245,6 @@ class Connection {
   }
 }
 
-/**
- * Converts a stream failure caused by a lost connection to UNAVAILABLE. Errors that the server sent are returned
- * unchanged.
- */
-function asUnavailable(reason: unknown): ConnectError {
-  const error = ConnectError.from(reason);
-  const isServerError = [...error.metadata.keys()].length > 0;
-  if (isServerError || !STREAM_FAILURES.has(error.code)) return error;
-  return new ConnectError(
-    `the connection was lost: ${error.rawMessage}`,
-    Code.Unavailable,
-    undefined,
-    undefined,
-    reason,
-  );
-}
-
 async function untilAborted(work: Promise<void>, signal: AbortSignal): Promise<void> {
   let onAbort = () => {};
   const aborted = new Promise<never>((_resolve, reject) => {
@@ -319,9 +282,10 @@ class CallMetadata {
     }
   }
 
-  /** Processes an error response, which may set cookies or indicate that the credentials were rejected. */
+  /** Processes an error response, which may set cookies, or indicate that the cookies or credentials are stale. */
   handleError({ metadata, code }: ConnectError): void {
-    this.#cookies.store(metadata);
+    if (UNREACHABLE_CODES.has(code)) this.#cookies.clear();
+    else this.#cookies.store(metadata);
     if (code === Code.Unauthenticated) this.#credentials?.clear();
   }
 }

@@ -11,6 +11,7 @@ import { Http2SessionManager } from "@connectrpc/connect-node";
 import { deferDestroy } from "../defer-destroy.ts";
 import { holdNativeSession } from "../hold-native-session.ts";
 import { KeepAlive, PingAllowance } from "../keep-alive.ts";
+import { reportLostResponse } from "./lost-response.ts";
 
 /** The HTTP/2 flow control window for responses, in bytes, both per connection and per stream. */
 export const CLIENT_WINDOW: number = 4 * 1024 * 1024;
@@ -50,10 +51,15 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     options: RequestOptions,
   ): Promise<ClientHttp2Stream> {
     if (this.#ended) throw new ConnectError("the connection was closed", Code.Unavailable);
-    const stream = await super.request(method, path, headers, options);
+    const stream = await super.request(method, path, headers, options).catch((cause: unknown) => {
+      // The library reconnects if the connection has just closed, and throws the error of that attempt.
+      if (this.#ended || cause !== this.error()) throw cause;
+      const message = `cannot reconnect: ${ConnectError.from(cause).rawMessage}`;
+      throw new ConnectError(message, Code.Unavailable, undefined, undefined, cause);
+    });
     const session = stream.session as ClientHttp2Session | undefined;
+    reportLostResponse(stream, session);
     if (session === undefined || session.destroyed) return stream;
-    failWithoutResponse(stream);
     stream[Symbol.asyncIterator] = () => readResponse(stream);
     const { keepAlive, pings } = this.#keepAliveFor(session);
     pings.callStarted();
@@ -110,18 +116,6 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     this.#known.set(session, entry);
     return entry;
   }
-}
-
-/** Reports an error if a stream closes with neither a response nor an error code. The library would otherwise wait forever. */
-function failWithoutResponse(stream: ClientHttp2Stream): void {
-  const fail = () => {
-    if (stream.rstCode !== constants.NGHTTP2_NO_ERROR) return;
-    stream.emit(
-      "error",
-      new ConnectError("the server closed the stream without a response", Code.Unavailable),
-    );
-  };
-  stream.once("close", fail).once("response", () => stream.off("close", fail));
 }
 
 /**

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, type ServerHttp2Stream } from "node:http2";
+import { constants, createServer, type ServerHttp2Stream } from "node:http2";
 import type { Socket } from "node:net";
 import { Code, createClient, type Interceptor } from "@connectrpc/connect";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -48,10 +48,49 @@ describe.each<[string, Interceptor[]]>([
         stream.write(grpcFrame(new Uint8Array(100)).subarray(0, 50), () => socket.destroy());
       },
     ],
-    ["the server closes the stream without a response or an error", (stream) => stream.destroy()],
+    ["the connection is reset", (_, socket) => socket.resetAndDestroy()],
   ])("fails with UNAVAILABLE if %s", async (_, fault) => {
     const client = createClient(Health, await connectTo(interceptors, fault));
     expect(await failureOf(client.ping({}, { timeoutMs: 10_000 }))).toMatchObject({ code: Code.Unavailable });
+  });
+
+  test("fails with INTERNAL if the server closes the stream without a response or an error", async () => {
+    const client = createClient(Health, await connectTo(interceptors, (stream) => stream.destroy()));
+    expect(await failureOf(client.ping({}))).toMatchObject({ code: Code.Internal });
+  });
+
+  test.each([
+    ["INTERNAL_ERROR", Code.Internal],
+    ["HTTP_1_1_REQUIRED", Code.Internal],
+    ["REFUSED_STREAM", Code.Unavailable],
+    ["CANCEL", Code.Canceled],
+    ["ENHANCE_YOUR_CALM", Code.ResourceExhausted],
+    ["INADEQUATE_SECURITY", Code.PermissionDenied],
+  ] as const)("maps a reset with %s before, within and after the message", async (name, code) => {
+    const frame = grpcFrame(Uint8Array.of(8, 1));
+    for (const length of [0, frame.length - 1, frame.length]) {
+      const transport = await connectTo(interceptors, (stream) => {
+        const reset = () => stream.close(constants[`NGHTTP2_${name}`]);
+        if (length === 0) return reset();
+        stream.on("wantTrailers", () => {}).respond(HEADERS, { waitForTrailers: true });
+        stream.write(frame.subarray(0, length), reset);
+      });
+      const client = createClient(Health, transport);
+      expect(await failureOf(client.check({}))).toMatchObject({ code });
+      expect(await failureOf(Array.fromAsync(client.watch({})))).toMatchObject({ code });
+    }
+  });
+
+  test("drops its cookie if the load balancer cannot reach the replica", async () => {
+    const cookie = { "set-cookie": "route=1" };
+    const transport = await connectTo(interceptors, (stream) =>
+      stream.respond({ ":status": 503, ...cookie }, { endStream: true }),
+    );
+    transport.cookies.store(new Headers(cookie));
+    expect(await failureOf(createClient(Health, transport).ping({}))).toMatchObject({
+      code: Code.Unavailable,
+    });
+    expect(transport.cookies.header).toBeUndefined();
   });
 
   test("fails with CANCELED if the caller closes the transport", async () => {

@@ -55,15 +55,6 @@ interface Reply {
 /** The headers that the library sends with every call. */
 const COMMON_HEADERS: readonly (readonly [string, string])[] = [...requestHeader(true, undefined, undefined)];
 
-/** Maps HTTP/2 reset codes to gRPC codes ("HTTP2 Transport Mapping", Errors). All others map to INTERNAL. */
-const RESET_CODES: Readonly<Record<number, Code>> = {
-  [constants.NGHTTP2_REFUSED_STREAM]: Code.Unavailable,
-  [constants.NGHTTP2_CANCEL]: Code.Canceled,
-  [constants.NGHTTP2_ENHANCE_YOUR_CALM]: Code.ResourceExhausted,
-  [constants.NGHTTP2_INADEQUATE_SECURITY]: Code.PermissionDenied,
-  [constants.NGHTTP2_HTTP_1_1_REQUIRED]: Code.PermissionDenied,
-};
-
 /**
  * A fast path for unary calls on an open connection, with a single frame in each direction. The library's pipeline is
  * designed for streams in any protocol, and its overhead is several times the cost of a typical call between nodes.
@@ -158,19 +149,15 @@ function exchange(
     stream.on("data", (chunk: Uint8Array) => attempt(() => reader.add(chunk)));
     stream.on("end", () =>
       attempt(() => {
-        // If there was no response, an error follows when the stream closes.
-        if (isOver || headers[":status"] === undefined) return;
+        if (isOver) return;
         const message = reader.isEmpty ? undefined : reader.end();
         end();
         resolve({ headers, trailers, message });
       }),
     );
-    const broken = (error?: Error): void => {
-      const { rstCode = constants.NGHTTP2_NO_ERROR } = stream;
-      fail(error ?? `the stream was closed with code ${rstCode}`, RESET_CODES[rstCode]);
-    };
-    stream.on("error", broken);
-    stream.on("close", () => broken());
+    // The session manager reports a lost response as an error.
+    stream.on("error", (error) => fail(error));
+    stream.on("close", () => fail("the stream closed before its response was read", Code.Unavailable));
     if (signal?.aborted === true) abort();
     else stream.end(request);
   });

@@ -61,6 +61,8 @@ export function missingBlock(code: "FogUnavailable" | "NodeUnavailable", index: 
 /** Returns whether an error shows that no connection was established. */
 export function neverConnected(error: unknown): boolean {
   for (let reason = error, depth = 0; reason instanceof Error && depth < 10; reason = reason.cause, depth++) {
+    // A host can also become unreachable on an open connection, after the request was sent.
+    if ("syscall" in reason && (reason.syscall === "read" || reason.syscall === "write")) return false;
     if ("code" in reason && NEVER_CONNECTED.has(reason.code)) return true;
   }
   return false;

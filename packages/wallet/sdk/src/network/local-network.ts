@@ -26,7 +26,7 @@ export interface LocalNetworkOptions {
 
 /**
  * Fetches the description of a running devnet. The description includes the enclave identities and the attestation
- * root, so the server at `url` is fully trusted. Use this for development only.
+ * root, so the server at `url` is fully trusted. Use it only for a devnet or for a gateway that you operate.
  *
  * @throws SdkError `NodeUnavailable` if the server is unreachable or returns an HTTP error, and `InvalidNetwork` if
  * `url` is not an HTTP URL or the response is not a network description. Throws the signal's reason if `signal` aborts.

@@ -448,3 +448,27 @@ describe("a network connection", () => {
     );
   });
 });
+
+test.each([
+  [Code.Canceled, {}],
+  [Code.ResourceExhausted, { code: "ERR_HTTP2_STREAM_ERROR" }],
+  [Code.PermissionDenied, { code: "ERR_HTTP2_STREAM_ERROR" }],
+  [Code.Unavailable, { code: "EHOSTUNREACH", syscall: "read" }],
+])("a lost response with code %i repeats a read without cookies, but not a proposal", async (code, cause) => {
+  const toLose = new Set(["GetTxOuts", "ClientTxPropose"]);
+  const lose: Interceptor = (next) => async (request) => {
+    const response = await next(request);
+    if (!toLose.delete(request.method.name)) return response;
+    throw new ConnectError("lost", code, undefined, undefined, Object.assign(new Error(), cause));
+  };
+  const clearCookies = vi.fn();
+  const transport = () => ({
+    ...createRouterTransport(first.routes, { transport: { interceptors: [lose] } }),
+    clearCookies,
+  });
+  await using connection = connect({ transport }, [first]);
+  expect(await connection.txOutIndex(account.defaultSubaddress.viewPublicKey)).toBeUndefined();
+  expect(clearCookies).toHaveBeenCalledOnce();
+  expect(await rejectionOf(connection.propose(tx))).toMatchObject({ data: { taken: "unknown" } });
+  expect(proposalsTo(first)).toBe(1);
+});

@@ -31,7 +31,7 @@ export class HttpRequests {
   async post(url: string, init: RequestInit & { readonly headers: Headers }): Promise<Response> {
     // Following a redirect could leak credentials. The "error" mode would also prevent that, but workerd does not support it.
     const request = { ...init, method: "POST", redirect: "manual" } as const;
-    if (this.#isRelayed || !managesCookies(url)) return this.#postWithCookies(url, request);
+    if (!this.isInBrowser(url)) return this.#postWithCookies(url, request);
     if (this.#mode !== undefined) return this.#fetch(url, { ...request, credentials: this.#mode });
     try {
       const response = await this.#fetch(url, { ...request, credentials: "include" });
@@ -46,6 +46,11 @@ export class HttpRequests {
       this.#mode = "same-origin";
       return response;
     }
+  }
+
+  /** Returns whether a browser's rules for cookies and cross-origin requests apply. */
+  isInBrowser(url: string): boolean {
+    return !this.#isRelayed && managesCookies(url);
   }
 
   clearCookies(): void {

@@ -170,3 +170,40 @@ test("a custom fetch is called without a receiver, as the fetch of browsers and 
   await createClient(BlockchainAPI, httpTransport(uri, { fetch })).getLastBlockInfo({});
   expect(fetch.mock.contexts).toEqual([undefined]);
 });
+
+test.each([
+  [401, "route=1"],
+  [502, null],
+  [503, null],
+  [504, null],
+])("after HTTP status %i, the cookie is %s", async (status, expected) => {
+  const cookies: (string | null)[] = [];
+  const { client } = clientOf(({ headers }) => {
+    cookies.push(headers.get("cookie"));
+    return new Response(null, {
+      status: cookies.length === 2 ? status : 200,
+      headers: { "set-cookie": "route=1" },
+    });
+  });
+  await client.getLastBlockInfo({});
+  await expect(client.getLastBlockInfo({})).rejects.toThrow(String(status));
+  await client.getLastBlockInfo({});
+  expect(cookies).toEqual([null, "route=1", expected]);
+});
+
+test("names CORS and the gateway only in a browser, and only until the server has responded", async () => {
+  const respond = vi.fn<() => Promise<Response>>().mockRejectedValue(new TypeError("Failed to fetch"));
+  const { client } = clientOf(respond);
+  await expect(client.getLastBlockInfo({})).rejects.toThrow("speaks only gRPC");
+  // Browsers remove the cookie header from a request.
+  vi.stubGlobal(
+    "Request",
+    class {
+      readonly headers = new Headers();
+    },
+  );
+  await expect(client.getLastBlockInfo({})).rejects.toThrow(/CORS.*mobilecoin gateway/);
+  respond.mockResolvedValueOnce(new Response(RESPONSE_BODY));
+  await client.getLastBlockInfo({});
+  await expect(client.getLastBlockInfo({})).rejects.toThrow(/Failed to fetch$/);
+});

@@ -15,12 +15,13 @@ export const MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
 
 const GRPC_HINT =
   "if the server speaks only gRPC, set the `fallbackTransport` option to `grpcTransport` in Node.js, or use a gateway elsewhere";
+const CORS_HINT =
+  "if this device is online, the server may not allow cross-origin requests (CORS), which the public networks do not; relay the calls through `mobilecoin gateway` on this page's origin";
 
 /** Returns whether a call failed in a way that suggests that the server speaks only gRPC. */
 export function mayNeedGrpc(error: unknown): boolean {
-  return (
-    error instanceof ConnectError && error.code === Code.Unavailable && error.rawMessage.endsWith(GRPC_HINT)
-  );
+  if (!(error instanceof ConnectError) || error.code !== Code.Unavailable) return false;
+  return [GRPC_HINT, CORS_HINT].some((hint) => error.rawMessage.endsWith(hint));
 }
 
 export interface HttpTransportOptions {
@@ -68,7 +69,18 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     () => new ConnectError(`the connection to ${uri} was closed`, Code.Unavailable),
   );
 
-  let speaksHttp = gatewayUrl !== undefined;
+  let speaksHttp = false;
+
+  /** Returns the likely cause of a failed request to a server that has never responded, if there is one. */
+  const findHint = (url: string, error: unknown): string | undefined => {
+    if (speaksHttp || neverConnected(error)) return undefined;
+    // Browsers report a response without CORS headers in the same way as a network failure.
+    const isOwnOrigin = url.startsWith(`${globalThis.location?.origin}/`);
+    if (error instanceof TypeError && !isOwnOrigin && requests.isInBrowser(url)) return CORS_HINT;
+    // A gRPC server sends an HTTP/2 frame in response to HTTP/1.1. With TLS, it just closes the connection, so a
+    // client cannot tell it from a failing server.
+    return gatewayUrl === undefined ? GRPC_HINT : undefined;
+  };
 
   const post = async (url: string, headers: Headers, body: Uint8Array<ArrayBuffer>, signal: AbortSignal) => {
     try {
@@ -82,11 +94,13 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
       if (response.status !== 200) throw await refusalOf(response);
       return { header: response.headers, body: await readBody(response, maxResponseBytes) };
     } catch (error) {
+      // The cookie may name a replica that is gone. Without it, the load balancer chooses another one.
+      const { code } = ConnectError.from(error, Code.Unavailable);
+      if (code === Code.Unavailable || code === Code.DeadlineExceeded) requests.clearCookies();
       if (error instanceof ConnectError || signal.aborted) throw error;
-      // A gRPC server sends an HTTP/2 frame in response to HTTP/1.1. With TLS, it just closes the connection, so a
-      // client cannot tell it from a failing server.
-      const hint = speaksHttp || neverConnected(error) ? "" : `; ${GRPC_HINT}`;
-      throw new ConnectError(describe(error) + hint, Code.Unavailable, undefined, undefined, error);
+      const hint = findHint(url, error);
+      const message = hint === undefined ? describe(error) : `${describe(error)}; ${hint}`;
+      throw new ConnectError(message, Code.Unavailable, undefined, undefined, error);
     }
   };
 

@@ -19,7 +19,7 @@ import { httpTransport } from "./http-transport.ts";
 import { ServerHealth } from "./server-health.ts";
 import { Service } from "./service.ts";
 import { closedError, type ServiceName } from "./service-error.ts";
-import { type ServiceTransport, watchedTransport } from "./service-transport.ts";
+import { recoveringTransport, type ServiceTransport, watchedTransport } from "./service-transport.ts";
 import { switchingTransport } from "./switching-transport.ts";
 
 /** Creates the transport for one session with a server. */
@@ -88,7 +88,7 @@ export class NetworkServices {
    * Opens a service on all servers that the network description lists for it.
    *
    * @param connect Creates the client for one server. Each session has its own transport, because a load balancer uses
-   * cookies to pin the session to a server. The cookies are cleared when the session is lost.
+   * cookies to pin the session to a server. The cookies are cleared when the session is lost or a call fails.
    * @throws WireError if a URI is not valid for the service. AttestationError `InvalidTrust`.
    */
   open<Client>(name: ServiceName, connect: (session: () => FogEndpoint) => Client): Service<Client> {
@@ -102,7 +102,11 @@ export class NetworkServices {
       const health = new ServerHealth(systemClock, (healthy) => onEndpoint?.({ uri: server.uri, healthy }));
       const verify = this.#reportingVerifier(name, server.uri, localEvidenceVerifier(trusted));
       const client = connect(() => ({
-        transport: watchedTransport(this.#transportTo(uri), { clock: systemClock, health, credentials }),
+        transport: watchedTransport(recoveringTransport(this.#transportTo(uri)), {
+          clock: systemClock,
+          health,
+          credentials,
+        }),
         responderId: uri.responderId,
         verify,
         chainId,
@@ -123,8 +127,7 @@ export class NetworkServices {
         this.#requireRelayed(uri);
         const transport = this.#transportTo(uri);
         return {
-          unary: (...call) => transport.unary(...call),
-          stream: (...call) => transport.stream(...call),
+          ...recoveringTransport(transport),
           [Symbol.dispose]: () => this.#end(transport),
         };
       },
@@ -181,7 +184,7 @@ export class NetworkServices {
   #defaultTransport(uri: ServiceUri): ServiceTransport {
     const { fallbackTransport } = this.#options;
     const http = httpTransport(uri, { gatewayUrl: this.#network.gateway?.url, proxy: this.#proxy });
-    return fallbackTransport === undefined
+    return fallbackTransport === undefined || this.#network.gateway !== undefined
       ? http
       : switchingTransport(http, () => this.#customTransport(fallbackTransport, uri));
   }

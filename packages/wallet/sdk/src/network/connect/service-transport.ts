@@ -1,3 +1,4 @@
+import type { DescMethod } from "@bufbuild/protobuf";
 import { Code, ConnectError, type Transport } from "@connectrpc/connect";
 import { isSessionLost } from "@mobilecoin-ts/connection";
 import type { Clock } from "@mobilecoin-ts/runtime";
@@ -49,7 +50,7 @@ export function watchedTransport(transport: ServiceTransport, options: WatchOpti
             ? overloadAsUnavailable(cause)
             : cause;
           // A node that does not serve headers can still accept payments.
-          if (Object.is(method, BlockchainAPI.method.getBlocks) && isMethodRejected(error)) throw error;
+          if (areHeadersDenied(method, error)) throw error;
           const isAboutServer = remedyFor(error) !== "none" && !isSessionLost(error);
           if (isAboutServer && signal?.aborted !== true) health.failed(requestedRetryDelay(error));
           throw error;
@@ -60,6 +61,39 @@ export function watchedTransport(transport: ServiceTransport, options: WatchOpti
     stream: (...call) => transport.stream(...call),
     clearCookies: () => transport.clearCookies?.(),
   };
+}
+
+/**
+ * Wraps a transport so that a failed call can be retried on another replica. It clears the load balancer's cookies, and
+ * reports a stream that the server or a proxy reset as `UNAVAILABLE`. That code retries a read, and leaves the outcome of
+ * a proposal unknown.
+ */
+export function recoveringTransport(transport: ServiceTransport): ServiceTransport {
+  return {
+    async unary(method, signal, ...rest) {
+      try {
+        return await transport.unary(method, signal, ...rest);
+      } catch (cause) {
+        // An attested session outlives these two errors, so it must stay on its replica.
+        const needsCredentials = cause instanceof ConnectError && cause.code === Code.Unauthenticated;
+        if (!needsCredentials && !areHeadersDenied(method, cause)) transport.clearCookies?.();
+        if (signal?.aborted === true || !(cause instanceof ConnectError) || !isReset(cause)) throw cause;
+        throw new ConnectError(cause.rawMessage, Code.Unavailable, cause.metadata, undefined, cause);
+      }
+    },
+    stream: (...call) => transport.stream(...call),
+    clearCookies: () => transport.clearCookies?.(),
+  };
+}
+
+/** Returns whether a stream was reset. Node.js supplies a cause for every error code except CANCEL. */
+function isReset({ code, cause }: ConnectError): boolean {
+  if (code === Code.Canceled) return true;
+  return cause instanceof Error && "code" in cause && cause.code === "ERR_HTTP2_STREAM_ERROR";
+}
+
+function areHeadersDenied(method: Pick<DescMethod, "name">, error: unknown): boolean {
+  return method === BlockchainAPI.method.getBlocks && isMethodRejected(error);
 }
 
 /** Converts an overload error without a retry delay to `UNAVAILABLE`, which is retried. Returns other errors unchanged. */
