@@ -12,7 +12,7 @@ import {
   nodeLedgerFolder,
 } from "@mobilecoin-ts/devnet";
 import { verifyLedger } from "@mobilecoin-ts/ledger-store";
-import { localNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, expect, test } from "vitest";
 import { splitWords } from "../apps/cli/src/commands/devnet/split-words.ts";
 import { mobilecoinHere } from "../testkit/cli/mobilecoin.ts";
@@ -85,7 +85,10 @@ test("the guide's commands revert Fog, the explorer and the wallet service", asy
 
   const { total } = (await untouched.sync()).balance();
   await run(dataDir, "send --from devnet-0 --to fog-0 --amount 1 --yes");
-  await devnet.mine(105);
+  const startedAt = Math.floor(Date.now() / 1000);
+  const lastMined = await devnet.mine(105);
+  await using connection = connectNetwork(network);
+  expect((await connection.readBlock(lastMined)).signedAt).toBeGreaterThanOrEqual(startedAt);
   expect((await untouched.sync()).balance().total).toBe(total + 10n ** 12n);
   for (const wallet of [overFog, overLedger])
     await expect(wallet.sync()).rejects.toThrow(/reverted.*different block/);

@@ -70,6 +70,8 @@ test("a withdrawal whose response is lost is paid once, and appears in the state
   expect((await accounts.get(account_id)).balance_per_token[0]?.unspent).toBe(value);
   expect((await statements.get({ account_id })).closing_balances).toEqual([{ value, token_id: "0" }]);
   expect(await new Response(await statements.csv({ account_id })).text()).toContain(",-1.5,");
+  const withCommas = await statements.csv({ account_id, decimal_separator: "comma" });
+  expect(await new Response(withCommas).text()).toContain(";-1,5;");
 });
 
 test("a sweep's dry run returns its quote and sends nothing", async () => {

@@ -9,7 +9,7 @@ import { ed25519PublicKey, equalBytes } from "@mobilecoin-ts/crypto";
 import { Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { makeChildBlock, signBlock, signBlockMetadata } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { systemClock } from "@mobilecoin-ts/runtime";
+import { wallClock } from "@mobilecoin-ts/runtime";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { createTxOut, fakeFogHint, keyImageOf } from "@mobilecoin-ts/transaction";
 import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "./devnet-accounts.ts";
@@ -69,7 +69,7 @@ export async function appendBlocks(
       mintTxs: [],
     };
     const block = makeChildBlock(first.latestBlock(), blockVersion, contents, first.rootElement());
-    const signedAt = BigInt(Math.floor(systemClock.now() / 1000));
+    const signedAt = BigInt(Math.floor(wallClock.now() / 1000));
     for (const { store, template, seed } of writers) {
       const metadata = template && signBlockMetadata({ ...template.contents, blockId: block.id }, seed);
       store.appendBlock({ block, contents, signature: signBlock(block, seed, signedAt), metadata });

@@ -67,7 +67,17 @@ interface ListedAccount {
 }
 
 /** The contents of `<name>.network.json`, which binds an account to the network that it was added for. */
-const accountNetwork = z.object({ chainId: z.string(), firstBlock: z.string().regex(/^\d+$/).optional() });
+const accountNetwork = z.object({
+  chainId: z.string(),
+  firstBlock: z.string().regex(/^\d+$/).optional(),
+  isNew: z.boolean().optional(),
+});
+
+interface ScanStart {
+  readonly firstBlock?: bigint | undefined;
+  /** Whether the keys were generated after `firstBlock`, so that no earlier block can contain a payment. */
+  readonly isNew?: boolean | undefined;
+}
 
 interface AccountStoreOptions {
   readonly chainId: string;
@@ -179,14 +189,24 @@ export class AccountStore {
     return BigInt(this.#readNetwork(name)?.firstBlock ?? 0);
   }
 
-  /** Stores an account's first block, if it is earlier than the stored one. */
-  lowerScanStart(name: string, firstBlock: bigint): void {
-    if (firstBlock < this.findScanStart(name)) this.#writeNetwork(name, firstBlock);
+  /** Returns whether an account is known not to have existed before a block. */
+  wasCreatedSince(name: string, blockIndex: bigint): boolean {
+    return this.#readNetwork(name)?.isNew === true && blockIndex <= this.findScanStart(name);
   }
 
-  #writeNetwork(name: string, firstBlock: bigint | undefined): void {
+  /** Stores an account's first block, if it is earlier than the stored one. */
+  lowerScanStart(name: string, firstBlock: bigint): void {
+    if (firstBlock < this.findScanStart(name))
+      this.#writeNetwork(name, { firstBlock, isNew: this.#readNetwork(name)?.isNew });
+  }
+
+  #writeNetwork(name: string, { firstBlock, isNew }: ScanStart): void {
     const path = join(this.#directory, `${name}.network.json`);
-    const text = JSON.stringify({ chainId: this.#options.chainId, firstBlock: firstBlock?.toString() });
+    const text = JSON.stringify({
+      chainId: this.#options.chainId,
+      firstBlock: firstBlock?.toString(),
+      isNew,
+    });
     writeFileAtomicallySync(path, text, { secret: true });
   }
 
@@ -256,7 +276,7 @@ export class AccountStore {
   async add(
     name: string,
     keyFile: KeyFile,
-    firstBlock?: bigint,
+    start: ScanStart = {},
     wasEncrypted = false,
   ): Promise<NamedAccount> {
     this.requireFree(name);
@@ -264,22 +284,17 @@ export class AccountStore {
     const { devnet, readPassphrase } = this.#options;
     if (devnet !== undefined && !wasEncrypted) this.#write(name, ".json", formatKeyFile(keyFile));
     else
-      this.#write(
-        name,
-        ENCRYPTED_SUFFIX,
-        encryptKeyFile(keyFile, await readPassphrase(name, true)),
-        firstBlock,
-      );
+      this.#write(name, ENCRYPTED_SUFFIX, encryptKeyFile(keyFile, await readPassphrase(name, true)), start);
     return { name, key };
   }
 
   /** Saves the view keys of an account on a Ledger device. @throws CliError if the name is invalid or in use. */
   addDevice(name: string, account: DeviceAccount, firstBlock?: bigint): NamedAccount {
-    this.#write(name, DEVICE_SUFFIX, formatDeviceAccount(account), firstBlock);
+    this.#write(name, DEVICE_SUFFIX, formatDeviceAccount(account), { firstBlock });
     return { name, ...account };
   }
 
-  #write(name: string, suffix: string, text: string, firstBlock?: bigint): void {
+  #write(name: string, suffix: string, text: string, start: ScanStart = {}): void {
     this.requireFree(name);
     const { devnet } = this.#options;
     const path = join(this.#directory, name + suffix);
@@ -288,7 +303,7 @@ export class AccountStore {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       // The key file is written last, so that the account never exists with the settings of a deleted one.
       if (devnet !== undefined) rmSync(networkPath, { force: true });
-      else this.#writeNetwork(name, firstBlock);
+      else this.#writeNetwork(name, start);
       if (writeFileAtomicallySync(path, text, { secret: true, exclusive: true })) return;
     } catch (cause) {
       if (existsSync(networkPath) && !this.#files().has(name)) rmSync(networkPath, { force: true });

@@ -1,2 +1,2 @@
-export { CSV_BOM, formatCsvLine, formatTimeCells } from "./csv.ts";
+export { CSV_BOM, formatCsvAmount, formatCsvLine, formatTimeCells, type NumberFormat } from "./csv.ts";
 export { formatDecimal, parseDecimal } from "./decimal.ts";

@@ -62,7 +62,7 @@ export class AccountTool {
     const mnemonic = generateMnemonic();
     const keyFile = this.#withFog({ kind: "mnemonic", mnemonic, accountIndex: 0 }, options);
     const firstBlock = keyFile.fog === undefined ? await this.#planScan("new") : undefined;
-    const account = await this.#scope.accounts.add(name, keyFile, firstBlock);
+    const account = await this.#scope.accounts.add(name, keyFile, { firstBlock, isNew: true });
     this.#print(`Created the account "${name}". Its recovery phrase is:`);
     this.#print();
     this.#print(`  ${mnemonic}`);
@@ -113,7 +113,8 @@ export class AccountTool {
         exitCode: 2,
       });
     }
-    const account = await store.add(name, keyFile, await this.#planScan(options.since), isEncrypted);
+    const firstBlock = await this.#planScan(options.since);
+    const account = await store.add(name, keyFile, { firstBlock }, isEncrypted);
     if (keyFile !== imported) {
       this.#scope.terminal.err.write(
         "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog\n",

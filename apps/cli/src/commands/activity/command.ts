@@ -24,6 +24,14 @@ export function addActivityCommand(program: Command, context: CommandContext): v
         "end the statement after this UTC date or block (default: the latest block)",
       ).implies({ statement: true }),
     )
+    .addOption(
+      new Option(
+        "--decimal-comma",
+        "print a CSV statement with decimal commas (1,5) and semicolons between cells",
+      )
+        .implies({ statement: true })
+        .conflicts("json"),
+    )
     .addHelpText(
       "after",
       examples(

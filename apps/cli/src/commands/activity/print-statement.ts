@@ -3,11 +3,14 @@ import { formatStatement, openStatement, type StatementRange } from "@mobilecoin
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
+import { findFirstBlock } from "../../wallet/coverage.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { contactsOf, withWallet } from "../../wallet/wallet-session.ts";
+import { syncPeriod } from "./sync-period.ts";
 
 export interface StatementOptions extends WalletOptions, StatementRange {
   readonly statement?: boolean;
+  readonly decimalComma?: boolean;
 }
 
 /** Implements `mobilecoin activity --statement`. */
@@ -18,6 +21,8 @@ export async function printStatement(
 ): Promise<void> {
   const scope = await resolveScope(context, options);
   await withWallet(scope, { account, ...options }, async ({ wallet, access, account: { key }, signal }) => {
+    // A local ledger also works offline, and the session has already warned if it is behind.
+    if (options.ledgerDb === undefined) await syncPeriod({ wallet, access, signal }, to);
     const names = new Map(
       scope.accounts
         .subaddressesOf(account)
@@ -28,6 +33,7 @@ export async function printStatement(
       from,
       to,
       network: access,
+      isNewAccount: scope.accounts.wasCreatedSince(account, findFirstBlock(wallet) ?? 0n),
       contacts: contactsOf(scope.accounts),
       keys: key,
       signal,
@@ -35,8 +41,11 @@ export async function printStatement(
     }).catch((error: unknown) => {
       throw error instanceof RangeError ? new CliError(error.message) : error;
     });
-    await pipeline(formatStatement(statement, options.json ? "json" : "csv"), context.terminal.out, {
-      end: false,
-    });
+    const text = formatStatement(
+      statement,
+      options.json ? "json" : "csv",
+      options.decimalComma ? "comma" : "point",
+    );
+    await pipeline(text, context.terminal.out, { end: false });
   });
 }

@@ -60,6 +60,8 @@ test("names each kind of entry, and its JSON rows are those of the SDK's activit
     "sent,MOB,0,-11,0.0004,38.9992,,devnet-1",
     "closing_balance,MOB,0,,,38.9992,,",
   ]);
+  expect(await run("activity", "devnet-0", "--decimal-comma")).toContain(";sent;MOB;0;-11;0,0004;38,9992;");
+  expect(await run("activity", "devnet-2", "--statement")).toMatch(/closing_balance,MOB,0,,,0,+\r\n$/);
   expect(JSON.parse(await run("activity", "devnet-0", "--statement", "--json")).closing_balances).toEqual([
     { value: "35997200000000", token_id: "0" },
   ]);

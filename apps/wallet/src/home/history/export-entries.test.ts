@@ -1,9 +1,10 @@
+import type { NumberFormat } from "@mobilecoin-ts/documents/internal";
 import { expect, test } from "vitest";
 import type { HistoryEntry } from "../../session/session.ts";
 import { sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
 import { messages as homeMessages } from "../messages.ts";
 import { giftHistory } from "../testing/gift-history.ts";
-import { entriesToCsv, entriesToJson, type NumberFormat } from "./export-entries.ts";
+import { entriesToCsv, entriesToJson } from "./export-entries.ts";
 import { messages } from "./messages.ts";
 
 const MOB = 10n ** 12n;

@@ -1,15 +1,16 @@
-import { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "@mobilecoin-ts/documents/internal";
+import {
+  CSV_BOM,
+  formatCsvAmount,
+  formatCsvLine,
+  formatDecimal,
+  formatTimeCells,
+  type NumberFormat,
+} from "@mobilecoin-ts/documents/internal";
 import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import type { Token } from "@mobilecoin-ts/ui/format";
 import type { HistoryEntry } from "../../session/session.ts";
 import { addressHashOf, splitByToken, timeOf } from "../entry-facts.ts";
 import { feeOf } from "../entry-totals.ts";
-
-/**
- * A spreadsheet's number format: `point` is 1234.5 with comma-separated cells, and `comma` is 1234,5 with
- * semicolon-separated cells.
- */
-export type NumberFormat = "point" | "comma";
 
 interface CsvLabels {
   /** The column headings, in order: date, time, type, counterparty, note, amount, fee, token, exact amount, block. */
@@ -46,9 +47,7 @@ const JSON_TYPES: Readonly<Record<Exclude<HistoryEntry["category"], "incomplete"
  */
 export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptions): string {
   const { tokenOf, numbers, labels } = options;
-  const separator = numbers === "point" ? "," : ";";
-  const number = (value: bigint, token: Token) =>
-    formatDecimal(value, token).replace(".", numbers === "point" ? "." : ",");
+  const number = (value: bigint, token: Token) => formatCsvAmount(value, token, numbers);
   const rows = entries.flatMap(splitByToken).map((entry) => {
     const token = tokenOf(entry.tokenId);
     const { change } = entry;
@@ -65,7 +64,7 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
       String(entry.blockIndex),
     ];
   });
-  return CSV_BOM + [labels.columns, ...rows].map((cells) => formatCsvLine(cells, separator)).join("");
+  return CSV_BOM + [labels.columns, ...rows].map((cells) => formatCsvLine(cells, numbers)).join("");
 }
 
 /** Formats the history as JSON, with amounts as exact decimal strings. */

@@ -443,6 +443,10 @@ export interface Routes {
        */
       to?: string;
       format?: "json" | "csv";
+      /**
+       * The number format of a CSV statement: `point` (the default), or `comma` with semicolons between cells.
+       */
+      decimal_separator?: "point" | "comma";
     };
     result: Statement;
   };

@@ -156,7 +156,10 @@ export interface ServiceClient {
   ): AsyncIterable<FeedEvents[Name]>;
   readonly statements: {
     /** Returns a statement for a range of dates or blocks. Use `csv` for one that is too large to hold in memory. */
-    get(params: Params<"GET /statement", "format">, options?: RequestOptions): Promise<Statement>;
+    get(
+      params: Params<"GET /statement", "format" | "decimal_separator">,
+      options?: RequestOptions,
+    ): Promise<Statement>;
     /** Returns a statement as a stream of CSV. The stream fails if the download is incomplete. */
     csv(
       params: Params<"GET /statement", "format">,

@@ -1,6 +1,12 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { CSV_BOM, formatCsvLine, formatDecimal, formatTimeCells } from "@mobilecoin-ts/documents/internal";
+import {
+  CSV_BOM,
+  formatCsvAmount,
+  formatCsvLine,
+  formatTimeCells,
+  type NumberFormat,
+} from "@mobilecoin-ts/documents/internal";
 import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import type { Token } from "../network/network.ts";
 import { findToken, getDefaultUnit } from "../tokens.ts";
@@ -31,8 +37,12 @@ const DISPLAY_COLUMNS = ["display_token", "display_amount", "display_fee", "disp
 type Cells = Partial<Record<(typeof COLUMNS)[number], string | bigint | null>>;
 
 /** Yields a statement as text. The closing balances come last, so an interrupted statement lacks them. */
-export function formatStatement(statement: Statement, format: "csv" | "json"): AsyncGenerator<string> {
-  return format === "csv" ? formatCsv(statement) : formatJson(statement);
+export function formatStatement(
+  statement: Statement,
+  format: "csv" | "json",
+  numbers: NumberFormat = "point",
+): AsyncGenerator<string> {
+  return format === "csv" ? formatCsv(statement, numbers) : formatJson(statement);
 }
 
 /** Returns the JSON form of a movement. Amounts are strings in smallest units. */
@@ -72,7 +82,11 @@ async function* formatJson({ start, end, balances, pages }: Statement): AsyncGen
   yield `\n],"closing_balances":${formatBalances("closing")}}\n`;
 }
 
-async function* formatCsv({ balances, tokens, pages }: Statement): AsyncGenerator<string> {
+async function* formatCsv(statement: Statement, numbers: NumberFormat): AsyncGenerator<string> {
+  const { tokens, pages } = statement;
+  // Without a closing balance, a period without funds would look like an interrupted download.
+  const balances =
+    statement.balances.length > 0 ? statement.balances : [{ tokenId: 0n, opening: 0n, closing: 0n }];
   const hasListedToken = balances.some(
     ({ tokenId }) => findToken(tokenId, { tokens }) !== findToken(tokenId, undefined),
   );
@@ -81,17 +95,20 @@ async function* formatCsv({ balances, tokens, pages }: Statement): AsyncGenerato
     const row = { ...cells, token: unit.symbol, token_id: String(tokenId) };
     const token = findToken(tokenId, { tokens }) ?? unit;
     const display = hasListedToken ? [token.symbol, row.amount, row.fee, row.balance] : [];
-    return formatCsvLine([
-      ...COLUMNS.map((column) => formatCell(row[column], unit)),
-      ...display.map((cell) => formatCell(cell, token)),
-    ]);
+    return formatCsvLine(
+      [
+        ...COLUMNS.map((column) => formatCell(row[column], unit, numbers)),
+        ...display.map((cell) => formatCell(cell, token, numbers)),
+      ],
+      numbers,
+    );
   };
   const formatBalances = (side: "opening" | "closing") =>
     balances
       .map((token) => formatRow(token.tokenId, { type: `${side}_balance`, balance: token[side] }))
       .join("");
   const header = hasListedToken ? [...COLUMNS, ...DISPLAY_COLUMNS] : COLUMNS;
-  yield CSV_BOM + formatCsvLine(header) + formatBalances("opening");
+  yield CSV_BOM + formatCsvLine(header, numbers) + formatBalances("opening");
   for await (const page of pages)
     yield page.map((movement) => formatRow(movement.tokenId, toCells(movement))).join("");
   yield formatBalances("closing");
@@ -115,6 +132,6 @@ function toCells(movement: Movement): Cells {
   };
 }
 
-function formatCell(cell: Cells["amount"], unit: Token): string {
-  return typeof cell === "bigint" ? formatDecimal(cell, unit) : (cell ?? "");
+function formatCell(cell: Cells["amount"], unit: Token, numbers: NumberFormat): string {
+  return typeof cell === "bigint" ? formatCsvAmount(cell, unit, numbers) : (cell ?? "");
 }

@@ -32,6 +32,8 @@ export interface SyncProgress {
   readonly hasUnlistedOutputs?: boolean;
   /** Whether the ledger sync reports that it cannot follow the network. */
   readonly isStalled: boolean;
+  /** The time since which an account's syncs have failed. Its payments may be unconfirmed even if it has every block. */
+  readonly failingSince?: number | undefined;
   /** The progress of a download whose blocks are not visible yet. The accounts cannot advance until it ends. */
   readonly download?: SyncStatus["progress"];
 }
@@ -108,7 +110,8 @@ export class SyncMonitor {
     // Reaching the target also counts as catching up, because Fog may always be a block behind on a busy network.
     this.#hasCaughtUp ||= isSynced || (hasReachedTarget && hasResponse && !hasBacklog);
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
-    const isReady = this.#hasCaughtUp && state !== "unreachable" && !isStalled && isKeepingUp;
+    const isFailing = now - (progress.failingSince ?? now) > MAX_LAG_MS;
+    const isReady = this.#hasCaughtUp && state !== "unreachable" && !isStalled && !isFailing && isKeepingUp;
     this.#trailingSince = isReady && !isSynced ? (this.#trailingSince ?? now) : undefined;
     return {
       state,

@@ -2,6 +2,7 @@ import { pipeline } from "node:stream/promises";
 import { formatStatement, type toMovementJson } from "@mobilecoin-ts/sdk/internal";
 import { RESPONSE_SENT } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
+import { WalletServiceError } from "../../model/error.ts";
 import { decimalSchema, plain } from "../shared/values/results.ts";
 import { amountJson } from "./amount-json.ts";
 import { defineRoute } from "./route.ts";
@@ -18,6 +19,12 @@ const statementQuery = z.strictObject({
   from: bound.optional(),
   to: bound.optional(),
   format: z.enum(["json", "csv"]).default("json"),
+  decimal_separator: z
+    .enum(["point", "comma"])
+    .optional()
+    .describe(
+      "The number format of a CSV statement: `point` (the default), or `comma` with semicolons between cells.",
+    ),
 });
 
 const movementJson = z.object({
@@ -56,13 +63,18 @@ export const STATEMENT_ROUTE = defineRoute({
   request: statementQuery,
   response: plain(statementJson),
   alternativeType: "text/csv",
-  async handle({ account_id: accountId, format, ...range }, { engine, http }) {
+  async handle({ account_id: accountId, format, decimal_separator: numbers, ...range }, { engine, http }) {
+    if (format === "json" && numbers === "comma")
+      throw new WalletServiceError(
+        "InvalidArgument",
+        "a JSON statement has no decimal separator: add `format=csv`, or omit `decimal_separator`",
+      );
     const { incoming, outgoing } = http.env;
     const statement = await engine.statement(accountId, range);
     outgoing.writeHead(200, {
       "content-type": format === "csv" ? "text/csv; charset=utf-8" : "application/json",
     });
-    await pipeline(incoming.method === "HEAD" ? [] : formatStatement(statement, format), outgoing);
+    await pipeline(incoming.method === "HEAD" ? [] : formatStatement(statement, format, numbers), outgoing);
     return RESPONSE_SENT;
   },
 });
