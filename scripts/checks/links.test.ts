@@ -11,7 +11,7 @@ const PAGES = [
   "apps/*/*.md",
   "packages/*/*.md",
   "packages/*/*/*.md",
-  "{bench,testkit}/*.md",
+  "{bench,conformance,integration,scripts,simulations,testkit}/{*,*/*}.md",
 ];
 
 /** Returns a page's explicit anchors and those of its headings. Duplicate headings get a numeric suffix. */
