@@ -30,6 +30,7 @@ export default defineConfig({
     nav: [
       { text: "Start", link: "/getting-started" },
       { text: "Build an app", link: "/packages/wallet/sdk/" },
+      { text: "Accept payments", link: "/docs/wallet-service/accept-payments" },
       { text: "Operate", link: "/docs/operators/" },
       { text: "Reference", link: "/docs/sdk/api/" },
     ],
