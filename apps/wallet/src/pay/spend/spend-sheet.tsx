@@ -18,6 +18,8 @@ export interface SpendSheetProps extends Omit<ReviewFactsProps & ConfirmButtonPr
   readonly title: string;
   /** The amount to show at the top. */
   readonly amount?: Amount;
+  /** The label above `amount`, for a review that shows two amounts. */
+  readonly amountLabel?: string;
   readonly children?: ComponentChildren;
   readonly onClose: () => void;
   /** See `useSpendReview`. */
@@ -28,7 +30,7 @@ export interface SpendSheetProps extends Omit<ReviewFactsProps & ConfirmButtonPr
 
 /** Renders a sheet in which the user reviews and confirms a spend. */
 export function SpendSheet(props: SpendSheetProps) {
-  const { spend, title, amount, children, onClose, onSent, onInPieces, ...parts } = props;
+  const { spend, title, amount, amountLabel, children, onClose, onSent, onInPieces, ...parts } = props;
   const { network } = useSession();
   const { isLedgerDevice } = useAccount();
   const review = useSpendReview(spend, onSent);
@@ -43,7 +45,12 @@ export function SpendSheet(props: SpendSheetProps) {
       onClose={() => state.is !== "sending" && onClose()}
       actions={<ConfirmButton {...parts} review={review} />}
     >
-      {amount && <Money value={amount.value} token={tokenOf(network, amount.tokenId)} size="balance" />}
+      {amount && (
+        <div>
+          {amountLabel !== undefined && <p class="quiet">{amountLabel}</p>}
+          <Money value={amount.value} token={tokenOf(network, amount.tokenId)} size="balance" />
+        </div>
+      )}
       <ReviewFacts {...parts} review={review} />
       {children}
       {isLedgerDevice && <DevicePrompt />}

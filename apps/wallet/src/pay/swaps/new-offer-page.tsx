@@ -168,6 +168,7 @@ export function NewOfferPage() {
           key={`${given} ${wanted} ${minFill}`}
           title={messages.reviewOffer}
           amount={{ value: given, tokenId: give.tokenId }}
+          amountLabel={messages.youGive}
           spend={{
             outflow: { value: given, tokenId: give.tokenId },
             // The account that accepts an offer pays the fee.

@@ -36,6 +36,11 @@ export const stories = {
   "swaps/new": () => inSession(<NewOfferPage />),
   "swaps/take": () => inSession(<EnterOffer />),
   "swaps/take-open": () => take({ state: "open", terms, bytes }),
+  "swaps/take-review": () => (
+    <div ref={(element) => element?.querySelector<HTMLElement>(".button-main")?.click()}>
+      {take({ state: "open", terms, bytes })}
+    </div>
+  ),
   "swaps/take-partial": () => take({ state: "open", terms: partial, bytes }),
   "swaps/take-expired": () => take({ state: "expired", terms, bytes }),
   "swaps/take-truncated": () => take({ state: "malformed" }),

@@ -222,6 +222,7 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
           title={messages.reviewSwap}
           spend={swapSpend(account, { bytes, terms: priced.terms }, priced.fill)}
           amount={wants}
+          amountLabel={messages.youGive}
           receives={gives}
           label={messages.holdToSwap(amountText(wants.value, wantsToken))}
           failed={payMessages.actionFailed}
