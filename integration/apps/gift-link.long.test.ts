@@ -41,6 +41,8 @@ test.skipIf(chromiumPath === undefined)(
     await recipient.screen.driver.goto(`${apps.wallet}#/pay?code=${code}`);
     await recipient.screen.find(summary(/^5 ?MOB Ready to claim/));
     await recipient.screen.click(byRole("button", "Unlock wallet"));
+    expect(await recipient.isLocked()).toBe(true);
+    expect(await recipient.screen.all({ css: ".notice" })).toEqual([]);
     await recipient.unlock();
 
     // The tab closes while the claim waits for the network.

@@ -26,6 +26,9 @@ test.skipIf(chromiumPath === undefined)(
     payer.setDefaultTimeout(200_000);
     const checkout = await payer.newPage();
     const earlier = await WalletPage.open(chromiumDriver(checkout), apps.wallet);
+    await earlier.go(`/pay?code=${encodeURIComponent(shop.invoice.link)}`);
+    await checkout.getByText("A new wallet starts empty").waitFor();
+    await earlier.go("/");
     await earlier.create();
     await earlier.getTestFunds();
 
@@ -47,11 +50,15 @@ test.skipIf(chromiumPath === undefined)(
 
     const [page] = await Promise.all([payer.waitForEvent("page"), open.click()]);
     const wallet = new WalletPage(chromiumDriver(page));
+    await page.getByText("Unlock your wallet to review it").waitFor();
     await wallet.unlock();
     await wallet.submitForReview();
     await page.getByRole("button", { name: "Hold to send 2.5 MOB" }).waitFor();
     await wallet.confirm();
     await wallet.waitForStatus("confirmed");
+    await page.getByRole("link", { name: `Return to ${new URL(checkout.url()).host}` }).click();
+    await page.getByRole("heading", { name: "Paid", exact: true }).waitFor();
+    expect(await page.evaluate(() => document.referrer)).toBe("");
     await page.close();
 
     await checkout.getByRole("heading", { name: "Paid", exact: true }).waitFor();

@@ -63,7 +63,13 @@ export interface LinkButtonProps extends Appearance {
 /** Renders a link styled as a button. */
 export function LinkButton({ to, download, ...appearance }: LinkButtonProps) {
   return (
-    <a class={classOf(appearance)} href={addressOf(to)} download={download} aria-label={appearance.label}>
+    <a
+      class={classOf(appearance)}
+      href={addressOf(to)}
+      download={download}
+      rel="noreferrer"
+      aria-label={appearance.label}
+    >
       {contentOf(appearance)}
     </a>
   );

@@ -16,6 +16,7 @@ import { isRequestedAmount } from "./payee.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { isRedemption } from "./redemption.ts";
 import { RepeatWarning } from "./repeat-warning.tsx";
+import { ReturnLink } from "./return-link.tsx";
 import { SyncNotice } from "./sync-notice.tsx";
 import "./actions.css";
 
@@ -27,7 +28,7 @@ export interface AmountPageProps {
 
 /** Renders the page for entering a payment's amount. A requested amount is fixed until the user chooses to change it. */
 export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
-  const { payee, typed, tokenId, note, redemption } = draft;
+  const { payee, typed, tokenId, note, redemption, returnUrl } = draft;
   const { network } = useSession();
   const { code } = useAccount();
   const token = tokenOf(network, tokenId);
@@ -49,7 +50,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   return (
     <Page title={payee.isBurn ? messages.burn : messages.send} back="/pay">
       <PayeeHead payee={payee} />
-      <OtherServer payee={payee} />
+      <OtherServer payee={payee} returnUrl={returnUrl} />
       {payee.isBurn && (
         <Notice tone="warning" title={messages.burnWarning}>
           {messages.burnAdvice}
@@ -80,6 +81,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
         ) : (
           <SendAmountField {...field} max={max} isRequested={payee.asked?.amount !== undefined} />
         )}
+        {shortfall !== undefined && returnUrl && <ReturnLink url={returnUrl} />}
         {payee.isBurn && (
           <Field
             label={messages.redemption}

@@ -4,10 +4,11 @@ import { GatewayNotice } from "../gateway/gateway-notice.tsx";
 import { useSession } from "../session/index.ts";
 import { reloadPage } from "../session/reload-guard.ts";
 import { messages } from "./messages.ts";
-import type { Payee } from "./payee.ts";
+import type { Draft } from "./pay-flow.ts";
+import { addReturnUrl } from "./return-url.ts";
 
 /** Offers to allow the recipient's Fog server if the page may not connect to it yet. */
-export function OtherServer({ payee: { fogHost, code } }: { readonly payee: Payee }) {
+export function OtherServer({ payee: { fogHost, code }, returnUrl }: Pick<Draft, "payee" | "returnUrl">) {
   const session = useSession();
   const { gateway } = session.network;
   if (gateway !== undefined) return <GatewayNotice gateway={gateway} fogHost={fogHost} />;
@@ -15,7 +16,7 @@ export function OtherServer({ payee: { fogHost, code } }: { readonly payee: Paye
   const allow = async () => {
     addServer(fogHost);
     // The payment continues from this URL once the wallet is unlocked again.
-    const hash = `#/pay?code=${encodeURIComponent(code)}`;
+    const hash = addReturnUrl(`#/pay?code=${encodeURIComponent(code)}`, returnUrl);
     await reloadPage({ prepare: session.lock, hash });
   };
   return (

@@ -13,6 +13,8 @@ export interface Draft {
   readonly typed: string;
   readonly note: string;
   readonly redemption: string;
+  /** The page that the payment's link leads back to. */
+  readonly returnUrl?: URL | undefined;
 }
 
 /** A draft with a valid amount. */

@@ -3,14 +3,16 @@ import { useEffect } from "preact/hooks";
 import { StatusPage } from "../payments/status-page.tsx";
 import { useAccount, useSession } from "../session/index.ts";
 import { AmountPage } from "./amount-page.tsx";
+import { codesIn } from "./codes-in.ts";
 import { claimPath } from "./gifts/gift-link.ts";
 import { MergeFor } from "./merge-for.tsx";
 import { MorePage } from "./more-page.tsx";
 import type { Order, PayFlow } from "./pay-flow.ts";
 import { BURN } from "./payee.ts";
 import { RecipientPage } from "./recipient-page.tsx";
+import { readReturnUrl } from "./return-url.ts";
 import { ReviewPage } from "./review-page.tsx";
-import { useSpender, useSpendReview } from "./spend/use-spend-review.ts";
+import { openStatus, useSpender, useSpendReview } from "./spend/use-spend-review.ts";
 import { offerPath } from "./swaps/offer-text.ts";
 import { SwapPage } from "./swaps/swap-page.tsx";
 import { usePayFlow } from "./use-pay-flow.ts";
@@ -21,7 +23,7 @@ export function PayPage() {
   const flow = usePayFlow();
   const { isWatched, isLedgerDevice } = useAccount();
   const [, step, id = ""] = route.value.parts;
-  if (step === "status") return <StatusPage key={id} id={id} />;
+  if (step === "status") return <StatusPage key={id} id={id} returnUrl={readReturnUrl(route.value)} />;
   if (isWatched && !isLedgerDevice) return <ViewOnlyPage />;
   switch (step) {
     case "amount":
@@ -61,6 +63,8 @@ function Start({ flow }: { readonly flow: PayFlow }) {
       text={text}
       onPayee={(payee, typed) => {
         flow.begin(payee, typed);
+        // If the link's code is invalid, the user may choose an unrelated recipient.
+        if (codesIn(text ?? "").includes(payee.code)) flow.change({ returnUrl: readReturnUrl(route.value) });
         go("/pay/amount", { replace });
       }}
       onGift={(code) => go(claimPath(code), { replace })}
@@ -92,7 +96,7 @@ function Review({ flow }: { readonly flow: PayFlow }) {
 
 function OrderReview({ flow, order }: { readonly flow: PayFlow; readonly order: Order }) {
   const spender = useSpender();
-  const review = useSpendReview(flow.createSpend(spender, order));
+  const review = useSpendReview(flow.createSpend(spender, order), (id) => openStatus(id, order.returnUrl));
   const { state } = review;
   useEffect(() => {
     // This only saves time later. Sending repeats any step that fails here, and reports its error.

@@ -1,5 +1,6 @@
 import { Button, Empty, Facts, go, LinkButton, Money, Page, toast, Waiting } from "@mobilecoin-ts/ui";
 import { PayeeHead } from "../pay/payee-head.tsx";
+import { ReturnLink } from "../pay/return-link.tsx";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "./amounts.ts";
@@ -9,11 +10,17 @@ import { usePayee } from "./use-payee.ts";
 import { usePayment } from "./use-payment.ts";
 import "./status-page.css";
 
+interface StatusPageProps {
+  readonly id: string;
+  /** The page to link to once the payment is settled. Any earlier, a checkout page would request the payment again. */
+  readonly returnUrl?: URL | undefined;
+}
+
 /** Shows a payment's details and its status in the journal. It is the last step of sending, and survives a reload. */
-export function StatusPage({ id }: { readonly id: string }) {
+export function StatusPage({ id, returnUrl }: StatusPageProps) {
   const { payments } = useAccount();
   const { payment, isMissing } = usePayment(id);
-  if (payment !== undefined) return <PaymentDetails payment={payment} />;
+  if (payment !== undefined) return <PaymentDetails payment={payment} returnUrl={returnUrl} />;
   if (!isMissing || payments.attempts.value.get(id)?.isRunning) return <Waiting />;
   return (
     <Page title={messages.payment} back="/">
@@ -22,7 +29,13 @@ export function StatusPage({ id }: { readonly id: string }) {
   );
 }
 
-function PaymentDetails({ payment }: { readonly payment: PagePayment }) {
+function PaymentDetails({
+  payment,
+  returnUrl,
+}: {
+  readonly payment: PagePayment;
+  readonly returnUrl: URL | undefined;
+}) {
   const { network, notes } = useSession();
   const { view, payments, isWatched, isLedgerDevice } = useAccount();
   const payee = usePayee(payment);
@@ -55,10 +68,11 @@ function PaymentDetails({ payment }: { readonly payment: PagePayment }) {
       <PaymentStatus payment={payment} isReviewed />
       {status.state !== "prepared" && (
         <div class="stack stack-close">
-          <Button kind={isSettled ? "main" : "plain"} full onClick={() => leave("/")}>
+          {isSettled && returnUrl && <ReturnLink url={returnUrl} isMain />}
+          <Button kind={isSettled && !returnUrl ? "main" : "plain"} full onClick={() => leave("/")}>
             {messages.done}
           </Button>
-          {isSettled && purpose === "pay" && (isLedgerDevice || !isWatched) && (
+          {isSettled && !returnUrl && purpose === "pay" && (isLedgerDevice || !isWatched) && (
             <Button kind="quiet" full onClick={() => leave("/pay")}>
               {messages.sendAnother}
             </Button>

@@ -53,9 +53,10 @@ const inSession = (children: ComponentChildren, options: SampleSessionOptions) =
 );
 
 const page =
-  (sample: Sample, attempt?: { isRunning?: boolean; error?: unknown; startedAt?: number }) => () => {
+  (sample: Sample, attempt?: { isRunning?: boolean; error?: unknown; startedAt?: number }, returnUrl?: URL) =>
+  () => {
     const payment = paymentOf(sample);
-    return inSession(<StatusPage id={payment.id} />, {
+    return inSession(<StatusPage id={payment.id} returnUrl={returnUrl} />, {
       view: { payments: new Map([[payment.id, payment]]) },
       attempts: new Map([
         [payment.id, { startedAt: Date.now(), isRunning: false, error: undefined, ...attempt }],
@@ -124,6 +125,7 @@ export const stories = {
   "payments/cancel-too-late": page(tooLate),
   "payments/cancel-outbox": outbox([canceling, stopped, canceled, tooLate]),
   "payments/confirmed": page(confirmed),
+  "payments/confirmed-checkout": page(confirmed, {}, new URL(`https://pay.${"long".repeat(12)}.example`)),
   "payments/failed": page(failed),
   "payments/outbox": outbox([
     pending,

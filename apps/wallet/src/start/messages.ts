@@ -25,6 +25,11 @@ export const messages = defineMessages("start", {
   capsLock: "Caps Lock is on.",
   enterPassword: "Enter your password",
 
+  request: "Payment request",
+  requestLocked: "Unlock your wallet to review it. Nothing is sent until you confirm.",
+  requestNoWallet:
+    "This browser has no wallet yet. Restore yours, or pay from another wallet app. A new wallet starts empty, so you’d need to add funds first.",
+  returnTo: (host: string) => `Return to ${host}`,
   unlockTitle: "Welcome back",
   unlock: "Unlock",
   unlockWithPasskey: "Unlock with passkey",

@@ -1,9 +1,10 @@
 import type { Network } from "@mobilecoin-ts/sdk";
-import { Button, Notice, Waiting } from "@mobilecoin-ts/ui";
+import { Button, Notice, route, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo } from "preact/hooks";
 import { ConnectDevice } from "../ledger-device/connect-device.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
-import { GiftGate } from "../pay/gifts/gift-gate.tsx";
+import { GiftGate, isPaymentLink } from "../pay/gifts/gift-gate.tsx";
+import { readReturnUrl } from "../pay/return-url.ts";
 import type { Vault } from "../vault/vault.ts";
 import { explainError } from "./explain-error.ts";
 import { ForgotPassword } from "./forgot-password.tsx";
@@ -46,6 +47,8 @@ export function Start({ vault, network, onOpen }: StartProps) {
       return (
         <GiftGate onRestore={restore}>
           <Welcome
+            hasRequest={isPaymentLink()}
+            returnUrl={readReturnUrl(route.value)}
             onCreate={(password) => flow.create(password)}
             onRestore={restore}
             onDevice={connectDevice}
@@ -57,6 +60,7 @@ export function Start({ vault, network, onOpen }: StartProps) {
       return (
         <GiftGate>
           <Unlock
+            hasRequest={isPaymentLink()}
             onUnlock={(password) => flow.unlock(password)}
             onPasskey={passkey && (() => flow.unlockWithPasskey(passkey))}
             onForgot={() => flow.show({ step: "forgotPassword" })}

@@ -42,6 +42,16 @@ const clearedVault = (isOpen: boolean) => sampleSession({ vault: { isStorageClea
 
 export const stories = {
   "start/welcome": () => <Welcome onCreate={never} onRestore={noop} onDevice={noop} />,
+  "start/request-welcome": () => (
+    <Welcome
+      hasRequest
+      returnUrl={new URL("https://pay.shop.example")}
+      onCreate={never}
+      onRestore={noop}
+      onDevice={noop}
+    />
+  ),
+  "start/request-unlock": () => <Unlock hasRequest onUnlock={never} onForgot={noop} />,
   "start/unlock": () => <Unlock onUnlock={never} onForgot={noop} />,
   "start/unlock-passkey": () => <Unlock onUnlock={never} onPasskey={never} onForgot={noop} />,
   "start/unlock-storage-cleared": () => (

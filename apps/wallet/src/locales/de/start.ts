@@ -200,6 +200,12 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     capsLock: "Die Feststelltaste ist aktiviert.",
     enterPassword: "Gib dein Passwort ein",
 
+    request: "Zahlungsanfrage",
+    requestLocked:
+      "Entsperre deine Wallet, um die Anfrage zu prüfen. Ohne deine Bestätigung wird nichts gesendet.",
+    requestNoWallet:
+      "In diesem Browser gibt es noch keine Wallet. Stelle deine wieder her oder bezahle mit einer anderen Wallet-App. Eine neue Wallet ist leer und braucht zuerst Guthaben.",
+    returnTo: (host) => `Zurück zu ${host}`,
     unlockTitle: "Willkommen zurück",
     unlock: "Entsperren",
     unlockWithPasskey: "Mit Passkey entsperren",

@@ -201,6 +201,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     capsLock: "Bloq Mayús está activado.",
     enterPassword: "Escribe tu contraseña",
 
+    request: "Solicitud de pago",
+    requestLocked: "Desbloquea tu billetera para revisar la solicitud. No se envía nada hasta que confirmes.",
+    requestNoWallet:
+      "Este navegador aún no tiene una billetera. Restaura la tuya o paga con otra app. Una billetera nueva está vacía, así que primero tendrías que añadir fondos.",
+    returnTo: (host) => `Volver a ${host}`,
     unlockTitle: "Hola de nuevo",
     unlock: "Desbloquear",
     unlockWithPasskey: "Usar llave de acceso",

@@ -206,6 +206,12 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     capsLock: "La touche Verr. Maj est activée.",
     enterPassword: "Saisissez votre mot de passe",
 
+    request: "Demande de paiement",
+    requestLocked:
+      "Déverrouillez votre portefeuille pour la vérifier. Rien n’est envoyé sans votre confirmation.",
+    requestNoWallet:
+      "Ce navigateur n’a pas encore de portefeuille. Restaurez le vôtre ou payez avec une autre application. Un nouveau portefeuille est vide et doit d’abord être approvisionné.",
+    returnTo: (host) => `Retourner sur ${host}`,
     unlockTitle: "Ravis de vous revoir",
     unlock: "Déverrouiller",
     unlockWithPasskey: "Utiliser une clé d’accès",

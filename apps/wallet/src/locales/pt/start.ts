@@ -195,6 +195,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     hidePassword: "Ocultar senha",
     capsLock: "O Caps Lock está ativado.",
     enterPassword: "Digite sua senha",
+    request: "Cobrança",
+    requestLocked: "Desbloqueie sua carteira para ver os detalhes. Nada é enviado até você confirmar.",
+    requestNoWallet:
+      "Este navegador ainda não tem uma carteira. Restaure a sua ou pague com outro app. Uma carteira nova começa vazia, então é preciso adicionar saldo primeiro.",
+    returnTo: (host) => `Voltar para ${host}`,
     unlockTitle: "Que bom ter você de volta",
     unlock: "Desbloquear",
     unlockWithPasskey: "Usar chave de acesso",

@@ -8,6 +8,16 @@ import type { GiftWelcomeProps } from "./gift-welcome.tsx";
 /** The code whose preview the visitor has already continued from. */
 const seenCode = signal<string | undefined>(undefined);
 
+/** The linked code that turned out to be a gift. */
+const giftCode = signal<string | undefined>(undefined);
+
+/** Returns whether the page's link requests a payment. Gifts can use the same route, so use it only for a `GiftGate`'s children. */
+export function isPaymentLink(): boolean {
+  const { path, query } = route.value;
+  const code = query.get("code") ?? "";
+  return path === "/pay" && code !== "" && code !== giftCode.value;
+}
+
 export interface GiftGateProps {
   /** Starts restoring a wallet. Omit it if this browser already has one. */
   readonly onRestore?: () => void;
@@ -35,11 +45,15 @@ export function GiftGate({ onRestore, children }: GiftGateProps) {
       </main>
     );
   }
+  const accept = () => {
+    giftCode.value = code;
+    dismiss();
+  };
   const restore =
     onRestore &&
     (() => {
-      dismiss();
+      accept();
       onRestore();
     });
-  return <loaded.Welcome key={code} link={link} onContinue={dismiss} onRestore={restore} />;
+  return <loaded.Welcome key={code} link={link} onContinue={accept} onNoGift={dismiss} onRestore={restore} />;
 }

@@ -23,5 +23,7 @@ export function linkedCode({ path, query }: Route): LinkedCode | undefined {
   const code = query.get("code") ?? "";
   if (code === "") return undefined;
   if (path === "/gifts/take") return { code, isClaimLink: true };
+  // Only payment requests have a return URL.
+  if (query.has("return")) return undefined;
   return path === "/pay" && code.length <= MAX_CODE_LENGTH ? { code, isClaimLink: false } : undefined;
 }

@@ -17,12 +17,14 @@ export interface GiftWelcomeProps {
   readonly link: LinkedCode;
   /** Continues to the screen that creates or unlocks the wallet. */
   readonly onContinue: () => void;
+  /** Called instead of showing a preview if the code is not recognized as a gift. */
+  readonly onNoGift: () => void;
   /** Starts restoring a wallet. Undefined if this browser already has one. */
   readonly onRestore: (() => void) | undefined;
 }
 
 /** Shows the gift in a link to a visitor who has not created or unlocked a wallet yet. */
-export function GiftWelcome({ link, onContinue, onRestore }: GiftWelcomeProps) {
+export function GiftWelcome({ link, onContinue, onNoGift, onRestore }: GiftWelcomeProps) {
   const [network, setNetwork] = useState<Network>();
   const [preview, setPreview] = useState<GiftPreview | undefined>(
     link.isClaimLink ? { state: "checking" } : undefined,
@@ -43,7 +45,7 @@ export function GiftWelcome({ link, onContinue, onRestore }: GiftWelcomeProps) {
       if (next.state === "checking") isGift = true;
       else stop();
       if (isGift) setPreview(next);
-      else onContinue();
+      else onNoGift();
     };
     const unavailable = { state: "unavailable", reason: "unreachable" } as const;
     const giveUp = () => report(unavailable);
@@ -69,7 +71,7 @@ export function GiftWelcome({ link, onContinue, onRestore }: GiftWelcomeProps) {
   return <GiftWelcomeView {...{ preview, network, onContinue, onRestore }} />;
 }
 
-export interface GiftWelcomeViewProps extends Omit<GiftWelcomeProps, "link"> {
+export interface GiftWelcomeViewProps extends Omit<GiftWelcomeProps, "link" | "onNoGift"> {
   readonly preview: GiftPreview;
   readonly network: Network | undefined;
 }

@@ -5,6 +5,7 @@ import { ledgerDevice } from "../../ledger-device/this-browser.ts";
 import { statusPath } from "../../payments/status.ts";
 import { useIntents } from "../../payments/use-intents.ts";
 import { useAccount, useSession } from "../../session/index.ts";
+import { addReturnUrl } from "../return-url.ts";
 import { serversOf } from "../servers.ts";
 import type { Spender } from "./payment-spend.ts";
 import { type ReviewState, type Spend, SpendReview } from "./spend-review.ts";
@@ -55,8 +56,8 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
 }
 
 /** Opens a payment's status page. */
-export function openStatus(id: string | undefined): void {
-  if (id !== undefined) go(statusPath(id), { replace: true });
+export function openStatus(id: string | undefined, returnUrl?: URL): void {
+  if (id !== undefined) go(addReturnUrl(statusPath(id), returnUrl), { replace: true });
 }
 
 /** Returns the current account as the sender of a payment. */

@@ -26,7 +26,16 @@ header .network, #offline, .warning { color: var(--amber); }
 #status, nav { border-top: 1px solid var(--line); padding-top: 16px; }
 h2 { font-size: 18px; font-weight: 600; }
 .stale #status, .stale .request { display: none; }
+dl:not(:has(dt)) { display: none; }
 .success { color: var(--green); }
+.check { width: 64px; height: 64px; border-radius: 50%; background: var(--green); fill: none; stroke: var(--ground); stroke-width: 4; stroke-linecap: round; stroke-linejoin: round; }
+/* A paid invoice leads with its result, and the amount becomes a receipt below it. */
+main:has(.check) { text-align: center; }
+#status:has(.check) { display: block; order: -1; border: 0; padding: 24px 0 8px; }
+.check + h2 { font-size: 40px; line-height: 1.15; margin: 8px 0; }
+main:has(.check) header { border-top: 1px solid var(--line); padding: 24px 0 8px; }
+main:has(.check) h1 { font-size: min(24px, 5.5vw); justify-content: center; }
+main:has(.check) #offline { display: none; }
 .qr { background: #fff; border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .qr svg { display: block; width: 100%; shape-rendering: crispEdges; }
 .request { gap: 8px; }
@@ -44,7 +53,7 @@ body:not(.live) .scripted, .desktop { display: none; }
 :focus-visible { outline: 2px solid var(--green); outline-offset: 2px; }
 summary { cursor: pointer; padding: 11px 0; }
 code { grid-column: 1 / -1; font-size: 13px; user-select: all; }
-dl { display: grid; gap: 4px 16px; grid-template-columns: auto 1fr; }
+dl { display: grid; gap: 4px 16px; grid-template-columns: auto 1fr; text-align: left; }
 dd { text-align: right; }
 /* A phone cannot scan its own screen, so the wallet links come before the code. */
 @media (max-width: 839px) { .request > a { order: -1; } }

@@ -24,11 +24,15 @@ export interface PageContext {
   readonly tokens?: readonly Token[] | undefined;
   readonly shopName?: string | undefined;
   readonly walletUrl?: string | undefined;
+  /** The base URL under which payers reach the pages. */
+  readonly checkoutUrl: string | undefined;
   /** The service's time, in Unix seconds. The countdown does not rely on the payer's clock. */
   readonly now: number;
 }
 
 const TONES: Partial<Record<CheckoutState, string>> = { open: "", paid: "success", overpaid: "success" };
+
+const CHECK_MARK = html`<svg class="check" viewBox="0 0 64 64" aria-hidden="true"><path d="m20 33 8 8 16-18"/></svg>`;
 
 /** The interval at which a page reloads if JavaScript is disabled, in seconds. */
 const RELOAD_INTERVAL = 30;
@@ -60,12 +64,12 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, con
       <h1 class="${figure.length > LONG_AMOUNT ? "long" : ""}">${figure} <small>${unit}</small></h1>
       <bdi>${reference}</bdi>
     </header>
-    <div id="status" role="status"><h2 class="${TONES[state] ?? "warning"}">${title}</h2><p>${detail}</p></div>
+    <div id="status" role="status">${isPaid && CHECK_MARK}<h2 class="${TONES[state] ?? "warning"}">${title}</h2><p>${detail}</p></div>
     <p id="offline" role="alert" hidden>${text.offline} ${text.doNotRepeat}</p>
     <div id="details">
       ${hasOtherToken && html`<p class="warning">${text.otherToken}</p>`}
       <dl>
-        ${received > 0n && renderAmount(text.received, received)}
+        ${received > 0n && state !== "paid" && renderAmount(text.received, received)}
         ${state === "partly_paid" && renderAmount(text.remaining, amount.value - received)}
         ${!isPaid && state !== "cancelled" && renderExpiry(invoice, context)}
       </dl>
@@ -113,7 +117,7 @@ function renderExpiry({ expiresAt }: InvoiceStatus, { language, now }: PageConte
 }
 
 function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
-  const { language, walletUrl } = context;
+  const { language, walletUrl, checkoutUrl } = context;
   const text = MESSAGES[language];
   const remaining = invoice.amount.value - invoice.received;
   const code = encodeRequest(invoice, remaining);
@@ -125,8 +129,10 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
     <button class="scripted" data-copy="${id}" data-done="${text.copied}" aria-describedby="${id}-name" aria-live="polite">${text.copy}</button>
     <code id="${id}">${value}</code>
   </div>`;
-  // The code is in the fragment, so the web wallet's server does not receive it. This page stays open to show the result.
-  const webLink = walletUrl && new URL(`#/pay?code=${code}`, walletUrl);
+  const query = new URLSearchParams({ code });
+  if (checkoutUrl !== undefined) query.set("return", `${checkoutUrl}/${invoice.id}?lang=${language}`);
+  // The query is in the fragment, so the web wallet's server does not receive it. This page stays open to show the result.
+  const webLink = walletUrl && new URL(`#/pay?${query}`, walletUrl);
   return html`<div class="request">
     <div class="qr" role="img" aria-label="${text.qrCode}">${raw(qr)}</div>
     ${webLink && html`<a class="button main" href="${webLink.href}" target="_blank">${text.openWebWallet}</a>`}

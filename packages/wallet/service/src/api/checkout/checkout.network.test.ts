@@ -18,7 +18,9 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   expect(await readRequest(invoice.id)).toEqual(decodePrintable(invoice.payment_request));
   await shop.pay(invoice, [30n]);
   expect(await readRequest(invoice.id)).toMatchObject({ request: { value: 70n } });
+  expect(await load(invoice.id)).not.toContain('class="check"');
   await shop.pay(invoice, [70n]);
+  expect(await load(invoice.id)).toContain('class="check"');
   expect(await load(`${invoice.id}/revision`)).toBe("paid 2");
   expect(await readRequest(invoice.id)).toBeUndefined();
 
@@ -44,7 +46,10 @@ test("the page names the shop, links to it and to the web wallet, and uses the p
   expect(page).toContain("Aguardando pagamento");
   expect(page).toContain("Tea &amp; &lt;Cake&gt;");
   expect(page).toContain('href="https://shop.invalid/?a=&quot;&amp;b"');
-  expect(page).toContain(`href="https://wallet.invalid/app/#/pay?code=${invoice.payment_request}"`);
+  const back = encodeURIComponent(`${invoice.checkout_url}?lang=pt`);
+  expect(page).toContain(
+    `href="https://wallet.invalid/app/#/pay?code=${invoice.payment_request}&amp;return=${back}"`,
+  );
   expect(await load("?lang=de", "fr")).toContain('<html lang="de">');
   expect(await load("?lang=constructor", "*")).toContain('<html lang="en">');
   const font = await fetch(`${shop.served.checkoutUrl}/${/url\((.+?)\)/.exec(page)?.[1]}`, {

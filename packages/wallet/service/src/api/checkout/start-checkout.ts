@@ -66,6 +66,7 @@ export async function startCheckout(invoices: Invoices, options: CheckoutOptions
     tokens: options.tokens,
     shopName,
     walletUrl,
+    checkoutUrl: invoices.checkoutUrl,
     now: invoices.now,
   });
   const policy = `default-src 'none'; style-src ${allow(STYLE)}; script-src ${allow(SCRIPT)}; connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`;
