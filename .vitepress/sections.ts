@@ -33,6 +33,7 @@ export const SECTIONS: readonly Section[] = [
     title: "Accept payments",
     entries: [
       "docs/wallet-service/accept-payments.md",
+      "docs/wallet-service/shop.md",
       "docs/wallet-service/exchange.md",
       "docs/wallet-service/client.md",
       "docs/wallet-service/invoices.md",

@@ -28,6 +28,12 @@ const PROBES = {
   Prometheus: probePath("prometheus", "promtool"),
   PgBouncer: probePath("pgbouncer"),
   HAProxy: probePath("haproxy"),
+  Caddy: probePath("caddy"),
+  Compose: {
+    // Version 1 rejects this option, and the current file format.
+    isPresent: () => succeeds("docker-compose", "version", "--format", "json"),
+    fix: "put docker-compose 2 or later on the PATH; it needs no container engine",
+  },
   OpenSSL: probePath("openssl"),
   "lmdb-utils": probePath("mdb_dump"),
   iproute2: probePath("ip"),
@@ -60,6 +66,8 @@ export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
     "PostgreSQL",
     "Prometheus",
     "HAProxy",
+    "Caddy",
+    "Compose",
     "Gramine",
     "OpenSSL",
     "curl",

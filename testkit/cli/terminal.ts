@@ -58,6 +58,11 @@ export class Terminal {
     this.#write(`trap 'echo "@@ failed: $BASH_COMMAND"' ERR`);
   }
 
+  /** The output of the latest step. */
+  get output(): string {
+    return this.#output.replace(`@@ step ${this.#steps}\n`, "");
+  }
+
   #write(text: string): void {
     this.#shell.stdin?.write(`${text}\n`);
   }
