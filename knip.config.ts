@@ -8,6 +8,7 @@ const config: KnipConfig = {
   // Optional peer dependencies are imported on demand, by the features that need them.
   rules: { optionalPeerDependencies: "off" },
   ignoreBinaries: [
+    "docker-compose",
     "gramine-direct",
     "gramine-manifest",
     "haproxy",
@@ -35,6 +36,7 @@ const config: KnipConfig = {
         "scripts/apps/screenshots.ts",
         "scripts/mutation/{main,test-process-main,vitest-runner}.ts",
         "integration/record-release/main.ts",
+        "integration/shop/local-docker.ts",
         "simulations/*.ts",
         "simulations/deployment/{sandbox/main,images/weed}.ts",
         "simulations/fuzz/main.ts",
