@@ -1,5 +1,5 @@
 /** Every client starts from nothing and pays, on a network shaped like the main network. See docs/internals/rehearsal.md. */
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { openWallet, planScan } from "@mobilecoin-ts/sdk";
@@ -106,6 +106,45 @@ describe(`a rehearsal with ${BLOCKS} blocks`, { timeout }, () => {
     const page = await context.newPage();
     return { usb, page, wallet: await WalletPage.open(chromiumDriver(page), url) };
   }
+
+  test("doctor verifies the whole network, and spends nothing", async () => {
+    const { directory, network, networkFile, devnet, haproxy, env } = rehearsal;
+    // Fog view is not current until ingest has scanned its first block.
+    await rehearsal.fund(payer.defaultSubaddress, FUNDS);
+    await (await openSyncedWallet()).close();
+    const earlier = haproxy.readLog().length;
+    const file = join(directory, "doctor.json");
+    await using doctor = startMobilecoin(
+      ["doctor", "--network", networkFile, "--timeout", "60", "--save-report", file],
+      env,
+    );
+    const { status, out, err } = await doctor.ended;
+    process.stdout.write(err + out);
+    expect(status).toBe(0);
+
+    const { index } = devnet.store.latestBlock();
+    const transports = ["HTTP", "gRPC"].map((protocol) => ({ protocol, ok: true }));
+    const enclaves = [
+      "consensus",
+      "consensus",
+      "consensus",
+      "fogView",
+      "fogLedger",
+      "fogIngest",
+      "fogIngest",
+    ];
+    expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({
+      ok: true,
+      servers: enclaves.map(() => ({ transports })),
+      enclaves: enclaves.map((enclave) => ({ enclave, trust: { result: "accepted" } })),
+      quorum: { blockIndex: `${index}`, agreeing: { length: 3 } },
+      archives: network.archives?.map((about) => ({ about, verifiedBlock: `${index}` })),
+      account: { blockCount: `${index + 1n}` },
+    });
+    const log = haproxy.readLog().slice(earlier);
+    expect(log.filter(({ path, status }) => path.includes("Propose") || status === 429)).toEqual([]);
+    expect(log.length).toBeLessThanOrEqual(80);
+  });
 
   test("the SDK pays", async () => {
     await rehearsal.fund(payer.defaultSubaddress, FUNDS);

@@ -7,6 +7,7 @@ import {
   type PolledBlockSource,
   parseQuorumSet,
 } from "@mobilecoin-ts/ledger-sync";
+import type { QuorumSet } from "@mobilecoin-ts/scp";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
@@ -61,19 +62,27 @@ export function openBlockSources({
   quorumSet,
 }: BlockSourcesOptions): BlockSources {
   const uris = peers.map(readNodeUri);
-  requireDistinctServers(uris);
-  const names = uris.map(({ responderId }) => responderId);
-  const network = networkOfPeers(names, quorumSet === undefined ? threshold : parseQuorumSet(quorumSet));
+  const network = trackQuorum(uris, quorumSet === undefined ? threshold : parseQuorumSet(quorumSet));
   const transports = uris.map((uri) => grpcTransport(uri));
   return {
     network,
-    peers: transports.map((transport, i) => grpcBlockSource(names[i]!, transport)),
+    peers: transports.map((transport, i) => grpcBlockSource(uris[i]!.responderId, transport)),
     // The sync loop retries a failed archive itself, after trying the other archives.
     archives: archives.map((location) => archiveSource(archiveUrl(location), { attempts: 1 })),
     [Symbol.dispose]() {
       for (const transport of transports) transport.close();
     },
   };
+}
+
+/** Returns a tracker for a quorum of nodes, which it identifies by responder id. @throws CliError if a node is listed twice */
+export function trackQuorum(
+  uris: readonly ServiceUri[],
+  quorum: QuorumSet | number | undefined,
+): NetworkStateTracker {
+  requireDistinctServers(uris);
+  const names = uris.map(({ responderId }) => responderId);
+  return networkOfPeers(names, quorum);
 }
 
 function requireDistinctServers(uris: readonly ServiceUri[]): void {

@@ -1,1 +1,2 @@
+export { agreedHeaders, findHeaderError } from "./sync/header-agreement.ts";
 export { SYNC_TASK } from "./sync/ledger-sync.ts";

@@ -1,33 +1,47 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { SERVICES, type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
+import { interruptible } from "../../core/interruptible.ts";
+import { Progress } from "../../terminal/progress.ts";
 import { checkDatabase } from "./check-database.ts";
-import { checkServers, type Server } from "./check-servers.ts";
+import { checkServers } from "./check-servers.ts";
 import type { Findings } from "./findings.ts";
+import type { NetworkCheck } from "./network-step.ts";
+import { Secrets } from "./secrets.ts";
+import {
+  type CheckSettings,
+  DEFAULT_TIMEOUT_SECONDS,
+  NETWORK_TIMEOUT_SECONDS,
+  type Server,
+} from "./server-check.ts";
 
 /** Matches both formats of a PostgreSQL connection string. */
 const DATABASE_URL = /^(?:postgres(?:ql)?:\/\/|\s*\w+\s*=)/;
 const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
+const PROGRESS_INTERVAL_MS = 200;
 
 export interface AddressOptions {
   readonly chainId?: string;
   readonly network?: string;
   /** The deadline for each call, in seconds. */
-  readonly timeout: number;
+  readonly timeout?: number;
 }
 
-/** Checks the running servers at the given addresses. If there are none, checks the servers of the network description. */
+/**
+ * Checks the running servers at the given addresses. If there are none, checks everything in the network description.
+ * Returns the description, if there is one.
+ */
 export async function checkAddresses(
   findings: Findings,
-  given: readonly string[],
+  addresses: readonly string[],
   options: AddressOptions,
-): Promise<void> {
+): Promise<Network | undefined> {
   const network =
     options.network === undefined
       ? undefined
       : await (await import("../../network/named-network.ts")).networkNamed(options.network);
-  const addresses = given.length === 0 && network !== undefined ? addressesOf(network) : given;
-  if (addresses.length === 0) {
+  const isWholeNetwork = addresses.length === 0;
+  if (isWholeNetwork && network === undefined) {
     throw new CliError("no server was specified", {
       advice: "pass the URIs of running servers, or --network",
       exitCode: 2,
@@ -36,18 +50,45 @@ export async function checkAddresses(
   const settings = {
     network,
     chainId: options.chainId ?? (network?.chainId || undefined),
-    timeoutMs: options.timeout * 1000,
+    timeoutMs:
+      (options.timeout ?? (isWholeNetwork ? NETWORK_TIMEOUT_SECONDS : DEFAULT_TIMEOUT_SECONDS)) * 1000,
+    secrets: new Secrets(),
   };
-  const servers = addresses.filter((text) => !DATABASE_URL.test(text)).map(parseServer);
-  const databases = addresses.filter((text) => DATABASE_URL.test(text));
-  await Promise.all([
-    checkServers(findings, servers, settings),
-    ...databases.map((url) => checkDatabase(findings, url, settings.timeoutMs)),
-  ]);
+  if (isWholeNetwork && network !== undefined) await checkWithProgress(findings, network, settings);
+  else {
+    const servers = addresses.filter((text) => !DATABASE_URL.test(text)).map(parseServer);
+    const databases = addresses.filter((text) => DATABASE_URL.test(text));
+    for (const { href } of servers) settings.secrets.addUrl(href);
+    await Promise.all([
+      checkServers(findings, servers, settings),
+      ...databases.map((url) => checkDatabase(findings, url, settings.timeoutMs)),
+    ]);
+    if (network !== undefined)
+      findings.skip("the HTTP transport and the rest of the network description, because URIs were passed");
+  }
+  findings.redact((message) => settings.secrets.hide(message));
+  return network;
 }
 
-function addressesOf({ consensus, fogView, fogLedger, fog }: Network): string[] {
-  return [...consensus, ...fogView, ...fogLedger, ...(fog === undefined ? [] : [fog.reportUrl])];
+/** Checks a whole network and shows progress. After Ctrl-C, it returns with the results so far. */
+async function checkWithProgress(
+  findings: Findings,
+  network: Network,
+  settings: CheckSettings,
+): Promise<void> {
+  const { checkNetwork } = await import("./check-network.ts");
+  const steps: NetworkCheck["steps"] = { finished: 0, running: new Set() };
+  using progress = new Progress();
+  using _timer = setInterval(() => {
+    const [oldest] = steps.running;
+    const line = `${steps.finished} checks done, ${steps.running.size} running${oldest ? `: ${oldest.name}` : ""}`;
+    // A line that wraps cannot be redrawn.
+    progress.show(line.slice(0, process.stderr.columns || undefined));
+  }, PROGRESS_INTERVAL_MS);
+  await interruptible("run doctor again for a complete report", async (signal) => {
+    await checkNetwork(findings, { ...settings, network, signal, steps });
+    findings.isInterrupted = signal.aborted;
+  });
 }
 
 /** Parses an address. Errors do not repeat it, because it may contain a password. */

@@ -1,4 +1,4 @@
-import { createClient, type Transport } from "@connectrpc/connect";
+import { Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
 import { parseQuote } from "@mobilecoin-ts/attestation";
 import { AttestedConnection, lastBlockInfoOf } from "@mobilecoin-ts/connection";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
@@ -8,11 +8,13 @@ import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb"
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { verifierFor } from "./enclave-trust.ts";
 import type { Findings } from "./findings.ts";
-import { isOtherChain } from "./report-failure.ts";
+import { findHttpStatus, isBlockedStatus, isOtherChain, reportFailure } from "./report-failure.ts";
 import type { Height, ServerCheck, ServerState } from "./server-check.ts";
 
 export const REJECTED_HANDSHAKE_ADVICE =
   "the peer is running, so compare the settings that both nodes must share: the release or --enclave-css, the attestation root, --fee-spend-public-key and --fee-view-public-key, --minting-trust-root, tokens.json, --block-version and --chain-id; also check that the peer's URI matches its --peer-responder-id";
+
+const WITHHELD = "the node does not offer that method to this client";
 
 /** Queries a node through its client API. With a network description, it also attests the node as a wallet does. */
 export async function queryNode(
@@ -20,32 +22,53 @@ export async function queryNode(
   transport: Transport,
   uri: ServiceUri,
 ): Promise<ServerState> {
-  const config = await createClient(ConsensusClientAPI, transport).getNodeConfig({});
-  const [last, enclave] = await Promise.all([
-    createClient(BlockchainAPI, transport).getLastBlockInfo({}),
-    check.network === undefined
-      ? measurementOf(check, transport, config.clientResponderId || uri.responderId)
-      : attestedMeasurementOf(check, transport, uri),
-  ]);
-  if (enclave === undefined) {
+  const lastBlock = lastBlockInfoOf(await createClient(BlockchainAPI, transport).getLastBlockInfo({}));
+  const config = await fetchConfig(check, transport, uri);
+  const enclave = await (check.network === undefined
+    ? measurementOf(check, transport, config?.clientResponderId || uri.responderId)
+    : attestedMeasurementOf(check, transport, uri));
+  if (enclave === undefined && check.network === undefined) {
     check.findings.warning(
       check.about,
       "the node's enclave was not compared with the others, because the node did not present its evidence",
       "pass --network to see why attestation fails, or read the node's log",
     );
   }
-  const tokens = Object.entries(config.tokenConfigMap).sort(([a], [b]) => Number(a) - Number(b));
-  const { index, minimumFees } = lastBlockInfoOf(last);
+  const tokens = Object.entries(config?.tokenConfigMap ?? {}).sort(([a], [b]) => Number(a) - Number(b));
   return {
-    height: heightAt(index),
+    height: heightAt(lastBlock.index),
+    lastBlock,
     rules: {
-      "minimum fees": feesOf(minimumFees),
-      "block version": `${config.blockVersion}`,
-      governors: tokens.map(([id, { governors }]) => `${id}: ${signersOf(governors)}`).join(", "),
-      "minting trust root": bytesToHex(config.mintingTrustRoot?.data ?? new Uint8Array(0)),
+      "minimum fees": feesOf(lastBlock.minimumFees),
+      "block version": `${lastBlock.networkBlockVersion}`,
+      ...(config && {
+        governors: tokens.map(([id, { governors }]) => `${id}: ${signersOf(governors)}`).join(", "),
+        "minting trust root": bytesToHex(config.mintingTrustRoot?.data ?? new Uint8Array(0)),
+      }),
       ...(enclave === undefined ? {} : { enclave }),
     },
   };
+}
+
+/** Returns a node's configuration if it is available. Wallets do not need it, so a public node may withhold it. */
+async function fetchConfig(check: ServerCheck, transport: Transport, uri: ServiceUri) {
+  const { findings, about, network, protocol = "gRPC" } = check;
+  if (protocol !== "gRPC") return undefined;
+  try {
+    return await createClient(ConsensusClientAPI, transport).getNodeConfig({});
+  } catch (error) {
+    if (network === undefined) throw error;
+    const reason = isWithheld(error) ? WITHHELD : reportFailure(check, uri, error);
+    findings.skip(`the governors and minting trust root of ${about}, because ${reason}`);
+    return undefined;
+  }
+}
+
+function isWithheld(error: unknown): boolean {
+  const { code } = ConnectError.from(error);
+  return (
+    code === Code.Unauthenticated || code === Code.Unimplemented || isBlockedStatus(findHttpStatus(error))
+  );
 }
 
 /** Queries a node through its peer API. */
@@ -74,19 +97,32 @@ function heightAt(blockIndex: bigint): Height {
   };
 }
 
+/** Returns the verified measurement of a node's enclave, or undefined after recording why there is none. */
 async function attestedMeasurementOf(
   check: ServerCheck,
   transport: Transport,
-  { responderId }: ServiceUri,
-): Promise<string> {
+  uri: ServiceUri,
+): Promise<string | undefined> {
+  const { findings, about, timeoutMs, isQuorumOnly, protocol = "gRPC" } = check;
   const verify = verifierFor(check, "consensus");
-  const { reportBody } = await new AttestedConnection({
-    transport,
-    responderId,
-    verify,
-    timeoutMs: check.timeoutMs,
-  }).attest();
-  return bytesToHex(reportBody.mrEnclave);
+  try {
+    const connection = new AttestedConnection({ transport, responderId: uri.responderId, verify, timeoutMs });
+    return bytesToHex((await connection.attest()).reportBody.mrEnclave);
+  } catch (error) {
+    // The height and the rules of another chain must not be compared with this one's.
+    if (isOtherChain(error)) throw error;
+    const isTolerated = isQuorumOnly === true && isWithheld(error);
+    if (isTolerated) {
+      findings.warning(
+        about,
+        "the enclave was not verified, because the node does not accept handshakes from this client",
+        "ledger sync does not need a handshake; to verify the enclave, add credentials to the node's URI",
+      );
+    }
+    const reason = isTolerated ? WITHHELD : reportFailure(check, uri, error);
+    findings.skip(`an attested session with ${about} over ${protocol}, because ${reason}`);
+    return undefined;
+  }
 }
 
 /**
@@ -129,12 +165,11 @@ export function compareRules(
   findings: Findings,
   servers: readonly { readonly about: string; readonly state: ServerState }[],
 ): void {
-  const [first, ...others] = servers.filter(({ state }) => state.rules !== undefined);
-  if (first === undefined) return;
-  for (const { about, state } of others) {
+  for (const { about, state } of servers) {
     for (const [rule, value] of Object.entries(state.rules ?? {})) {
-      const expected = first.state.rules?.[rule];
-      if (expected === undefined || expected === value) continue;
+      const first = servers.find((server) => server.state.rules?.[rule] !== undefined);
+      const expected = first?.state.rules?.[rule];
+      if (first === undefined || expected === value) continue;
       findings.problem(
         about,
         `its ${rule} differ${rule.endsWith("s") ? "" : "s"} from ${first.about}: got ${value}, expected ${expected}`,

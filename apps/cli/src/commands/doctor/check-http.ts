@@ -2,7 +2,14 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { z } from "zod";
 import { checkMetrics } from "./check-metrics.ts";
 import { checkTls, checkUnexpectedTls, type TlsEndpoint } from "./check-tls.ts";
-import { reportTimeout, reportUnreachable } from "./report-failure.ts";
+import {
+  BLOCKED_ADVICE,
+  isBlockedStatus,
+  isWebPage,
+  reportTimeout,
+  reportUnreachable,
+  WEB_PAGE_ADVICE,
+} from "./report-failure.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
 const Readiness = z.object({
@@ -15,6 +22,7 @@ const Unhealthy = z.object({ reason: z.string() });
 interface Page {
   readonly status: number;
   readonly text: string;
+  readonly isHtml: boolean;
 }
 
 /** Checks a wallet service, or any other server that has a `/health` or `/metrics` endpoint. */
@@ -32,7 +40,7 @@ export async function checkHttpServer(check: ServerCheck, url: URL): Promise<Ser
       signal: AbortSignal.timeout(timeoutMs),
       redirect: "manual",
     });
-    return { status: response.status, text: await response.text() };
+    return { status: response.status, text: await response.text(), isHtml: isWebPage(response.headers) };
   };
   let health: Page, ready: Page, metrics: Page;
   try {
@@ -46,7 +54,12 @@ export async function checkHttpServer(check: ServerCheck, url: URL): Promise<Ser
     return {};
   }
   const reason = parse(Unhealthy, health)?.reason;
-  const state = metrics.status === 200 ? checkMetrics(check, metrics.text, reason) : {};
+  for (const [path, { status, isHtml }] of Object.entries({ health, ready, metrics })) {
+    if (status === 401 || isBlockedStatus(status))
+      findings.skip(`${about}${path}, because access is denied (HTTP status ${status})`);
+    else if (status === 200 && isHtml) findings.skip(`${about}${path}, because the response is a web page`);
+  }
+  const state = isServed(metrics) ? checkMetrics(check, metrics.text, reason) : {};
   if (findings.isHealthy && reason !== undefined) {
     findings.problem(
       about,
@@ -56,15 +69,23 @@ export async function checkHttpServer(check: ServerCheck, url: URL): Promise<Ser
   }
   const readiness = parse(Readiness, ready);
   if (readiness !== undefined) return checkWalletService(check, readiness, state);
-  const isHealthy = health.status === 200 || (health.status < 500 && metrics.status === 200);
-  if (!isHealthy && (useTls || !(await checkUnexpectedTls(check, endpoint)))) {
+  if (isServed(health) || (health.status < 500 && isServed(metrics))) return state;
+  if (health.status === 200)
+    findings.problem(about, "the response for /health is a web page", WEB_PAGE_ADVICE);
+  else if (useTls || !(await checkUnexpectedTls(check, endpoint))) {
     findings.problem(
       about,
       `the server returns status ${health.status} for /health and ${metrics.status} for /metrics`,
-      "check the server's log; for a gRPC service, use its own scheme, such as fog-view://",
+      isBlockedStatus(health.status)
+        ? BLOCKED_ADVICE
+        : "check the server's log; for a gRPC service, use its own scheme, such as fog-view://",
     );
   }
   return state;
+}
+
+function isServed({ status, isHtml }: Page): boolean {
+  return status === 200 && !isHtml;
 }
 
 function checkWalletService(

@@ -8,7 +8,7 @@ import { fetchReportList } from "@mobilecoin-ts/fog/client";
 import { parseReportSigner, referenceRejection } from "@mobilecoin-ts/fog-report";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { checkExpiry } from "./check-files.ts";
-import { trustFor } from "./enclave-trust.ts";
+import { verifyUnderPolicies } from "./enclave-trust.ts";
 import type { Findings } from "./findings.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
@@ -24,9 +24,14 @@ export async function checkReportServer(
 ): Promise<ServerState> {
   const { findings, about } = check;
   const list = await fetchReports(check, transport);
-  if (list === undefined) return {};
+  const giveUp = (reason: string): ServerState => {
+    findings.skip(`the reports of ${about}, because ${reason}`);
+    return {};
+  };
+  if (list === undefined) return giveUp("the server did not return them");
+  for (const der of list.chain) findings.addEvidence(about, "reportCertificate", der);
   const chain = findings.trying(about, () => verifyReportChain(list.chain, new Date()), RENEW);
-  if (chain === undefined) return {};
+  if (chain === undefined) return giveUp("their certificate chain is invalid");
   checkReferenceRules(findings, about, list.chain);
   for (const der of list.chain)
     findings.trying(about, () => checkExpiry(findings, about, new X509Certificate(der), RENEW), RENEW);
@@ -38,7 +43,7 @@ export async function checkReportServer(
       "the chain's root is not the Fog authority in the network description, so senders reject its reports",
       "start the report server with a chain under the root that your users' addresses were created with",
     );
-    return {};
+    return giveUp("another authority signed them");
   }
   const reports = list.reports.filter(({ fogReportId }) => fog === undefined || fogReportId === fog.reportId);
   if (reports.length === 0) {
@@ -56,9 +61,11 @@ export async function checkReportServer(
     });
     const resolve = () => {
       if (evidence === undefined) throw new Error("the report has no evidence");
-      const resolver = new ReportResolver(trustFor(check, "fogIngest", evidence));
-      resolver.add(about, list);
-      return resolver.resolve(user.defaultSubaddress);
+      return verifyUnderPolicies(check, "fogIngest", evidence, (trust) => {
+        const resolver = new ReportResolver(trust);
+        resolver.add(about, list);
+        return resolver.resolve(user.defaultSubaddress);
+      });
     };
     findings.trying(
       about,
@@ -81,6 +88,11 @@ function expectedFog({ findings, about, network }: ServerCheck, uri: ServiceUri)
   }
   const { address } = new ServiceUri("fogReport", network.fog.reportUrl);
   if (address === uri.address || address === uri.responderId) return network.fog;
+  const others = [...(network.reportServers ?? []), ...(network.gateway?.reportServers ?? [])];
+  if (others.some((other) => new ServiceUri("fogReport", other).address === uri.address)) {
+    findings.skip(`the Fog authority of ${about}, because only its users' addresses identify it`);
+    return undefined;
+  }
   findings.warning(
     about,
     `the Fog authority and report id were not checked, because the network's report server is ${address}`,
@@ -91,14 +103,15 @@ function expectedFog({ findings, about, network }: ServerCheck, uri: ServiceUri)
 
 /** Returns the reports, or undefined after recording a database failure. Throws any other failure. */
 async function fetchReports(
-  { findings, about, timeoutMs }: ServerCheck,
+  { findings, about, timeoutMs, protocol = "gRPC" }: ServerCheck,
   transport: Transport,
 ): Promise<FogReportList | undefined> {
   try {
     return await fetchReportList(transport);
   } catch (error) {
     const { code, rawMessage } = ConnectError.from(error);
-    if (code === Code.DeadlineExceeded) {
+    // Only over gRPC has a health check shown that the server is running.
+    if (code === Code.DeadlineExceeded && protocol === "gRPC") {
       const what = `the server is running but returned no reports within ${timeoutMs / 1000} s, so its recovery database is probably not responding`;
       findings.problem(about, what, CHECK_DATABASE);
     } else if (/database/i.test(rawMessage)) {

@@ -1,15 +1,12 @@
-import { sleep } from "@mobilecoin-ts/runtime";
+import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { compareRules } from "./check-consensus.ts";
 import { checkHttpServer } from "./check-http.ts";
 import { compareIngestServers } from "./check-ingest.ts";
 import { checkService } from "./check-service.ts";
-import { checkHeight, isBehind, networkBlockCount } from "./compare-heights.ts";
+import { CATCH_UP_MS, checkHeight, isBehind, networkBlockCount } from "./compare-heights.ts";
 import { Findings } from "./findings.ts";
-import type { CheckSettings, ServerState } from "./server-check.ts";
-
-/** The time that a server gets to process a new block before it is checked again. */
-const CATCH_UP_MS = 2_000;
+import type { CheckSettings, Server, ServerResult } from "./server-check.ts";
 
 /** The services whose attestation evidence is verified. */
 const ATTESTED = new Set<ServiceKind>([
@@ -20,34 +17,36 @@ const ATTESTED = new Set<ServiceKind>([
   "fogViewRouter",
 ]);
 
-/** A gRPC service, or the base URL of an HTTP server without credentials. */
-export type Server = ServiceUri | URL;
-
-interface Result {
-  readonly server: Server;
-  readonly about: string;
-  readonly findings: Findings;
-  readonly state: ServerState;
-}
-
 /** Checks running servers concurrently, and compares them with each other. */
 export async function checkServers(
   findings: Findings,
   servers: readonly Server[],
   settings: CheckSettings,
 ): Promise<void> {
-  const first = await Promise.all(servers.map((server) => checkServer(server, settings)));
+  const checks = servers.map((server) => () => checkServer(server, settings));
+  await checkServersWith(findings, checks, settings);
+}
+
+/** Runs one check per server, repeats those of lagging servers, and returns the results after comparing them. */
+export async function checkServersWith<Result extends ServerResult>(
+  findings: Findings,
+  checks: readonly (() => Promise<Result>)[],
+  settings: CheckSettings,
+): Promise<Result[]> {
+  const first = await Promise.all(checks.map((check) => check()));
   // The servers respond at different times. Keep this height as the target, so that new blocks cannot make one look slow.
   const blockCount = networkBlockCount(first.map(({ state }) => state));
   const results = await Promise.all(
-    first.map(async (result) => {
+    first.map(async (result, i) => {
       if (result.state.isUnready !== true && !isBehind(result.state, blockCount)) return result;
-      await sleep(CATCH_UP_MS);
-      return checkServer(result.server, settings);
+      await pause(systemClock, CATCH_UP_MS, settings.signal);
+      return checks[i]!();
     }),
   );
   for (const { about, state, findings: own } of results) {
-    findings.include(about, own);
+    const hasResult = !own.isHealthy || (state.height ?? state.reportExpiries) !== undefined;
+    if (hasResult || settings.signal?.aborted !== true) findings.checked(about);
+    findings.merge(own);
     checkHeight(findings, about, state, blockCount);
   }
   compareRules(findings, results);
@@ -61,12 +60,13 @@ export async function checkServers(
       "pass the active service's URL too; if it has failed, a standby takes over when the lease expires",
     );
   }
+  return results;
 }
 
 /** Records the checks that need a network description or another server. */
 function reportSkipped(
   findings: Findings,
-  results: readonly Result[],
+  results: readonly ServerResult[],
   { network }: CheckSettings,
   blockCount: bigint,
 ): void {
@@ -76,6 +76,8 @@ function reportSkipped(
   ) {
     findings.skip("whether wallets trust the enclaves, because --network was not passed");
   }
+  const hidden = results.filter(({ state }) => state.lacksHealthCheck).map(({ about }) => about);
+  if (hidden.length > 0) findings.skip(`the health check of ${hidden.join(", ")}, because it is not exposed`);
   if (blockCount === 0n && results.some(({ state }) => state.reportExpiries !== undefined)) {
     findings.skip("report expiry, because none of the given servers reports a block height");
   }
@@ -84,7 +86,7 @@ function reportSkipped(
   }
 }
 
-async function checkServer(server: Server, settings: CheckSettings): Promise<Result> {
+async function checkServer(server: Server, settings: CheckSettings): Promise<ServerResult> {
   const check = { ...settings, findings: new Findings(), about: `${server}` };
   const state = await (server instanceof ServiceUri
     ? checkService(check, server)

@@ -1,5 +1,5 @@
-import { Code, ConnectError, createClient, type Interceptor, type Transport } from "@connectrpc/connect";
-import { grpcTransport, tlsClientOptions } from "@mobilecoin-ts/service/client";
+import { Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
+import { tlsClientOptions } from "@mobilecoin-ts/service/client";
 import type { ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
@@ -10,7 +10,8 @@ import { queryFogIngest } from "./check-ingest.ts";
 import { checkReportServer } from "./check-report.ts";
 import { checkTls, checkUnexpectedTls, type TlsEndpoint } from "./check-tls.ts";
 import type { Findings } from "./findings.ts";
-import { reportFailure } from "./report-failure.ts";
+import { openTransport } from "./open-transport.ts";
+import { findHttpStatus, isWebPageError, reportFailure } from "./report-failure.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
 /**
@@ -34,45 +35,67 @@ const QUERIES: Partial<Record<ServiceKind, Query>> = {
   mobilecoind: queryMobilecoind,
 };
 
-/** Checks one gRPC service and returns its state, which is empty if a request fails. */
+/** Checks one service over one transport and returns its state, which has no data if a request fails. */
 export async function checkService(check: ServerCheck, uri: ServiceUri): Promise<ServerState> {
-  const { findings, about, chainId, timeoutMs } = check;
-  const tls = findings.trying(about, () => tlsClientOptions(uri), "correct ca-bundle in the URI");
-  const endpoint: TlsEndpoint = { ...tls, host: uri.host, port: uri.port, protocol: "h2" };
-  if (tls === undefined || (uri.useTls && !(await checkTls(check, endpoint)))) return {};
-  let date: string | null = null;
-  const readDate: Interceptor = (next) => async (request) => {
-    const response = await next(request);
-    date = response.header.get("date") ?? date;
-    return response;
+  const { findings, about, protocol = "gRPC" } = check;
+  const isGrpc = protocol === "gRPC";
+  const isDirect = protocol !== "gateway";
+  let isSilent = true;
+  const giveUp = (reason: string): ServerState => {
+    findings.skip(
+      `${isSilent ? "the" : "the remaining"} queries to ${about} over ${protocol}, because ${reason}`,
+    );
+    return { isSilent };
   };
-  using transport = grpcTransport(uri, {
-    timeoutMs,
-    interceptors: [readDate],
-    ...(chainId === undefined ? {} : { chainId }),
+  // The HTTP transport ignores the TLS parameters in a URI.
+  const tls = isGrpc
+    ? findings.trying(about, () => tlsClientOptions(uri), "correct ca-bundle in the URI")
+    : {};
+  const endpoint: TlsEndpoint = {
+    ...tls,
+    host: uri.host,
+    port: uri.port,
+    protocol: isGrpc ? "h2" : "http/1.1",
+  };
+  if (tls === undefined) return giveUp("its CA bundle cannot be read");
+  if (isDirect && uri.useTls && !(await checkTls(check, endpoint))) return giveUp("TLS failed");
+  const startedAt = Date.now();
+  let clockDifference = 0;
+  using transport = openTransport(check, uri, protocol, (headers) => {
+    isSilent = false;
+    const date = Date.parse(headers.get("date") ?? "");
+    // A slow response is not skew: any date between the start of the check and now is correct.
+    if (!Number.isNaN(date)) clockDifference = Math.max(clockDifference, date - Date.now(), startedAt - date);
   });
   try {
     const query = QUERIES[uri.kind];
-    const isServing = await checkHealth(transport, query !== undefined);
+    const isServing = isGrpc ? await checkHealth(transport, query !== undefined) : undefined;
     const state = (await query?.(check, transport, uri)) ?? {};
-    if (!isServing && findings.isHealthy) reportNotServing(check, uri);
-    return { ...state, isUnready: !isServing || state.isUnready === true };
+    if (isServing === false && findings.isHealthy) reportNotServing(check, uri);
+    return {
+      ...state,
+      ...(isGrpc && { lacksHealthCheck: isServing === undefined }),
+      isUnready: isServing === false || state.isUnready === true,
+    };
   } catch (error) {
     const mayExpectTls =
-      !uri.useTls && date === null && ConnectError.from(error).code !== Code.DeadlineExceeded;
-    if (!(mayExpectTls && (await checkUnexpectedTls(check, endpoint)))) reportFailure(check, uri, error);
-    return {};
+      isDirect && !uri.useTls && isSilent && ConnectError.from(error).code !== Code.DeadlineExceeded;
+    if (mayExpectTls && (await checkUnexpectedTls(check, endpoint))) return giveUp("the server requires TLS");
+    return giveUp(reportFailure(check, uri, error, isSilent));
   } finally {
-    checkClock(findings, about, date);
+    checkClock(findings, about, clockDifference);
   }
 }
 
-/** Returns whether a server is serving. If `isOptional` is true, a proxy may omit the health service. */
-async function checkHealth(transport: Transport, isOptional: boolean): Promise<boolean> {
+/** Returns whether a server is serving. If `isOptional` is true and a proxy omits the health service, returns undefined. */
+async function checkHealth(transport: Transport, isOptional: boolean): Promise<boolean | undefined> {
   try {
     return (await createClient(Health, transport).check({})).status === Status.SERVING;
   } catch (error) {
-    if (isOptional && ConnectError.from(error).code === Code.Unimplemented) return true;
+    const { code } = ConnectError.from(error);
+    const isOmitted =
+      code === Code.Unimplemented || findHttpStatus(error) !== undefined || isWebPageError(error);
+    if (isOptional && isOmitted) return undefined;
     throw error;
   }
 }
@@ -92,9 +115,8 @@ async function queryMobilecoind(_check: ServerCheck, transport: Transport): Prom
   return { height: { subject: "mobilecoind", blockCount, advice: "check its peers and archives" } };
 }
 
-function checkClock(findings: Findings, about: string, date: string | null): void {
-  const difference = date === null ? 0 : Math.abs(Date.parse(date) - Date.now());
-  if (!(difference > MAX_CLOCK_DIFFERENCE_MS)) return;
+function checkClock(findings: Findings, about: string, difference: number): void {
+  if (difference <= MAX_CLOCK_DIFFERENCE_MS) return;
   findings.problem(
     about,
     `its clock differs from this machine's by ${Math.round(difference / 1000)} seconds`,

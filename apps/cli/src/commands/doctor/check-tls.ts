@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { isIP } from "node:net";
 import { connect } from "node:tls";
-import { reasonOf } from "@mobilecoin-ts/runtime";
+import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
 import type { TlsClientOptions } from "@mobilecoin-ts/service/client";
 import { checkExpiry, RENEW_TLS } from "./check-files.ts";
 import type { ServerCheck } from "./server-check.ts";
@@ -20,10 +20,10 @@ const NOT_TLS = /wrong version number|packet length too long|before secure TLS c
  * true, so that the caller's own request reports the reason.
  */
 export async function checkTls(
-  { findings, about, timeoutMs }: ServerCheck,
+  { findings, about, timeoutMs, signal }: ServerCheck,
   endpoint: TlsEndpoint,
 ): Promise<boolean> {
-  const handshake = await shakeHands(endpoint, timeoutMs).catch(reasonOf);
+  const handshake = await shakeHands(endpoint, timeoutMs, signal).catch(reasonOf);
   if (typeof handshake === "string") {
     if (!NOT_TLS.test(handshake)) return true;
     findings.problem(
@@ -64,10 +64,10 @@ export async function checkTls(
 
 /** Reports a server that expects TLS on a port that was addressed without it, and returns whether it did. */
 export async function checkUnexpectedTls(
-  { findings, about, timeoutMs }: ServerCheck,
+  { findings, about, timeoutMs, signal }: ServerCheck,
   endpoint: TlsEndpoint,
 ): Promise<boolean> {
-  const handshake = await shakeHands(endpoint, timeoutMs).catch(() => undefined);
+  const handshake = await shakeHands(endpoint, timeoutMs, signal).catch(() => undefined);
   if (handshake === undefined) return false;
   findings.problem(
     about,
@@ -77,7 +77,12 @@ export async function checkUnexpectedTls(
   return true;
 }
 
-async function shakeHands({ host: written, protocol, ...options }: TlsEndpoint, timeoutMs: number) {
+async function shakeHands(
+  { host: written, protocol, ...options }: TlsEndpoint,
+  timeoutMs: number,
+  signal?: AbortSignal,
+) {
+  signal?.throwIfAborted();
   const host = written.replace(/^\[(.*)\]$/, "$1");
   const socket = connect({
     host,
@@ -88,7 +93,7 @@ async function shakeHands({ host: written, protocol, ...options }: TlsEndpoint, 
     rejectUnauthorized: false,
   });
   try {
-    await once(socket, "secureConnect", { signal: AbortSignal.timeout(timeoutMs) });
+    await abortable(once(socket, "secureConnect", { signal: AbortSignal.timeout(timeoutMs) }), signal);
     return {
       certificate: socket.getPeerX509Certificate(),
       error: socket.authorized ? undefined : String(socket.authorizationError),

@@ -2,11 +2,13 @@ import { Command, CommanderError } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { hidePasswords } from "../../core/hide-passwords.ts";
+import { INTERRUPTED } from "../../core/interruptible.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
+import { userPath } from "../../options/user-path.ts";
 import { resolveCommand } from "../../reference/programs.ts";
 import { checkOptions } from "./check-options.ts";
 import { Findings } from "./findings.ts";
-import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
+import { DEFAULT_TIMEOUT_SECONDS, NETWORK_TIMEOUT_SECONDS } from "./server-check.ts";
 
 /**
  * The exit status if the `doctor` command finds problems. A dedicated status lets scripts distinguish this result from
@@ -38,30 +40,35 @@ export function addDoctorCommand(program: Command, context: CommandContext, buil
       `${examples(
         "mobilecoin doctor consensus-node --network network.toml --ledger-path ledger ...",
         "mobilecoin doctor mc://node1.example/ mc://node2.example/ mc://node3.example/ --chain-id main",
+        "mobilecoin doctor --network main --save-report report.json",
         "mobilecoin doctor --network wallets.json",
         "mobilecoin doctor http://localhost:9090/ postgres://fog@db.example/recovery",
         "mobilecoin doctor insecure-mca://localhost:9090/ --json",
       )}
-The doctor starts nothing and changes no files. It reads the same environment variables as the server.
+The doctor starts nothing and spends nothing. It reads the same environment variables as the server.
 It queries running servers as a wallet does, and compares their block heights, consensus rules and enclaves.
 
 Options for running servers:
-  --network <name>  verify enclaves against this network description; without URIs, check all of its servers
-  --chain-id <id>   expected chain id (default: $MC_CHAIN_ID, or that of --network)
-  --timeout <s>     deadline for each call, in seconds (default: ${DEFAULT_TIMEOUT_SECONDS})
+  --network <name>      verify enclaves against this network description; without URIs, also check its
+                        servers, quorum and archives, and sync a throwaway account
+  --chain-id <id>       expected chain id (default: $MC_CHAIN_ID, or that of --network)
+  --timeout <s>         deadline for each call, in seconds (default: ${DEFAULT_TIMEOUT_SECONDS}, or ${NETWORK_TIMEOUT_SECONDS} without URIs)
+  --save-report <file>  save the report as JSON, with the public evidence and no secrets
 
-Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} otherwise.
+Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} if any are, and ${INTERRUPTED} after Ctrl-C.
 `,
     )
     .action(async (args: readonly string[], { json = false }: { readonly json?: boolean }) => {
       const findings = new Findings();
-      if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, program, args);
+      const print = () => findings.print(context.terminal, json);
+      if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, program, args, print);
       else {
         using resolved = resolveCommand(args);
         await checkConfiguration(findings, await build(resolved.words, context), resolved.words);
+        print();
       }
-      findings.print(context.terminal, json);
-      if (!findings.isHealthy) process.exitCode = PROBLEMS_FOUND;
+      if (findings.isInterrupted) process.exitCode = INTERRUPTED;
+      else if (!findings.isHealthy) process.exitCode = PROBLEMS_FOUND;
     });
 }
 
@@ -69,16 +76,24 @@ async function checkRunningServers(
   findings: Findings,
   program: Command,
   args: readonly string[],
+  print: () => void,
 ): Promise<void> {
+  const { requireReportFile, saveReport } = await import("./saved-report.ts");
   const { checkAddresses } = await import("./check-addresses.ts");
   const command = new Command("doctor")
     .copyInheritedSettings(program)
     .argument("[uris...]")
     .option("--network <name>")
     .option("--chain-id <id>", "", process.env.MC_CHAIN_ID)
-    .option("--timeout <s>", "", parseWholeNumber(1, MAX_TIMEOUT_SECONDS), DEFAULT_TIMEOUT_SECONDS);
+    .option("--timeout <s>", "", parseWholeNumber(1, MAX_TIMEOUT_SECONDS))
+    .option("--save-report <file>", "", (path) => userPath(path));
   await command.parseAsync([...args], { from: "user" });
-  await checkAddresses(findings, command.args, command.opts());
+  const { saveReport: file } = command.opts<{ saveReport?: string }>();
+  if (file !== undefined) requireReportFile(file);
+  const network = await checkAddresses(findings, command.args, command.opts());
+  // Print first, so that the results are not lost if the file cannot be written.
+  print();
+  if (file !== undefined) saveReport(file, findings, network);
 }
 
 async function checkConfiguration(

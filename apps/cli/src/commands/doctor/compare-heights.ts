@@ -3,6 +3,8 @@ import type { ServerState } from "./server-check.ts";
 
 /** The number of blocks by which a healthy server can lag. */
 export const MAX_BEHIND = 2n;
+/** The time that a server gets to process a new block before it is checked again. */
+export const CATCH_UP_MS = 2_000;
 
 /** Returns the highest block count that any of the servers knows about. */
 export function networkBlockCount(states: readonly ServerState[]): bigint {

@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from "node:util";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
+import { formatObservations, type Observations, type Verdict } from "./observations.ts";
 
 /** An issue that the doctor found. */
 export interface Finding {
@@ -15,11 +17,21 @@ export interface Finding {
   readonly advice: string;
 }
 
+/** Data that a server presents to any client, from which a verification can be repeated. */
+interface Evidence {
+  readonly about: string;
+  readonly kind: "attestation" | "reportCertificate";
+  readonly base64: string;
+}
+
 /** The items that the doctor checked and the issues that it found. */
 export class Findings {
   readonly all: Finding[] = [];
   /** The checks that could not be performed, each with the reason. */
   readonly skipped: string[] = [];
+  readonly observed: Observations = { servers: [], enclaves: [], archives: [] };
+  readonly evidence: Evidence[] = [];
+  isInterrupted = false;
   readonly #checked: string[] = [];
 
   problem(about: string, what: string, advice: string): void {
@@ -41,10 +53,31 @@ export class Findings {
   }
 
   /** Records that an item was checked, and adds the findings of that check. */
-  include(item: string, { all, skipped }: Findings): void {
+  include(item: string, other: Findings): void {
     this.checked(item);
-    this.all.push(...all);
-    this.skipped.push(...skipped);
+    this.merge(other);
+  }
+
+  /** Adds the results of one server's check, without duplicates. */
+  merge(other: Findings, rewrite = (finding: Finding) => finding): void {
+    addDistinct(this.all, other.all.map(rewrite));
+    addDistinct(this.skipped, other.skipped);
+    addDistinct(this.observed.enclaves, other.observed.enclaves);
+    addDistinct(this.evidence, other.evidence);
+  }
+
+  addEvidence(about: string, kind: Evidence["kind"], bytes: Uint8Array): void {
+    this.evidence.push({ about, kind, base64: Buffer.from(bytes).toString("base64") });
+  }
+
+  /** Passes every text that can quote a server or a library through `hide`. */
+  redact(hide: (message: string) => string): void {
+    for (const [i, finding] of this.all.entries()) this.all[i] = { ...finding, what: hide(finding.what) };
+    const clean = (verdict: Verdict) =>
+      verdict.reason === undefined ? verdict : { ...verdict, reason: hide(verdict.reason) };
+    const { enclaves } = this.observed;
+    for (const [i, enclave] of enclaves.entries())
+      enclaves[i] = { ...enclave, trust: clean(enclave.trust), signerTrust: clean(enclave.signerTrust) };
   }
 
   /** Calls `read` and returns its result. If it throws, records the error as a problem and returns undefined. */
@@ -61,25 +94,40 @@ export class Findings {
     return this.all.every(({ kind }) => kind !== "problem");
   }
 
+  /** Returns the value that `--json` prints. */
+  toReport() {
+    return {
+      ok: this.isHealthy && !this.isInterrupted,
+      interrupted: this.isInterrupted,
+      checked: this.#checked,
+      skipped: this.skipped,
+      findings: this.all,
+      ...this.observed,
+    };
+  }
+
   print(terminal: Terminal, asJson: boolean): void {
     if (asJson) {
-      printJson(terminal, {
-        ok: this.isHealthy,
-        checked: this.#checked,
-        skipped: this.skipped,
-        findings: this.all,
-      });
+      printJson(terminal, this.toReport());
       return;
     }
+    // A server's text must not control the terminal.
+    const print = (line: string) => printLine(terminal, line.replace(/(?!\n)\p{Cc}/gu, " "));
     for (const { kind, about, what, advice } of this.all) {
-      printLine(terminal, `${kind}: ${about}: ${what}`);
-      printLine(terminal, `  ${advice}`);
+      print(`${kind}: ${about}: ${what}`);
+      print(`  ${advice}`);
     }
     const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
     const describe = (kind: Finding["kind"]) => `${count(kind)} ${kind}${count(kind) === 1 ? "" : "s"}`;
     const result = this.isHealthy ? "No problem found" : `${describe("problem")} found`;
     const warnings = count("warning") === 0 ? "" : `, ${describe("warning")}`;
-    printLine(terminal, `${result}${warnings}. Checked: ${this.#checked.join("; ")}.`);
-    for (const item of this.skipped) printLine(terminal, `Not checked: ${item}.`);
+    const summary = this.isInterrupted ? `Interrupted with ${describe("problem")} so far` : result;
+    print(`${summary}${warnings}. Checked: ${this.#checked.join("; ") || "nothing"}.`);
+    for (const item of this.skipped) print(`Not checked: ${item}.`);
+    for (const line of formatObservations(this.observed)) print(line);
   }
+}
+
+function addDistinct<T>(list: T[], items: readonly T[]): void {
+  for (const item of items) if (!list.some((known) => isDeepStrictEqual(known, item))) list.push(item);
 }

@@ -1,8 +1,14 @@
+import type { LastBlockInfo } from "@mobilecoin-ts/connection";
 import type { Network } from "@mobilecoin-ts/sdk";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Findings } from "./findings.ts";
+import type { Protocol } from "./observations.ts";
+import type { Secrets } from "./secrets.ts";
 
 /** The default deadline for each call, in seconds. */
 export const DEFAULT_TIMEOUT_SECONDS = 5;
+/** The default for a whole network, whose servers are usually further away. */
+export const NETWORK_TIMEOUT_SECONDS = 10;
 
 /** The settings that apply to the checks of all running servers. */
 export interface CheckSettings {
@@ -11,6 +17,8 @@ export interface CheckSettings {
   readonly network?: Network | undefined;
   /** The deadline for each call. */
   readonly timeoutMs: number;
+  readonly signal?: AbortSignal;
+  readonly secrets?: Secrets;
 }
 
 /** The check of one running server. */
@@ -19,11 +27,30 @@ export interface ServerCheck extends CheckSettings {
   readonly findings: Findings;
   /** The server's address, without credentials. */
   readonly about: string;
+  /** The transport to a service. Defaults to gRPC. */
+  readonly protocol?: Protocol;
+  /** Whether only ledger sync uses this node, so that no wallet attests it. */
+  readonly isQuorumOnly?: boolean;
+}
+
+/** A gRPC service, or the base URL of an HTTP server without credentials. */
+export type Server = ServiceUri | URL;
+
+export interface ServerResult {
+  readonly server: Server;
+  readonly about: string;
+  readonly findings: Findings;
+  readonly state: ServerState;
 }
 
 /** The properties of a server that are compared with those of other servers. */
 export interface ServerState {
   readonly height?: Height;
+  readonly lastBlock?: LastBlockInfo;
+  /** Whether no call to the service succeeded. */
+  readonly isSilent?: boolean;
+  /** Whether the server or its proxy does not expose the gRPC health check. */
+  readonly lacksHealthCheck?: boolean;
   /** The block count at which each published Fog report expires, by report id. */
   readonly reportExpiries?: ReadonlyMap<string, bigint>;
   /** The settings that all consensus nodes in a network must share, as comparable strings. */
