@@ -113,6 +113,7 @@ test("the recovery phrase finds a quiet shop's funds after the delay, and no fee
     const snapshot = await wallet.sync();
     expect(moved.map(({ tokenId }) => snapshot.amounts(tokenId).total)).toEqual(moved);
     const { entries } = await wallet.history();
+    expect(entries).toMatchObject([{ isIncomplete: true }, { isIncomplete: true }]);
     expect(new Set(entries.flatMap(({ balanceChanges }) => balanceChanges))).toEqual(new Set(moved));
   }
 });

@@ -11,7 +11,7 @@ const REQUIRED_EVENTS = [
   ...["giftsClaimed", "merges", "restores", "failovers", "reimports", "rebuilds", "conflicts", "drills"],
   ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost", "lostRetries", "invoices"],
   ...["cancels", "lateCancels", "cancelsOfFailures", "refunds", "sweeps", "recoveries", "failuresInBackup"],
-  ...["programPayments", "programCancels", "malformedRequests", "lateRequests"],
+  ...["programPayments", "programCancels", "malformedRequests", "lateRequests", "invoiceMoves"],
 ];
 
 async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonly string[]): Promise<void> {

@@ -265,6 +265,18 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
     ["../../sdk/src/sync/wallet-state.ts", "start < findScanStart(decoded, start)", "false"],
   ),
+  // The status reports invoice funds as recoverable while their move is still pending.
+  mutation("pending-move-is-recoverable", "wrongInvoice", [
+    "engine/wallet/account-txos.ts",
+    "amount.value === 0n",
+    'category === "pending"',
+  ]),
+  // Fees are spent on moving dust.
+  mutation("dust-is-moved", "wrongInvoice", [
+    "../../sdk/src/payments/plan/output-planner.ts",
+    "MIN_MOVE_FEES = 10n",
+    "MIN_MOVE_FEES = 1n",
+  ]),
   // A cursor stops working if a restored feed lists the deposits in a different order.
   mutation("restore-breaks-cursor", "wrongFeed", [
     FEED_ORDER,

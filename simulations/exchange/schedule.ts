@@ -248,6 +248,7 @@ export class Schedule {
     await world.clock.sleep(3_000);
     await this.operator.syncKeyImages();
     await this.operator.runRecoveryScans();
+    await this.#biller.payAfterClosing();
     await world.clock.sleep(3_000);
     await world.until("the end of the feed", async () => (await this.#feed.read()) || undefined);
     await this.#feed.checkComplete();

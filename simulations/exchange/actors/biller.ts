@@ -24,6 +24,9 @@ export const STORIES = [
  */
 const [PAST, FUTURE] = [BigInt(START_TIME / 1000 - 60), 4_000_000_000n];
 
+/** A value that covers any fee of a run, but is not worth a move. */
+const DUST = 500n;
+
 const invoice = z
   .object({
     invoice: z.object({
@@ -36,6 +39,10 @@ const invoice = z
     }),
   })
   .transform((response) => response.invoice);
+const accountStatus = z.object({
+  account: z.object({ next_block_index: u64 }),
+  backup_only_per_token: z.record(z.string(), u64).default({}),
+});
 const eventPage = z.object({
   invoice_events: z.array(z.object({ id: z.string() })),
   cursor: z.string().nullable(),
@@ -84,6 +91,42 @@ export class Biller {
     if (cancelled_at === null) world.report("wrongInvoice", `${bill.key} was not cancelled`);
     else bill.cancelledAt = cancelled_at;
     world.count("cancelledInvoices");
+  }
+
+  /**
+   * Pays a settled invoice again after the last withdrawal, and sends it dust in the other token. Records the account's status
+   * until the payment has moved.
+   */
+  async payAfterClosing(): Promise<void> {
+    const world = this.#world;
+    const { api, network, records } = world;
+    const code = decodePrintable((await createInvoice(world, records.bills[0]!)).payment_request);
+    if (code.kind !== "paymentRequest") throw new Error("the first invoice has no payment request");
+    const { address, tokenId } = code.request;
+    const amounts = [
+      { value: UNIT, tokenId },
+      { value: DUST, tokenId: 1n - tokenId },
+    ];
+    network.receive(amounts.map((amount) => outputTo(address, amount, "none", network.hintFor(address))));
+    network.closeBlock();
+    const paidAt = network.ledger.blockCount;
+    await world.until("the move of the invoice funds", async () => {
+      const params = { account_id: world.accountIds.get(HOT) };
+      const { account, backup_only_per_token: funds } = await api.rpc(
+        "v2",
+        "get_account_status",
+        params,
+        accountStatus,
+      );
+      if (account.next_block_index < paidAt) return undefined;
+      records.backupReports.push({
+        minBlocks: Number(account.next_block_index),
+        maxBlocks: Number(network.ledger.blockCount),
+        funds,
+      });
+      return Object.values(funds).every((value) => value <= DUST) || undefined;
+    });
+    world.count("invoiceMoves");
   }
 
   /** Records the ids of new events. */

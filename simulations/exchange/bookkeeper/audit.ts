@@ -16,6 +16,7 @@ import { checkCancellations } from "./check-cancellations.ts";
 import { checkEvents } from "./check-events.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
+import { checkMoves } from "./check-moves.ts";
 import { checkSettlements } from "./check-settlements.ts";
 import { checkStatements } from "./check-statements.ts";
 import { checkSweeps } from "./check-sweeps.ts";
@@ -47,6 +48,7 @@ export function audit(
       label("limitExceeded", checkLimits(transactions, key, records.approvals)),
     ),
     ...label("wrongInvoice", checkInvoices(transactions, records)),
+    ...label("wrongInvoice", checkMoves(transactions, records, isFinal)),
     ...label("wrongSweep", checkSweeps(transactions, records)),
     ...label("wrongEvent", checkEvents(transactions, records)),
     ...label("wrongStatement", checkStatements(transactions, records)),

@@ -2,10 +2,11 @@ import type { Coin, Transaction } from "../../../testkit/bookkeeper/read-ledger.
 import { HOT } from "../world/parties.ts";
 import type { Records } from "../world/records.ts";
 import { orderPaidBy } from "./check-books.ts";
+import { isMove } from "./check-moves.ts";
 
 /**
  * Compares the hot account's cancellations and their fees with the service's reports, and yields each discrepancy. In
- * the ledger, a cancellation is a transaction that costs only its fee, and is neither a transfer nor a merge.
+ * the ledger, a cancellation is a transaction that costs only its fee, and is not a transfer, a merge or a move.
  */
 export function* checkCancellations(
   transactions: readonly Transaction[],
@@ -16,7 +17,7 @@ export function* checkCancellations(
   const fees = transactions.flatMap(({ inputs, outputs, fee }) => {
     if (fee === undefined || total(inputs) - total(outputs) !== fee.value) return [];
     const isOther = outputs.some((coin) => records.merges.has(coin.publicKey) || orderPaidBy(coin, records));
-    return isOther ? [] : [fee.value];
+    return isOther || isMove({ inputs, outputs }, records) ? [] : [fee.value];
   });
   const requested = [...records.cancellations].filter(([, { account }]) => account === HOT);
   const least = requested.filter(([, { result }]) => result === "cancelled").length;

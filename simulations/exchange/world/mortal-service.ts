@@ -15,6 +15,7 @@ import type { FuzzRandom } from "../../fuzz/random.ts";
 import { bareSigner } from "../../wallet/bare-signer.ts";
 import { MortalProcess } from "../../wallet/mortal-process.ts";
 import type { Step } from "./fog.ts";
+import { TOKENS, UNIT } from "./parties.ts";
 import { dropDerivedTables, PASSPHRASE, restore, type Storage } from "./storage.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
@@ -23,6 +24,8 @@ export const TOMBSTONE_DISTANCE = 15n;
 
 /** The time at which a run starts. It is the start of a UTC day, so that daily limits do not reset during the run. */
 export const START_TIME = Date.UTC(2026, 0, 5);
+/** The budget covers every move of a run, so only dust may remain on invoices. */
+const INVOICE_MOVES = { dailyFees: new Map(TOKENS.map((tokenId) => [tokenId, UNIT])), delayMs: 3_000 };
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 /** The maximum time to wait for the servers to close, in real milliseconds. */
 const MAX_CLOSE_MS = 10_000;
@@ -167,6 +170,7 @@ export class MortalService {
     const engine = await openEngineOn(async () => connection, {
       store: new RecordStore(connection),
       network: network.accessFor(step, clock),
+      invoiceMoves: INVOICE_MOVES,
       ...{ passphrase: PASSPHRASE, scryptCostLog2: 4, signerFor: bareSigner },
       ...{ clock, pollInterval: 500, tombstoneDistance: TOMBSTONE_DISTANCE },
     });

@@ -134,6 +134,7 @@ export class Records {
   readonly sweeps: Sweep[] = [];
   /** The withdrawal events, by id. */
   readonly withdrawalEvents = new Map<string, WithdrawalEvent>();
+  readonly backupReports: BackupReport[] = [];
   readonly statements: Statement[] = [];
   /** The public keys of the outputs of the hot account's merges. */
   readonly merges = new Set<string>();
@@ -146,4 +147,11 @@ export class Records {
 
 function nameOf(customer: number, tokenId: bigint): string {
   return `customer ${customer} in token ${tokenId}`;
+}
+
+/** The hot account's `backup_only_per_token`, which must be true at some block count from `minBlocks` to `maxBlocks`. */
+interface BackupReport {
+  readonly minBlocks: number;
+  readonly maxBlocks: number;
+  readonly funds: Readonly<Record<string, bigint>>;
 }
