@@ -4,7 +4,7 @@
  */
 import { aesGcm, concat } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
+import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire/internal";
 import { argon2id } from "hash-wasm";
 import { SdkError } from "../error.ts";
 
