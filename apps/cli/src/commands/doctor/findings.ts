@@ -3,6 +3,15 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { formatObservations, type Observations, type Verdict } from "./observations.ts";
 
+/** The value that `--json` prints. Only a check of a network has observations. */
+interface Report extends Partial<Observations> {
+  readonly ok: boolean;
+  readonly interrupted: boolean;
+  readonly checked: readonly string[];
+  readonly skipped: Findings["skipped"];
+  readonly findings: readonly Finding[];
+}
+
 /** An issue that the doctor found. */
 export interface Finding {
   /**
@@ -95,7 +104,7 @@ export class Findings {
   }
 
   /** Returns the value that `--json` prints. */
-  toReport() {
+  toReport(): Report {
     return {
       ok: this.isHealthy && !this.isInterrupted,
       interrupted: this.isInterrupted,
