@@ -2,15 +2,21 @@ import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { silentLogger } from "@mobilecoin-ts/service";
-import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
+import {
+  blockVersion,
+  createTxOut,
+  fakeFogHint,
+  formatMemo,
+  keyImagesOf,
+  type Tx,
+} from "@mobilecoin-ts/transaction";
 import { openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
 import { FEE, MOB, synced } from "../packages/wallet/service/src/testing/test-engine.ts";
-import { outputTo } from "../simulations/exchange/actors/depositors.ts";
 
-const PATIENTLY = { timeout: 20_000, interval: 10 };
+const PATIENTLY = { interval: 10 };
 const DELAY_MS = 600_000;
 const EUSD_FEE = 1_024n;
 const CUSTOMER = AccountKey.random().defaultSubaddress;
@@ -151,7 +157,13 @@ test("a pending move still needs a backup, and neither a refund nor a payment in
   expect(await shop.readBackupOnly()).toEqual({ 0: `${3n * MOB}` });
 
   const readInvoice = async () => (await shop.engine().invoices.find(id))!;
-  const late = outputTo((await readInvoice()).address, { value: MOB, tokenId: 0n }, "none");
+  const { txOut: late } = createTxOut({
+    blockVersion: blockVersion(4),
+    amount: { value: MOB, tokenId: 0n },
+    recipient: (await readInvoice()).address,
+    eFogHint: fakeFogHint(),
+    memo: () => formatMemo({ kind: "unused" }),
+  });
   propose.mockRestore();
   network.append([...move.prefix.outputs, late], keyImagesOf(move.signature));
   await refund;
