@@ -3,8 +3,8 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { formatObservations, type Observations, type Verdict } from "./observations.ts";
 
-/** The value that `--json` prints. Only a check of a network has observations. */
-interface Report extends Partial<Observations> {
+/** The value that `--json` prints. */
+interface Report extends Observations {
   readonly ok: boolean;
   readonly interrupted: boolean;
   readonly checked: readonly string[];
