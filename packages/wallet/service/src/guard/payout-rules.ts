@@ -27,6 +27,14 @@ export function requireWithinLimits(
   for (const [tokenId, value] of valuesOf(payout)) {
     const limit = dailyLimits.get(tokenId) ?? 0n;
     const spent = spentToday(tokenId);
+    // A transfer within the account with a zero fee costs nothing, but its reserved inputs could not be moved or merged.
+    if (limit === 0n && value === 0n) {
+      throw new WalletServiceError(
+        "LimitExceeded",
+        `API key ${id} may not build transactions in token ${tokenId}, because its daily limit is 0; use another key`,
+        { data: { tokenId, limit, spent } },
+      );
+    }
     if (spent + value <= limit) continue;
     throw new WalletServiceError(
       "LimitExceeded",

@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import { FEE, MOB } from "../../testing/test-engine.ts";
-import { TestShop } from "../../testing/test-shop.ts";
+import { SHOP, TestShop } from "../../testing/test-shop.ts";
 import { formatAddress } from "../shared/values/results.ts";
 
 const PAYEE = AccountKey.random().defaultSubaddress;
@@ -128,4 +128,16 @@ test("a dry run quotes a sweep, but sends nothing, fixes no amount and requests 
     .poll(() => quote())
     .toMatchObject({ transaction_log: { status: "succeeded" }, quote: { total: "0" } });
   expect(shop.ledger.proposed).toHaveLength(1);
+});
+
+test("a key that may spend nothing cannot reserve inputs with a free transfer to its own account", async () => {
+  await using shop = await TestShop.open();
+  const { rpc, account_id } = await setUp(shop);
+  const address = formatAddress(SHOP.defaultSubaddress);
+  const transfer = { account_id, recipient_public_address: address, amount, fee_value: "0" };
+  for (const daily_limits of [{ 0: "0" }, { 1: "100" }]) {
+    const { secret } = (await shop.call("/keys", { name: "shop", scopes: ["build"], daily_limits })).body;
+    for (const method of ["build_transaction", "build_tx_blueprint"])
+      expect(await rpc(method, transfer, secret), method).toMatchObject({ code: "LimitExceeded" });
+  }
 });
