@@ -6,7 +6,7 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { ExternalSubaddresses } from "@mobilecoin-ts/sdk/internal";
 import type { AccountKeys } from "../../model/records/account-record.ts";
 import { hashInvoiceOwner, isInvoiceIndex } from "../../model/records/invoice-record.ts";
-import { type Connection, collect, read } from "../../storage/database/program.ts";
+import { type Connection, collect, type Read, read } from "../../storage/database/program.ts";
 import { BATCH_SIZE } from "../../storage/database/table.ts";
 import type { Tables } from "../../storage/tables.ts";
 import { InvoiceIndex } from "../indexing/invoice-index.ts";
@@ -44,6 +44,13 @@ export class AccountInvoices implements ExternalSubaddresses {
 
   find(spendPublicKeys: readonly Uint8Array[]): Promise<readonly bigint[]> {
     return read(this.#connection, this.#index.findIndices(this.owner, spendPublicKeys));
+  }
+
+  /** Returns the idempotency keys of the invoices among these subaddresses, by subaddress index. */
+  *readIdempotencyKeys(indices: readonly bigint[]): Read<ReadonlyMap<bigint, string>> {
+    const wanted = indices.filter(isInvoiceIndex);
+    const rows = wanted.length === 0 ? [] : yield* this.#index.findByIndices(this.owner, wanted);
+    return new Map(rows.map(({ value }) => [value.subaddressIndex, value.idempotencyKey]));
   }
 
   /** Returns whether the wallet would find a new payment to a stored invoice. */

@@ -13,7 +13,7 @@ export async function openAccountStatement(
   { isReady }: SyncStatus,
   range: StatementRange,
 ): Promise<Statement> {
-  const { id, assigned, opened } = account;
+  const { id, assigned, invoices, opened } = account;
   if (!account.tracksAllAddresses) {
     throw new WalletServiceError(
       "InvalidArgument",
@@ -28,16 +28,16 @@ export async function openAccountStatement(
     );
   }
   function* readComments(entries: readonly HistoryEntry[]): Read<readonly (string | undefined)[]> {
-    const addresses = yield* assigned.readComments(
-      entries.flatMap(({ subaddressIndex }) => subaddressIndex ?? []),
-    );
+    const indices = entries.flatMap(({ subaddressIndex }) => subaddressIndex ?? []);
+    const addresses = yield* assigned.readComments(indices);
+    const orders = yield* invoices.readIdempotencyKeys(indices);
     const payments = yield* queries.logs.readComments(
       id,
       entries.flatMap(({ paymentId }) => paymentId ?? []),
     );
     return entries.map(
       ({ paymentId = "", subaddressIndex = -1n }) =>
-        payments.get(paymentId) || addresses.get(subaddressIndex),
+        payments.get(paymentId) || orders.get(subaddressIndex) || addresses.get(subaddressIndex),
     );
   }
   return openStatement(opened.wallet, {

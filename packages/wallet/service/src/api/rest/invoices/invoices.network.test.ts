@@ -347,3 +347,13 @@ test("a list reads the deposits of all its invoices together", async () => {
   ]);
   expect(reads).toHaveBeenCalledOnce();
 });
+
+test("a statement names the order of each payment to an invoice", async () => {
+  await using shop = await TestShop.open();
+  const [first, second] = await Promise.all([shop.create("order-1"), shop.create("order-2")]);
+  for (const payee of [second, { subaddress_index: "0" }, first, second]) await shop.pay(payee, [100n]);
+  const { body } = await shop.call(`/statement?account_id=${shop.accountId}`);
+  expect(body.movements).toMatchObject(
+    ["order-2", "Main", "order-1", "order-2"].map((comment) => ({ comment })),
+  );
+});
