@@ -22,6 +22,8 @@ services:
     environment:
       MC_API_KEY: ${ADMIN_KEY:?set it in .env}
       MC_WALLET_DB: /var/lib/mobilecoin/wallet
+      # If it is empty, checkout pages do not link to a web wallet.
+      MC_CHECKOUT_WALLET_URL: ${WEB_WALLET_URL:-}
       # The daily fee budgets are 0.08 MOB and 0.512 eUSD.
       MC_MOVE_INVOICE_FUNDS: ${MOVE_BUDGETS:-0:80000000000,1:512000}
       MC_MOVE_INVOICE_FUNDS_AFTER: ${MOVE_AFTER:-600}

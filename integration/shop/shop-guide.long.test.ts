@@ -138,8 +138,8 @@ test("the shop guide takes orders, refunds, restores and recovers from the phras
   await first.run(backUp);
 
   const [createInvoice, readState] = [next("checkout_url"), next("invoice.state")];
-  async function takeOrder(machine: typeof first, key: string): Promise<void> {
-    const checkoutUrl = await machine.run(createInvoice.replace("test-order-1", key));
+  async function takeOrder(machine: typeof first, key: string, terms = ""): Promise<void> {
+    const checkoutUrl = await machine.run(createInvoice.replace('"test-order-1"', `"${key}"${terms}`));
     expect(new URL(checkoutUrl).origin).toBe(`https://localhost:${tlsPort}`);
     const code = await machine.run('jq -r .invoice.payment_request <<< "$INVOICE"');
     await expect
@@ -169,29 +169,48 @@ test("the shop guide takes orders, refunds, restores and recovers from the phras
       "scope",
     );
 
+  const mainAddress = await first.run(
+    `rpc "$SHOP_KEY" get_account_status '{"account_id":"'$ACCOUNT_ID'"}' | jq -r .account.main_address`,
+  );
+  await requestTestFunds(mainAddress, { url, amount: "5 eUSD" });
+  await expect.poll(() => first.run(`api "$SHOP_KEY" deposits | jq '.deposits | length'`), POLL).toBe("2");
+  const refundEusd = refund
+    .replace('"1000000000000", "token_id": "0"', '"1000000", "token_id": "1"')
+    .replace("test-order-1", "eusd");
+  await expect.poll(() => first.run(refundEusd), POLL).toBe("succeeded");
+
   // The backup lacks the refund, which the restored service must not pay again.
   await first.run(backUp);
   await expect.poll(() => first.run(refund), POLL).toBe("succeeded");
-  await takeOrder(first, "test-order-2");
+  await takeOrder(first, "test-order-2", ', "reference": "Tea", "return_url": "https://shop.invalid/2"');
   const readBackupOnly = next("backup_only_per_token");
   expect(await first.run(readBackupOnly)).toBe('{"0":"2500000000000"}');
   expect(await first.run(next("wallet webhooks"))).toContain(webhookUrl);
-  const storedRequest = await first.run(
-    `jq -c '.invoice | {account_id, idempotency_key, amount, expires_at, first_block_index}' <<< "$INVOICE"`,
-  );
+  const statement = next("statement.csv").replace("point", "comma");
+  expect(await first.run(`${statement}\ncat statement.csv`)).toMatch(/;received;MOB;0;2,5;.*;test-order-2;/);
+  const storedResponse = await first.run('jq -c . <<< "$INVOICE"');
 
   const second = parts.use(await createMachine());
   await second.run(install);
   const latest = globSync(join(first.shop, "backups/*")).sort().at(-1);
   await second.run(`cp '${first.shop}'/{passphrase,.env} .; cp '${latest}' wallet.backup; save MOVE_AFTER 0`);
   first[Symbol.dispose]();
+  await second.run("save WEB_WALLET_URL https://wallet.invalid/");
   await second.run(next("restore"));
-  await second.run(`INVOICE=$(api "$SHOP_KEY" invoices '${storedRequest}')`);
+  await second.run(`INVOICE='${storedResponse}'\n${next("expires_at")}`);
+  const terms = ".invoice.reference,.invoice.return_url,.invoice.expires_at";
+  expect(await second.run(readState.replace(".invoice.state", terms))).toBe(
+    await second.run(`jq -r ${terms} <<< "$INVOICE"`),
+  );
   await expect.poll(() => second.run(readState), POLL).toBe("paid");
   await expect.poll(() => second.run(readBackupOnly), POLL).toBe("{}");
   await expect.poll(() => second.run(refund), POLL).toBe("succeeded");
   await takeOrder(second, "test-order-3");
   await expect.poll(() => second.run(readBackupOnly), POLL).toBe("{}");
+  const unpaidUrl = await second.run(createInvoice.replace("test-order-1", "unpaid"));
+  await expect
+    .poll(() => second.run(`curl -fsS ${unpaidUrl}`), POLL)
+    .toContain("https://wallet.invalid/#/pay?");
   second[Symbol.dispose]();
 
   const laptop = parts.use(await createMachine());

@@ -59,6 +59,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--validator": "MC_VALIDATOR",
     "--move-invoice-funds": "MC_MOVE_INVOICE_FUNDS",
     "--move-invoice-funds-after": "MC_MOVE_INVOICE_FUNDS_AFTER",
+    "--checkout-wallet-url": "MC_CHECKOUT_WALLET_URL",
     "--t3-api-key": "T3_API_KEY",
     "--deposits-webhook-url": "MC_DEPOSITS_WEBHOOK_URL",
   })
