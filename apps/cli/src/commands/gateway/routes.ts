@@ -92,9 +92,9 @@ export function routesOf(network: Network, reportServers: readonly string[]): Re
 }
 
 /**
- * Returns the network description that the gateway serves. Only credentials and CA bundle paths are removed from it, so
- * responder IDs and addresses stay the same. The gateway's URL is relative, so that it works under any host name and
- * path prefix.
+ * Returns the network description that the gateway serves. Only credentials, CA bundle paths and private archives are
+ * removed from it, so responder IDs and addresses stay the same. The gateway's URL is relative, so that it works under
+ * any host name and path prefix.
  */
 export function publishedNetwork(network: Network, reportServers: readonly string[]): Network {
   return {
@@ -103,8 +103,16 @@ export function publishedNetwork(network: Network, reportServers: readonly strin
     fogView: network.fogView.map(publishedUri),
     fogLedger: network.fogLedger.map(publishedUri),
     ...(network.reportServers && { reportServers: network.reportServers.map(publishedUri) }),
+    ...(network.quorum && { quorum: { ...network.quorum, nodes: network.quorum.nodes.map(publishedUri) } }),
+    ...(network.archives && { archives: network.archives.filter(isPublicArchive) }),
     gateway: { url: "./", reportServers: reportServers.map(publishedUri) },
   };
+}
+
+/** Returns whether an archive's URL has neither a login nor a query parameter that may be an access token. */
+function isPublicArchive(url: string): boolean {
+  const { username, password, searchParams } = new URL(url);
+  return username + password === "" && [...searchParams.keys()].every((name) => name === "region");
 }
 
 function publishedUri(uri: string): string {

@@ -90,6 +90,23 @@ test("publishes the same responder IDs and Fog address, without credentials", as
   expect(() => parseNetwork(text)).toThrow("not an absolute HTTP or HTTPS URL");
 });
 
+test("publishes no credentials of quorum nodes or archives", async () => {
+  const { network, address } = await start();
+  const open = [`http://${address}/`, "s3://blocks/?region=eu-west-1"];
+  const archives = [...open, `http://app:secret@${address}/`, `http://${address}/?token=secret`];
+  const quorum = { threshold: 1, nodes: [`insecure-mc://app:secret@${address}/`] };
+  const { url } = await start(echo, { network: { ...network, archives, quorum } });
+  expect(await localNetwork({ url })).toMatchObject({
+    archives: open,
+    quorum: { threshold: 1, nodes: [`insecure-mc://${address}/`] },
+  });
+});
+
+test("the wallet's URL, which the command prints, also identifies the network", async () => {
+  const { url } = await start();
+  expect((await localNetwork({ url: `${url}/wallet/` })).gateway?.url).toBe(`${url}/`);
+});
+
 test("the SDK calls through the gateway, and rejects a report server that is not relayed", async () => {
   const other = await startUpstream(echo);
   const { url, requests, metrics } = await start();

@@ -46,6 +46,9 @@ export async function localNetwork({
   let reply = await get(url, signal);
   const path = url.replace(/\/*(?:[?#].*)?$/, "");
   if (!reply.isJson && !path.endsWith(".json")) reply = await get(`${path}/network.json`, signal);
+  // A gateway prints the URL of its web wallet, which is one level below the description.
+  if (reply.status === 404 && /[^/]\/wallet$/.test(path))
+    reply = await get(path.replace(/wallet$/, "network.json"), signal);
   if (reply.isJson) return parseNetwork(reply.text, { name: reply.url, baseUrl: reply.finalUrl });
   if (!reply.ok) throw unavailable(reply.url, new Error(`HTTP status ${reply.status}`));
   throw new SdkError(
