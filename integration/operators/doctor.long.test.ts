@@ -100,6 +100,7 @@ test.for([
   expect(out).toContain(`problem: ${consensus[0]}: over HTTP, ${reason}`);
   expect(out).toContain(`Not checked: the queries to ${consensus[1]} over gRPC, because ${reason}`);
   expect(out).toContain(`problem: http://${http}/`);
+  expect(out.includes(`insecure-mc://USER:PASSWORD@${http}/`)).toBe(code === 401);
   expect(out).not.toMatch(/sticky| ok\b/);
   for (const address of [`http://${http}/`, `insecure-mc://${grpc}/`])
     expect((await mobilecoinHere(["doctor", address, "--timeout", "60"])).status).toBe(3);

@@ -99,7 +99,7 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
   afterAll(() => resources.disposeAsync());
 
   /** Starts nginx with the documented configuration and this test's addresses, and returns its URI. */
-  async function startNginx(defaults = ""): Promise<ServiceUri> {
+  async function startNginx(defaults = "", locations = ""): Promise<ServiceUri> {
     const [port] = await freePorts(1);
     const prefix = mkdtempSync(join(directory, "nginx-"));
     const configuration = documented
@@ -107,7 +107,7 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
       .replace("10.0.0.12:3228", replicas[1]!.server.uri.address)
       .replace("10.0.0.21:3225", views[0]!.uri.address)
       .replace("10.0.0.22:3225", views[1]!.uri.address)
-      .replace("listen 443", `listen 127.0.0.1:${port}`)
+      .replace("listen 443", `${locations} listen 127.0.0.1:${port}`)
       .replaceAll("/etc/mobilecoin", directory);
     const paths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
       (name) => `${name}_temp_path ${name};`,
@@ -164,6 +164,16 @@ describe.skipIf(!hasNginx || !hasOpenSsl())("the manual's nginx configuration", 
     }
     return wallets;
   }
+
+  test.each(["FogBlockAPI/GetBlocks", "FogUntrustedTxOutApi/GetTxOuts"])(
+    "doctor reports a proxy that does not route %s",
+    async (method) => {
+      const { href } = await startNginx("", `location = /fog_ledger.${method} { return 404; }`);
+      const { status, out } = await mobilecoinHere(["doctor", href, "--timeout", "60"]);
+      expect(out).toContain("the server does not provide this service");
+      expect(status).toBe(3);
+    },
+  );
 
   test("keeps a stream open for longer than the default timeouts", async () => {
     using transport = grpcTransport(await startNginx("grpc_read_timeout 1s; client_body_timeout 1s;"));

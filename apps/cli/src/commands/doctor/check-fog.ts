@@ -27,7 +27,7 @@ export async function queryFogView(
   return { height: { subject: "Fog view", blockCount, knownBlockCount, advice } };
 }
 
-/** Opens attested sessions with Fog ledger, checks key images and requests the first output with its proof. */
+/** Calls each of the four Fog ledger services that a payment needs, because a proxy may route them separately. */
 export async function queryFogLedger(
   check: ServerCheck,
   transport: Transport,
@@ -36,7 +36,10 @@ export async function queryFogLedger(
   const endpoint = endpointOf(check, transport, uri, "fogLedger");
   const { fogLedger } = connectFog(endpoint, endpoint);
   const { blockCount } = await fogLedger.checkKeyImages([]);
-  await fogLedger.provenTxOuts([0n]);
+  const outputs = await fogLedger.provenTxOuts([0n]);
+  await fogLedger.findTxOuts(outputs.map(({ txOut }) => txOut.publicKey));
+  // The origin block can be very large, so request the next one. The server omits it if it does not exist yet.
+  await fogLedger.blocks([{ startBlock: 1n, endBlock: 2n }]);
   const advice = `if the server has just started, wait for it to load; otherwise ${CHECK_BLOCK_SOURCE}`;
   return { height: { subject: "Fog ledger", blockCount, advice } };
 }

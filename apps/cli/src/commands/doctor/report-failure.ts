@@ -28,7 +28,7 @@ export function reportFailure(check: ServerCheck, uri: ServiceUri, error: unknow
   if (code === Code.Unauthenticated) {
     return report(
       "the server requires a client token, and none was sent or it was rejected",
-      "add valid credentials to the URI: mc://USER:PASSWORD@HOST/; the operator generates them with: mobilecoin network client-token",
+      `add valid credentials to the URI: ${`${uri}`.replace("://", "://USER:PASSWORD@")}; the operator generates them with: mobilecoin network client-token`,
     );
   }
   if (status === 429)
