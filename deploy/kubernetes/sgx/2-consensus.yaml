@@ -201,6 +201,8 @@ spec:
             - import
             - /ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx
@@ -528,6 +530,8 @@ spec:
             - import
             - /ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx
@@ -855,6 +859,8 @@ spec:
             - import
             - /ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx

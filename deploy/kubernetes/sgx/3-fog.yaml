@@ -1157,6 +1157,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx
           resources:
@@ -1511,6 +1513,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx
           resources:
@@ -1848,6 +1852,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx
           resources:
@@ -2189,6 +2195,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0-sgx
           resources:

@@ -219,6 +219,8 @@ spec:
             - import
             - /ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.6.0
@@ -526,6 +528,8 @@ spec:
             - import
             - /ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.6.0
@@ -833,6 +837,8 @@ spec:
             - import
             - /ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: consensus-node
           image: registry.example.com/mobilecoin-ts:0.6.0

@@ -1118,6 +1118,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0
           resources:
@@ -1452,6 +1454,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0
           resources:
@@ -1769,6 +1773,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0
           resources:
@@ -2090,6 +2096,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0
           resources:

@@ -268,6 +268,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
         - name: ledger-sync
           image: registry.example.com/mobilecoin-ts:0.6.0
           resources:
@@ -550,6 +552,8 @@ spec:
             - import
             - /blocks/ledger
             - /origin
+            - --blocks
+            - "1"
       containers:
         - name: wallet-service
           image: registry.example.com/mobilecoin-ts:0.6.0
