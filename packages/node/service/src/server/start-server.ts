@@ -287,6 +287,8 @@ class RpcServer implements RunningServer {
       for (const socket of this.#sockets) socket.destroy();
     }, graceMs);
     await closed;
+    // The listener closes once all sockets are destroyed, which is just before they emit their own events.
+    this.#sockets.clear();
     clearTimeout(cutOff);
     this.#shutdown.abort();
   }
