@@ -4,4 +4,3 @@ export { type PreparedBlock, prepareBlock } from "./append/prepared-block.ts";
 export { METADATA_SINCE_VERSION } from "./append/range-writer.ts";
 export { convertLedger } from "./convert-ledger.ts";
 export { findSpaceWarning } from "./space-warning.ts";
-export { splitMetadata } from "./split-metadata.ts";

@@ -7,7 +7,6 @@ import { blockMetadataCodec } from "@mobilecoin-ts/ledger";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { LedgerStore } from "./ledger-store.ts";
 import { MetadataStore } from "./metadata-store.ts";
-import { splitMetadata } from "./split-metadata.ts";
 import { integerKey, LedgerTables } from "./tables.ts";
 import { createEraChain, writeLedger } from "./testing/era-chain.ts";
 import { verifyLedger } from "./verify/verify-ledger.ts";
@@ -40,14 +39,14 @@ const createPart = (fill: number) => new Uint8Array(100).fill(fill);
 
 function expectRoundTrip(values: readonly Uint8Array[]): void {
   tables.write(() => {
-    for (const [i, value] of values.entries()) store.put(integerKey(BigInt(i)), splitMetadata(value));
+    for (const [i, value] of values.entries()) store.put(integerKey(BigInt(i)), value);
   });
   for (const [i, value] of values.entries())
     expect(Buffer.compare(store.get(integerKey(BigInt(i)))!, value), `value ${i}`).toBe(0);
 }
 
 test("a row has the documented layout", () => {
-  tables.write(() => store.put(KEY, splitMetadata(encodeField(1, encodeField(5, createPart(1))))));
+  tables.write(() => store.put(KEY, encodeField(1, encodeField(5, createPart(1)))));
   const digest = createHash("sha256").update(createPart(1)).digest();
   expect(Buffer.from(tables.get("blockMetadata", KEY)!).toString("hex")).toBe(
     `0a060ae7002ae4000a001220${digest.toString("hex")}`,
@@ -73,13 +72,13 @@ test("stores a part once even if it has left the cache", () => {
 
 test("stores a part again after a rollback", () => {
   const fail = () => {
-    store.put(KEY, splitMetadata(encoded));
+    store.put(KEY, encoded);
     store.get(KEY);
     throw new Error("stop");
   };
   expect(() => tables.write(fail)).toThrow("stop");
   expect([store.get(KEY), tables.entryCount("metadataParts")]).toEqual([undefined, 0]);
-  tables.write(() => store.put(KEY, splitMetadata(encoded)));
+  tables.write(() => store.put(KEY, encoded));
   expect(new MetadataStore(tables).get(KEY)).toEqual(encoded);
 });
 

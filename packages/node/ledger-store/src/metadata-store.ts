@@ -5,7 +5,7 @@
  * the table itself to learn whether a part is stored.
  */
 import { equalBytes, readU64be } from "@mobilecoin-ts/crypto";
-import { joinMetadata, PartCache, type SplitMetadata } from "./split-metadata.ts";
+import { joinMetadata, PartCache, type SplitMetadata, splitMetadata } from "./split-metadata.ts";
 import { corruptBlockError } from "./store-error.ts";
 import type { LedgerTables } from "./tables.ts";
 
@@ -21,7 +21,8 @@ export class MetadataStore {
   }
 
   /** Stores a block's metadata. Must be called inside a transaction. */
-  put(key: Uint8Array, { row, parts }: SplitMetadata): void {
+  put(key: Uint8Array, metadata: Uint8Array | SplitMetadata): void {
+    const { row, parts } = splitMetadata(metadata);
     const tables = this.#tables;
     if (tables.formatVersion === 1) {
       const whole = joinMetadata(key, row, (_, position) => parts[position]!.bytes);

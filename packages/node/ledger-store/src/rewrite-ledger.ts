@@ -4,7 +4,6 @@ import type { ConversionOptions } from "./create-database.ts";
 import { type FormatVersion, LATEST_FORMAT } from "./format-version.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { MetadataStore } from "./metadata-store.ts";
-import { splitMetadata } from "./split-metadata.ts";
 import { LedgerTables } from "./tables.ts";
 
 export interface RewriteOptions extends ConversionOptions {
@@ -36,7 +35,7 @@ export async function rewriteLedger(
       (table) => (batch) =>
         tables.write(() => {
           for (const [key, value] of batch) {
-            if (table === "blockMetadata") metadata.put(key, splitMetadata(value));
+            if (table === "blockMetadata") metadata.put(key, value);
             else tables.put(table, key, value);
           }
         }),

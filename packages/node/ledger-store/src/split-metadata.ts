@@ -50,6 +50,8 @@ export class PartCache {
 }
 
 export interface SplitMetadata {
+  /** The length of the whole metadata. */
+  readonly length: number;
   /** The block's row in a version 2 ledger. */
   readonly row: Uint8Array;
   /** The parts in the row's order. Blocks share these objects, so a message to another thread copies each part only once. */
@@ -58,8 +60,9 @@ export interface SplitMetadata {
 
 const recentParts = new PartCache();
 
-/** Splits metadata in its stored encoding. The result does not refer to the argument's buffer. */
-export function splitMetadata(metadata: Uint8Array): SplitMetadata {
+/** Splits metadata in its stored encoding, unless it is split already. The result does not refer to the argument's buffer. */
+export function splitMetadata(metadata: Uint8Array | SplitMetadata): SplitMetadata {
+  if ("row" in metadata) return metadata;
   const literals: Uint8Array[] = [];
   const parts: Part[] = [];
   let end = 0;
@@ -70,7 +73,8 @@ export function splitMetadata(metadata: Uint8Array): SplitMetadata {
     end = start + bytes.length;
   }
   literals.push(metadata.subarray(end));
-  return { row: rowCodec.encode({ literals, digests: parts.map(({ digest }) => digest) }), parts };
+  const row = rowCodec.encode({ literals, digests: parts.map(({ digest }) => digest) });
+  return { length: metadata.length, row, parts };
 }
 
 /** Returns the metadata that the row with this key represents. @throws LedgerError `Corrupt`. */

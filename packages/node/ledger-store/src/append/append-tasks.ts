@@ -1,5 +1,6 @@
 import { releaseBytes } from "@mobilecoin-ts/crypto";
 import { ArchiveBlockDecoder } from "@mobilecoin-ts/ledger/internal";
+import { splitMetadata } from "../split-metadata.ts";
 import { type PreparedBlock, prepareVerifiedBlock } from "./prepared-block.ts";
 
 /**
@@ -22,7 +23,6 @@ export function prepareFiles(files: readonly Uint8Array[]): PreparedBlock[] {
       const { data, storedMetadata } = decoder.decode(file);
       blocks.push(prepareVerifiedBlock(data, storedMetadata));
       releaseBytes(file);
-      if (storedMetadata !== undefined) releaseBytes(storedMetadata);
     }
   } catch {
     // The caller fetches the invalid block again, which reports the error if no archive has a valid copy.
@@ -31,7 +31,12 @@ export function prepareFiles(files: readonly Uint8Array[]): PreparedBlock[] {
 }
 
 /** Moves the bytes of blocks into one buffer. A message can transfer that much faster than it copies many small ones. */
-export function packBlocks(blocks: readonly PreparedBlock[]): PreparedBlock[] {
+export function packBlocks(prepared: readonly PreparedBlock[]): PreparedBlock[] {
+  const blocks = prepared.map((block) => {
+    const metadata = block.metadata && splitMetadata(block.metadata);
+    if (block.metadata instanceof Uint8Array) releaseBytes(block.metadata);
+    return { ...block, metadata };
+  });
   const arrays = blocks.flatMap(({ id, rows, signature, metadata }) => [id, rows, signature, metadata?.row]);
   const buffer = new Uint8Array(arrays.reduce((size, bytes) => size + (bytes?.length ?? 0), 0));
   let end = 0;
@@ -47,7 +52,7 @@ export function packBlocks(blocks: readonly PreparedBlock[]): PreparedBlock[] {
     id: move(block.id),
     rows: move(block.rows),
     signature: block.signature && move(block.signature),
-    metadata: block.metadata && { row: move(block.metadata.row), parts: block.metadata.parts },
+    metadata: block.metadata && { ...block.metadata, row: move(block.metadata.row) },
   }));
 }
 

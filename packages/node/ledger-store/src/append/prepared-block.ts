@@ -10,7 +10,7 @@ import {
 } from "@mobilecoin-ts/ledger";
 import { type BlockIndex, merkleLeafOfHash, txOutCodec, txOutHash } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import { type SplitMetadata, splitMetadata } from "../split-metadata.ts";
+import type { SplitMetadata } from "../split-metadata.ts";
 import { keyImageListCodec } from "../stored-records.ts";
 
 /**
@@ -23,9 +23,9 @@ export interface PreparedBlock extends Pick<BlockContents, "mintTxs" | "validate
   readonly version: number;
   /** The encoded `BlockRows`. */
   readonly rows: Uint8Array;
-  /** The signature in its stored encoding. */
+  /** The signature and the metadata in their stored encodings. Metadata is split before it passes between threads. */
   readonly signature: Uint8Array | undefined;
-  readonly metadata: SplitMetadata | undefined;
+  readonly metadata: Uint8Array | SplitMetadata | undefined;
   /** The number of key images and output keys to index. */
   readonly keyCount: number;
   readonly faults: readonly BlockFault[];
@@ -98,7 +98,7 @@ export function prepareVerifiedBlock(
       merkleLeaves: hashes.map(merkleLeafOfHash),
     }),
     signature: signature && blockSignatureCodec.encode(signature),
-    metadata: storedMetadata && splitMetadata(storedMetadata),
+    metadata: storedMetadata,
     mintTxs,
     validatedMintConfigTxs,
     keyCount: keyImages.length + 2 * outputs.length,
@@ -111,6 +111,5 @@ export function prepareVerifiedBlock(
  * a large ledger, each indexed key changes a different page.
  */
 export function estimateWrittenBytes({ keyCount, rows, metadata }: PreparedBlock): number {
-  const metadataBytes = metadata?.parts.reduce((sum, { bytes }) => sum + bytes.length, metadata.row.length);
-  return PAGE_BYTES * keyCount + rows.length + (metadataBytes ?? 0);
+  return PAGE_BYTES * keyCount + rows.length + (metadata?.length ?? 0);
 }

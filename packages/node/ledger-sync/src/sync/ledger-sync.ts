@@ -1,6 +1,6 @@
 import { type Block, type BlockMetadata, blockMetadataCodec, LedgerError } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { appendDownloads, type PreparedBlock, splitMetadata } from "@mobilecoin-ts/ledger-store/internal";
+import { appendDownloads, type PreparedBlock } from "@mobilecoin-ts/ledger-store/internal";
 import { type Clock, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
@@ -220,7 +220,7 @@ export class LedgerSync {
         break;
       }
       const own = metadataFor && (await metadataFor(headers.at(prepared.index)));
-      const metadata = own === undefined ? prepared.metadata : splitMetadata(blockMetadataCodec.encode(own));
+      const metadata = own === undefined ? prepared.metadata : blockMetadataCodec.encode(own);
       revised.push({ ...prepared, signature: undefined, metadata });
     }
     return revised;
