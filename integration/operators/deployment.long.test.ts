@@ -66,7 +66,7 @@ function here({ isServer, commands }: Step): Step {
 }
 
 beforeAll(async () => {
-  const devnet = await Devnet.start(network, { topology: "dense3", fog: false });
+  const devnet = await Devnet.start(network, { topology: "dense3", fog: false, anyPorts: true });
   plan = devnet.plan;
   await devnet.close();
   mkdirSync(settings);

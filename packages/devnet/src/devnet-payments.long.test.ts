@@ -55,7 +55,11 @@ test("concurrent processes can all pay from one account, whichever one hosts the
 });
 
 test("a wallet picks up a new fee and block version after a rejection", async () => {
-  const before = await Devnet.start(dataDir, { topology: "single", blockVersion: blockVersion(3) });
+  const before = await Devnet.start(dataDir, {
+    topology: "single",
+    blockVersion: blockVersion(3),
+    anyPorts: true,
+  });
   const { payer, answer } = startPayer();
   payer.stdin.write("\n");
   expect(await answer()).toEqual([1n, DEFAULT_MINIMUM_FEE]);
@@ -68,7 +72,7 @@ test("a wallet picks up a new fee and block version after a rejection", async ()
 });
 
 test("a payment that its node cannot relay is proposed to another node", async () => {
-  await using network = await Devnet.start(dataDir, { topology: "dense3" });
+  await using network = await Devnet.start(dataDir, { topology: "dense3", anyPorts: true });
   await network.partition(["node0"]);
   const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
   const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
@@ -77,7 +81,7 @@ test("a payment that its node cannot relay is proposed to another node", async (
 });
 
 test("nodes reach consensus on payments over message streams", async () => {
-  await using network = await Devnet.start(dataDir, { topology: "dense3" });
+  await using network = await Devnet.start(dataDir, { topology: "dense3", anyPorts: true });
   const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
   // Streams open on the first message, so the first slot may finish before one is open.
   const payAndCheck = async (): Promise<boolean[]> => {

@@ -26,7 +26,7 @@ let devnet: Devnet;
 beforeEach(async () => {
   dataDir = mkdtempSync(join(tmpdir(), "devnet-"));
   vi.stubEnv("MC_SCP_DEBUG_DUMP", join(dataDir, "scp"));
-  devnet = await Devnet.start(dataDir, { topology: "single" });
+  devnet = await Devnet.start(dataDir, { topology: "single", anyPorts: true });
 });
 
 afterEach(async () => {
@@ -130,7 +130,7 @@ describe("devnet", () => {
   });
 
   test("accepts a payment at another node if the first node is behind", async () => {
-    await using network = await Devnet.start(join(dataDir, "three"), { topology: "dense3" });
+    await using network = await Devnet.start(join(dataDir, "three"), { topology: "dense3", anyPorts: true });
     await network.partition(["node0"]);
     await using others = await NetworkAccess.open(network.plan, 1);
     const payment = { to: devnetAccount(0).defaultSubaddress, amount: MOB };
