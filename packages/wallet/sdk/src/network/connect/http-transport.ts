@@ -78,7 +78,7 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     const isOwnOrigin = url.startsWith(`${globalThis.location?.origin}/`);
     if (error instanceof TypeError && !isOwnOrigin && requests.isInBrowser(url)) return CORS_HINT;
     // A gRPC server sends an HTTP/2 frame in response to HTTP/1.1. With TLS, it just closes the connection, so a
-    // client cannot tell it from a failing server.
+    // client sees the same error as it would from a failing server.
     return gatewayUrl === undefined ? GRPC_HINT : undefined;
   };
 
