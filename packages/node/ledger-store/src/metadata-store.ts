@@ -22,13 +22,14 @@ export class MetadataStore {
 
   /** Stores a block's metadata. Must be called inside a transaction. */
   put(key: Uint8Array, metadata: Uint8Array | SplitMetadata): void {
-    const { row, parts } = splitMetadata(metadata);
     const tables = this.#tables;
     if (tables.formatVersion === 1) {
-      const whole = joinMetadata(key, row, (_, position) => parts[position]!.bytes);
+      const whole =
+        "row" in metadata ? joinMetadata(key, metadata.row, (_, i) => metadata.parts[i]!.bytes) : metadata;
       tables.put("blockMetadata", key, whole);
       return;
     }
+    const { row, parts } = splitMetadata(metadata);
     for (const { bytes, digest } of parts)
       if (!tables.has("metadataParts", digest)) tables.put("metadataParts", digest, bytes);
     tables.put("blockMetadata", key, row);
