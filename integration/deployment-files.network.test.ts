@@ -67,7 +67,7 @@ test("every setting in the reference's deployment files is documented once, and 
   expect(wrong).toEqual([]);
 });
 
-test("units and manifests use only existing commands and variables", async () => {
+test("units and manifests use only existing commands, flags and variables", async () => {
   for (const { command } of SERVERS) await helpOf(command);
   const wrong = new Set<string>();
   for (const objects of examples) {
@@ -78,10 +78,11 @@ test("units and manifests use only existing commands and variables", async () =>
         ...(spec?.containers ?? []),
       ]) {
         if (!image.includes("/mobilecoin-ts:") || args === undefined) continue;
-        const help = await helpOf(args.filter((word) => !/^[/-]/.test(word)).join(" "));
-        for (const variable of env) {
-          if (variable.name !== "POD_NAME" && !takes(help, variable.name))
-            wrong.add(`${name}: ${variable.name}`);
+        // The command's name ends before the first path or flag.
+        const help = await helpOf(args.join(" ").replace(/ [/-].*/, ""));
+        const flags = args.filter((word) => word.startsWith("--"));
+        for (const setting of [...flags, ...env.map((variable) => variable.name)]) {
+          if (setting !== "POD_NAME" && !takes(help, setting)) wrong.add(`${name}: ${setting}`);
         }
       }
     }
