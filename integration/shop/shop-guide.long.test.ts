@@ -162,18 +162,19 @@ test("the shop guide takes orders, refunds, restores and recovers from the phras
   const reject = (commands: string) => first.run(`if ${commands}\nthen false; fi 2>&1`);
   const refundAsShop = refund.replace("REFUND_KEY", "SHOP_KEY").replace(/,\s+"idempotency_key".*/, "");
   expect(await reject(refundAsShop)).toContain("scope");
-  // The build scope alone would return a signed transaction, which any node accepts.
-  expect(await reject(refundAsShop.replace("_and_submit", ""))).toContain("LimitExceeded");
+  expect(await reject(refundAsShop.replace("_and_submit", ""))).toContain("scope");
+  const setting = `'{"account_id":"'$ACCOUNT_ID'","require_spend_subaddress":true}'`;
+  expect(await reject(`rpc "$SHOP_KEY" set_require_spend_subaddress ${setting}`)).toContain("scope");
   for (const key of ["SHOP_KEY", "REFUND_KEY"])
     expect(await reject(`rpc "$${key}" export_account_secrets '{"account_id":"'$ACCOUNT_ID'"}'`)).toContain(
       "scope",
     );
 
   const mainAddress = await first.run(
-    `rpc "$SHOP_KEY" get_account_status '{"account_id":"'$ACCOUNT_ID'"}' | jq -r .account.main_address`,
+    `rpc "$REFUND_KEY" get_account_status '{"account_id":"'$ACCOUNT_ID'"}' | jq -r .account.main_address`,
   );
   await requestTestFunds(mainAddress, { url, amount: "5 eUSD" });
-  await expect.poll(() => first.run(`api "$SHOP_KEY" deposits | jq '.deposits | length'`), POLL).toBe("2");
+  await expect.poll(() => first.run(`api "$REFUND_KEY" deposits | jq '.deposits | length'`), POLL).toBe("2");
   const refundEusd = refund
     .replace('"1000000000000", "token_id": "0"', '"1000000", "token_id": "1"')
     .replace("test-order-1", "eusd");

@@ -39,7 +39,7 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
     .argument("<name>", "name of the key's owner")
     .requiredOption(
       "--scopes <list>",
-      "permissions: read, build, submit, export, approve, manage",
+      "permissions: invoices, read, build, submit, export, approve, manage",
       collectList(),
     )
     .option(

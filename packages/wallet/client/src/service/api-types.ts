@@ -555,7 +555,7 @@ export interface Routes {
   "POST /keys": {
     params: {
       name: string;
-      scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage")[];
+      scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
       calls_per_minute?: number | null;
       daily_limits?: {
         [k: string]: string | number | bigint;
@@ -586,7 +586,7 @@ export interface Routes {
       id: string;
       settings: {
         name: string;
-        scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage")[];
+        scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
         calls_per_minute?: number | null;
         daily_limits?: {
           [k: string]: string | number | bigint;
@@ -935,7 +935,7 @@ export interface InvoiceEvent {
 export interface ApiKey {
   id: string;
   name: string;
-  scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage")[];
+  scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
   calls_per_minute?: number;
   daily_limits?: {
     [k: string]: string;

@@ -5,11 +5,11 @@ import { milliseconds, oneOf, shortText, valuesByToken } from "../model/shapes.t
 
 /**
  * A permission of an API key: query (`read`), prepare payments (`build`), pay (`submit`), handle account keys
- * (`export`), approve the payments of other API keys (`approve`), or manage API keys, webhooks and the audit log
- * (`manage`).
+ * (`export`), approve the payments of other API keys (`approve`), manage API keys, webhooks and the audit log
+ * (`manage`), or use only the invoice routes (`invoices`).
  */
 export type Scope = (typeof SCOPES)[number];
-export const SCOPES = ["read", "build", "submit", "export", "approve", "manage"] as const;
+export const SCOPES = ["read", "build", "submit", "export", "approve", "manage", "invoices"] as const;
 
 /** The permissions and limits that an operator sets for an API key. */
 export interface ApiKeySettings {

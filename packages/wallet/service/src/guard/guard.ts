@@ -43,6 +43,8 @@ export interface GuardedCall {
   /** The method name to record in the audit log. */
   readonly method: string;
   readonly scope: Scope;
+  /** A second scope that allows the call. It does not allow the payments of the engine that `admit` returns. */
+  readonly narrowScope?: Scope | undefined;
   /**
    * Identifies a cancel request, which clients poll by repeating it. Such calls have separate rate limits, and the audit
    * log omits repeats.
@@ -144,13 +146,14 @@ export class Guard implements Disposable {
    * Authorizes a call in the same way as `admit`, but returns the caller's API key. Use it for calls that do not need
    * the engine and that write their own audit log entries.
    */
-  async identify({ caller, method, scope, pollId }: GuardedCall): Promise<ApiKey> {
+  async identify(call: GuardedCall): Promise<ApiKey> {
+    const { caller, method, pollId } = call;
     const key = this.#keys.identify(caller.apiKey);
     this.#rates.count(key, pollId);
-    const hasScope = key.scopes.includes(scope);
+    const hasScope = hasScopeFor(key, call);
     if (hasScope && !(hasPayoutRules(key) && this.#unrestrictedMethods.has(method))) return key;
     await this.log.add({ by: key.id, action: "called", method, refusal: "Forbidden" });
-    const needs = hasScope ? "a key without payout limits" : `the scope ${scope}`;
+    const needs = hasScope ? "a key without payout limits" : `the scope ${listScopes(call).join(" or ")}`;
     throw new WalletServiceError(
       "Forbidden",
       `API key ${key.id} may not call ${method}, which requires ${needs}`,
@@ -177,10 +180,10 @@ export class Guard implements Disposable {
     await (pollId !== undefined ? this.log.addPolled(entry) : this.log.add(entry));
   }
 
-  /** Returns whether a caller's key still has the call's scope. Long-lived streams check this regularly. */
-  isStillAllowed({ caller, scope }: GuardedCall): boolean {
+  /** Returns whether a caller's key still has a scope for the call. Long-lived streams check this regularly. */
+  isStillAllowed(call: GuardedCall): boolean {
     try {
-      return this.#keys.identify(caller.apiKey).scopes.includes(scope);
+      return hasScopeFor(this.#keys.identify(call.caller.apiKey), call);
     } catch (error) {
       if (error instanceof WalletServiceError) return false;
       throw error;
@@ -232,4 +235,13 @@ export class Guard implements Disposable {
     this.#unwatch();
     this.#offlineSpending[Symbol.dispose]();
   }
+}
+
+/** Returns the scopes that each allow a call, narrowest first. */
+function listScopes({ scope, narrowScope }: GuardedCall): readonly Scope[] {
+  return narrowScope === undefined ? [scope] : [narrowScope, scope];
+}
+
+function hasScopeFor(key: ApiKey, call: GuardedCall): boolean {
+  return listScopes(call).some((scope) => key.scopes.includes(scope));
 }

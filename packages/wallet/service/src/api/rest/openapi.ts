@@ -27,11 +27,13 @@ export function describeRoutes(title: string, routes: readonly Route[]): object 
   return { openapi: "3.1.0", info: { title, version: VERSION }, components, paths, webhooks };
 }
 
-function describeRoute({ method, operationId, summary, scope, request, response, alternativeType }: Route) {
+function describeRoute(route: Route) {
+  const { method, operationId, summary, scope, narrowScope, request, response, alternativeType } = route;
   const other = alternativeType && { [alternativeType]: { schema: { type: "string" } } };
   return {
     operationId,
     summary,
+    ...(narrowScope && { description: `The scope \`${narrowScope}\` is accepted instead of \`${scope}\`.` }),
     ...(method === "GET" ? { parameters: describeQuery(request) } : describeBody(request)),
     security: [{ apiKey: [scope] }],
     responses: {

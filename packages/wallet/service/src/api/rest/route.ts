@@ -36,6 +36,8 @@ interface Declaration<Request extends z.ZodObject, T> {
   readonly operationId: string;
   readonly summary: string;
   readonly scope: Scope;
+  /** A scope that is accepted instead of `scope`. It allows only the routes that name it. */
+  readonly narrowScope?: "invoices";
   /** Whether keys with payout rules are forbidden, because the route could be used to avoid those rules. */
   readonly needsUnrestrictedKey?: boolean;
   /** Whether the route can move funds, or allow a payment to proceed. It then rejects every unknown parameter. */

@@ -31,6 +31,7 @@ test("OpenAPI describes every route under a unique id", async () => {
   const { paths } = (await shop.call("/openapi.json")).body;
   for (const { path, method, scope } of ROUTES)
     expect(paths[path][method.toLowerCase()].security).toEqual([{ apiKey: [scope] }]);
+  expect(paths["/invoices"].post.description).toContain("scope `invoices`");
   expect(new Set(ROUTES.map(({ operationId }) => operationId)).size).toBe(ROUTES.length);
 });
 

@@ -17,7 +17,15 @@ export const ROUTES: readonly Route[] = [
   ...GUARD_ROUTES,
   ...WEBHOOK_ROUTES,
   defineDocument("/openapi.json", "getOpenApi", "Wallet service"),
-  defineDocument("/invoices/openapi.json", "getInvoiceOpenApi", "Wallet service invoices", INVOICE_ROUTES),
+  {
+    ...defineDocument(
+      "/invoices/openapi.json",
+      "getInvoiceOpenApi",
+      "Wallet service invoices",
+      INVOICE_ROUTES,
+    ),
+    narrowScope: "invoices",
+  },
 ];
 
 function defineDocument(

@@ -52,7 +52,11 @@ export function serveRoutes(services: RouteServices, logger: Logger) {
 }
 
 /** Checks a caller's access to a route. @throws WalletServiceError `Unauthorized`, `Forbidden`, `RateLimited` */
-async function authorize(services: RouteServices, { name, scope }: Route, request: IncomingMessage) {
+async function authorize(
+  services: RouteServices,
+  { name, scope, narrowScope }: Route,
+  request: IncomingMessage,
+) {
   const caller = callerOf(request);
   // These routes can be mounted on any server, so they check the host themselves instead of relying on the server.
   try {
@@ -60,6 +64,6 @@ async function authorize(services: RouteServices, { name, scope }: Route, reques
   } catch (rejection) {
     if (caller.apiKey === undefined || !requiresKey(services.guard)) throw rejection;
   }
-  const call = { caller, method: name, scope };
+  const call = { caller, method: name, scope, narrowScope };
   return { ...services, call, key: await services.guard.identify(call) };
 }

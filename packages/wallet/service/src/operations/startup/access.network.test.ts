@@ -64,6 +64,10 @@ const UNRESTRICTED_KEY: Table = {
   manage: `POST /keys, POST /keys/change`,
 };
 
+/** The only calls that the scope `invoices` allows. The scopes in the tables above allow them too. */
+const INVOICE_CALLS = `POST /invoices, POST /invoices/cancel, POST /invoices/recheck, GET /invoices,
+  GET /invoices/events, WS /invoices/events, GET /invoices/openapi.json`.split(/,\s+/);
+
 const EXPECTED = [ANY_KEY, UNRESTRICTED_KEY].flatMap((table) =>
   SCOPES.flatMap((scope) =>
     (table[scope]?.split(/,\s+/) ?? []).map((name) => ({ name, scope, allowsLimits: table === ANY_KEY })),
@@ -132,14 +136,19 @@ test.for(ENDPOINTS)("$api $name admits only the expected keys", async ({ name, s
   const { scope, allowsLimits } =
     EXPECTED.find((rule) => rule.name === name) ?? expect.unreachable("no rule");
   const sendWithKey = async (settings: object) => readDecision(await send(await getKey(settings)));
+  const isInvoiceCall = INVOICE_CALLS.includes(name);
+  const allowed = isInvoiceCall ? ["invoices", scope] : [scope];
+  const rejection = `requires the scope ${allowed.join(" or ")}`;
   expect({
     noKey: readDecision(await send({})),
-    otherScopes: await sendWithKey({ scopes: SCOPES.filter((other) => other !== scope) }),
+    otherScopes: await sendWithKey({ scopes: SCOPES.filter((other) => !allowed.includes(other)) }),
+    invoiceScope: await sendWithKey({ scopes: ["invoices"] }),
     ownScope: await sendWithKey({ scopes: [scope] }),
     withLimits: await sendWithKey({ scopes: [scope], daily_limits: { 0: "1" } }),
   }).toEqual({
     noKey: "unauthenticated",
-    otherScopes: `requires the scope ${scope}`,
+    otherScopes: rejection,
+    invoiceScope: isInvoiceCall ? "admitted" : rejection,
     ownScope: "admitted",
     withLimits: allowsLimits ? "admitted" : "requires a key without payout limits",
   });

@@ -63,7 +63,8 @@ export const FEED_ROUTES = [
   }),
 ];
 
-type FeedDeclaration = Required<Pick<Route, "path" | "operationId" | "summary" | "scope" | "feed">>;
+type FeedDeclaration = Required<Pick<Route, "path" | "operationId" | "summary" | "scope" | "feed">> &
+  Pick<Route, "narrowScope">;
 
 /**
  * Declares a feed, which has three transports at one path: JSON pages that list the events in `member`, server-sent

@@ -47,7 +47,7 @@ test("the state follows the deposits, their block times and the service's clock"
   });
 });
 
-test("creation is idempotent, validated and needs the build scope", async () => {
+test("creation is idempotent, validated and forbidden to a read-only key", async () => {
   await using shop = await TestShop.open();
   const [first, second] = await Promise.all([shop.create("a"), shop.create("a")]);
   expect([second.id, second.link]).toEqual([first.id, first.link]);
@@ -80,6 +80,21 @@ test("creation is idempotent, validated and needs the build scope", async () => 
   expect(paths["/invoices"].post.requestBody.content["application/json"].schema.required).toContain("amount");
   await shop.engine.account(shop.accountId).requireSpendSubaddress(true);
   expect((await post({ idempotency_key: "b" })).body.error.message).toContain("spend subaddress");
+});
+
+test("a key with only the invoices scope creates an invoice and streams its payment", async () => {
+  await using shop = await TestShop.open();
+  const { secret } = (await shop.call("/keys", { name: "shop", scopes: ["invoices"] })).body;
+  const { invoice } = (await shop.call("/invoices", shop.terms("a"), secret)).body;
+  const headers = { "x-api-key": secret, accept: "text/event-stream" };
+  const { body } = await fetch(`${shop.served.url}/invoices/events`, { headers });
+  await shop.pay(invoice, [100n]);
+  let received = "";
+  for await (const chunk of body!.pipeThrough(new TextDecoderStream())) {
+    received += chunk;
+    if (received.includes(invoice.id)) break;
+  }
+  expect(received).toContain(invoice.id);
 });
 
 test("the feed and webhooks report each deposit and each unpaid expiry once", async () => {
