@@ -14,13 +14,7 @@ import { openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { ApiClient } from "../packages/wallet/service/src/testing/api-client.ts";
-import {
-  FEE,
-  ledgerOfStrangers,
-  MOB,
-  synced,
-  testEngine,
-} from "../packages/wallet/service/src/testing/test-engine.ts";
+import { FEE, MOB, synced } from "../packages/wallet/service/src/testing/test-engine.ts";
 
 const PATIENTLY = { interval: 10 };
 const DELAY_MS = 600_000;
@@ -130,37 +124,6 @@ test("the recovery phrase finds a quiet shop's funds after the delay, and no fee
   }
 });
 
-test.for(["ledger", "fog"] as const)(
-  "a block scan counts an invoice that the store lacks (%s)",
-  async (source) => {
-    const shop = await openShop(source);
-    await using other = await testEngine({ network: shop.network });
-    const { id: accountId } = await other.importAccount({ accountKey: shop.key });
-    const amount = { value: MOB, tokenId: 0n };
-    const terms = { accountId, idempotencyKey: "lost", amount, expiresAt: 4e9, reference: "" };
-    shop.network.fund((await other.invoices.create(terms, 0)).address, [MOB]);
-    await shop.idle();
-    if (source === "fog") await shop.account().recover();
-    await expect.poll(() => shop.account().balances().get(0n)?.orphaned, PATIENTLY).toBe(MOB);
-    expect(await shop.readBackupOnly()).toEqual({ 0: `${MOB}` });
-
-    await shop.engine().invoices.create(terms, 0);
-    await expect.poll(() => shop.account().balances().get(0n)?.unspent, PATIENTLY).toBe(MOB);
-    expect(await shop.readBackupOnly()).toEqual({ 0: `${MOB}` });
-  },
-);
-
-test("orphaned funds add no member to the status of a service that uses only full-service's features", async () => {
-  const network = ledgerOfStrangers(1);
-  await using engine = await testEngine({ network });
-  const account = await engine.createAccount();
-  network.fund(account.addressAt(500n), [MOB]);
-  await synced(engine, network);
-  const status = await new ApiClient(engine).call("get_account_status", { account_id: account.id });
-  expect(status.balance_per_token[0].orphaned).toBe(`${MOB}`);
-  expect(status).not.toHaveProperty("backup_only_per_token");
-});
-
 test("a restart ends the delay but keeps the budget, and a late payment moves a day later", async () => {
   const shop = await openShop("ledger");
   await shop.sell("1", MOB);
@@ -191,7 +154,7 @@ test("a pending move still needs a backup, and neither a refund nor a payment in
   const move = await proposed.promise;
   const refund = shop.account().pay({ payees: [{ to: CUSTOMER, amount: { value: 2n * MOB, tokenId: 0n } }] });
   await shop.idle();
-  expect(await shop.readBackupOnly()).toEqual({ 0: `${(3n + 9n) * MOB}` });
+  expect(await shop.readBackupOnly()).toEqual({ 0: `${3n * MOB}` });
 
   const readInvoice = async () => (await shop.engine().invoices.find(id))!;
   const { txOut: late } = createTxOut({

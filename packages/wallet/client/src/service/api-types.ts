@@ -25,7 +25,7 @@ export interface Methods {
         [k: string]: Balance;
       };
       /**
-       * The invoice funds and orphaned funds, which the recovery phrase alone may not find, in smallest units by token id.
+       * The invoice funds that the recovery phrase alone does not find, in smallest units by token id.
        */
       backup_only_per_token?: {
         [k: string]: string;

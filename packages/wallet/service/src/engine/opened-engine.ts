@@ -199,7 +199,6 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       startMerging: (id, wanted) => void merging.run(this.account(id), signal, wanted).catch(onFailure),
       pausePool: (id) => pool.pause(this.account(id)),
       readMinimumFee: async (tokenId) => (await this.networkState()).minimumFees.get(tokenId),
-      movesInvoiceFunds: options.invoiceMoves !== undefined,
       save: (account) => this.#save(account),
     };
     this.audit = audit;

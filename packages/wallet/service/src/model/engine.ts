@@ -331,8 +331,7 @@ export interface ServiceAccount extends AccountLists {
   balances(): ReadonlyMap<bigint, TokenBalance>;
   /**
    * The funds on invoice subaddresses by token id, which the recovery phrase alone does not find. They count until the
-   * ledger shows them as spent. Orphaned outputs may belong to invoices that a restored store lacks, so they count too
-   * if invoices hold funds, moves are enabled, or the service runs over Fog.
+   * ledger shows them as spent.
    */
   readonly backupOnlyFunds?: ReadonlyMap<bigint, bigint> | undefined;
 

@@ -37,7 +37,6 @@ const U64_LIMIT = 1n << 64n;
 const KEY_IMAGE_BATCH = 256;
 
 export interface ManagedAccountContext extends PaymentsContext {
-  readonly movesInvoiceFunds: boolean;
   /** Persists an account's current record. */
   readonly save: (account: ManagedAccount) => Promise<void>;
 }
@@ -324,13 +323,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get backupOnlyFunds(): ReadonlyMap<bigint, bigint> {
-    const { ledger, movesInvoiceFunds } = this.#context;
-    const funds = new Map(this.#opened.txos.invoiceFunds);
-    // full-service has orphaned outputs too, and some of its clients reject a status with an additional member.
-    if (funds.size === 0 && !movesInvoiceFunds && !ledger.isOverFog) return funds;
-    for (const [tokenId, { orphaned }] of this.balances())
-      if (orphaned > 0n) funds.set(tokenId, (funds.get(tokenId) ?? 0n) + orphaned);
-    return funds;
+    return this.#opened.txos.invoiceFunds;
   }
 
   isSenderOf({ txOut, subaddressIndex, sharedSecret }: Txo, address: PublicAddress): boolean {

@@ -19,7 +19,7 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       backupOnlyPerToken: omitIfUndefined(
         described(
           mapOf(decimal),
-          "The invoice funds and orphaned funds, which the recovery phrase alone may not find, in smallest units by token id.",
+          "The invoice funds that the recovery phrase alone does not find, in smallest units by token id.",
         ),
       ),
       coverage: omitIfUndefined(coverageModel),
