@@ -146,6 +146,29 @@ test("a cancellation over Fog has the usual two outputs, and keeps funds on the 
   ]);
 });
 
+test.for(["cancel", "cancelKey"] as const)("%s stops nothing if maxFee is invalid", async (method) => {
+  ledger.fate = "forgotten";
+  await using wallet = await walletOf(shop, ledger);
+  await wallet.pay(invoice, key);
+  for (const maxFee of [-1n, "1.2.3 MOB", { value: FEE, tokenId: 1n }]) {
+    await expect(wallet[method]("order-1", { maxFee })).rejects.toMatchObject({
+      code: "InvalidPayment",
+      data: { outcome: "unknown" },
+    });
+    expect(await wallet.readStop("order-1")).toMatchObject({ isStopped: false });
+  }
+  await expect(wallet[method]("order-2", { maxFee: -1n })).rejects.toThrow("maxFee");
+  expect(await wallet.readStop("order-2")).toMatchObject({ isStopped: false });
+});
+
+test("maxFee may be in any token if the payment is not stored yet", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const maxFee = { value: FEE, tokenId: 1n };
+  // The second call finds the record of the first stop, which has no token either.
+  for (let i = 0; i < 2; i++)
+    await expect(wallet.cancel("order-1", { maxFee })).rejects.toMatchObject({ code: "UnknownPayment" });
+});
+
 test("a cancellation that is not approved or reaches no node reports the payment's own outcome", async () => {
   ledger.fate = "forgotten";
   await using wallet = await walletOf(shop, ledger);
