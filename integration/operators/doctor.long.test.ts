@@ -127,6 +127,54 @@ test("compares every node and archive with the quorum", async () => {
   expect(split.report.archives).toMatchObject([{ verifiedBlock: null }]);
 });
 
+test("does not count a header whose id is not its hash, even if every node returns it", async () => {
+  for (const index of [2, 4]) {
+    const { block } = chain[index]!;
+    const altered = { ...block, contentsHash: fork[index]!.block.contentsHash };
+    const node = await startNode(chain.with(index, { ...chain[index]!, block: altered }));
+    const { out, report } = await doctor({ consensus: [node] });
+    expect(out).toContain(`problem: ${node}: the node returned invalid headers`);
+    expect(report.quorum).toBeUndefined();
+  }
+});
+
+test("lists each check that a blocked client cannot run, and explains the block for archives too", async () => {
+  const address = await serveHttp((_, response) => response.writeHead(403).end());
+  const [blocked, readable] = [`http://${address}/`, await startArchive(chain)];
+  const node = `insecure-mc://${address}/`;
+  const { report } = await doctor({
+    consensus: [node],
+    archives: [blocked, readable],
+    fog: (await MemoryReports.create()).fogAt(`insecure-fog://${address}`),
+    fogView: [`insecure-fog-view://${address}/`],
+    fogLedger: [`insecure-fog-ledger://${address}/`],
+  });
+  const advice = expect.stringContaining("may block this country");
+  for (const about of [node, blocked])
+    expect(report.findings).toContainEqual(expect.objectContaining({ about, advice }));
+  expect(report.skipped).toEqual(
+    expect.arrayContaining([
+      "the quorum's latest block, because 0 of 1 nodes reported a height, and the threshold is 1",
+      `a recent block of ${blocked}, because the archive cannot be read`,
+      `a recent block of ${readable}, because there is no quorum to verify it against`,
+      "syncing a throwaway account, because no Fog view server is usable",
+      "the signer policy, because the network description has none",
+      "submitting a payment, because doctor spends nothing",
+    ]),
+  );
+});
+
+test("does not advise sticky sessions if a server denies the first call", async () => {
+  const address = await serveRoutes((router) =>
+    router.rpc(BlockchainAPI.method.getLastBlockInfo, () => {
+      throw new ConnectError("not available in your region", Code.PermissionDenied);
+    }),
+  );
+  const { out } = await doctor({ consensus: [`insecure-mc://${address}/`] });
+  expect(out).toContain("may block this country");
+  expect(out).not.toContain("sticky");
+});
+
 test("reports an enclave under both trust policies, and saves its evidence", async () => {
   const reports = await MemoryReports.create();
   reports.reports = [await reports.reportOf(Point.BASE.encode(), 10n)];
