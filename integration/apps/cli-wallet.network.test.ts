@@ -201,6 +201,17 @@ test("a late scan start is reported, and does not outlast its command", async ()
   expect((await run("account balance ann --since 3")).err).toMatch(/^note: --since has no effect.*\n$/);
 });
 
+test("a new account's statement notes skipped blocks only if the account existed in them", async () => {
+  vi.stubEnv("MC_PASSWORD", "correct horse");
+  // A new account scans the latest 100 blocks, so this one starts at block 3.
+  for (let i = 0; i < 100; i++) network.memory.append([]);
+  await run("account new cat --no-fog");
+  expect((await run("activity cat --statement --since 4")).err).toContain("before block 4 are not included");
+  const { out, err } = await run("activity cat --statement");
+  expect(out).toContain("closing_balance");
+  expect(err).not.toContain("not included");
+});
+
 test("send --all gives advice that works if the fee rises at submission", async () => {
   const { memory } = network;
   const propose = memory.propose.bind(memory);
@@ -211,10 +222,11 @@ test("send --all gives advice that works if the fee rises at submission", async 
   const sweep = "send --from ann --to bob --all --yes";
   for (let i = 0; i < 2; i++) {
     await expect(run(`${sweep} --idempotency-key a`)).rejects.toMatchObject({
-      advice: expect.stringContaining("with a new key"),
+      advice: expect.stringMatching(/with a new key.*mobilecoin cancel --from ann --network/),
     });
   }
-  expect((await run(sweep)).out).toMatch(/^Paid 9 MOB/);
+  expect((await run("cancel --from ann --idempotency-key a --yes")).out).toMatch(/^Cancelled/);
+  expect((await run(sweep)).out).toMatch(/^Paid 8 MOB/);
 });
 
 test("send --all leaves nothing behind if the fee drops during the prompt", async () => {

@@ -24,15 +24,19 @@ export function reportUnknownSubaddresses(
   );
 }
 
-/** Prints a note if the wallet has skipped the oldest blocks, and a warning if Fog has skipped a payment. */
-export function reportSkippedBlocks(wallet: OpenWallet, { err }: Terminal): void {
+/**
+ * Prints a note if the wallet has skipped blocks that may contain its payments, and a warning if Fog has skipped a payment.
+ *
+ * @param isNewAccount Whether the account is known not to have existed before the wallet's first block.
+ */
+export function reportSkippedBlocks(wallet: OpenWallet, isNewAccount: boolean, { err }: Terminal): void {
   if (wallet.snapshot.coverage.hasMissingRecords) {
     err.write(
       "warning: Fog is missing a payment to this account, so the balance may be too low; to include it, use --ledger-db\n",
     );
   }
   const firstBlock = findFirstBlock(wallet);
-  if (firstBlock === undefined) return;
+  if (firstBlock === undefined || isNewAccount) return;
   err.write(
     `note: any funds and payments from before block ${firstBlock} are not included; to include them, use --since all\n`,
   );

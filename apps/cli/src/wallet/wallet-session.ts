@@ -196,7 +196,7 @@ export async function withWallet<T>(
           const count = options.searchSubaddresses;
           if (count !== undefined)
             await searchSubaddresses(scope, wallet, { name: account.name, count: BigInt(count), signal });
-          reportSkippedBlocks(wallet, terminal);
+          reportSkippedBlocks(wallet, accounts.wasCreatedSince(account.name, start), terminal);
           if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
         } catch (error) {
           const failure = await explainStop(wallet, error);

@@ -178,6 +178,18 @@ describe("mobilecoin send", () => {
       await expect(sweep(...KEY)).rejects.toThrow("the payment was not sent");
       expect((await balance()).out).toBe("10 MOB\n");
     });
+
+    test("and advises a cancellation, because the key of an expired sweep can still pay", async () => {
+      const { tombstoneBlock } = ledger.proposed[0]!.prefix;
+      for (let index = 2n; index < tombstoneBlock; index++) ledger.append([]);
+      await expect(sweep(...KEY)).rejects.toMatchObject({
+        advice: expect.stringMatching(/mobilecoin cancel --from devnet-0 .*--idempotency-key 'invoice 1'$/),
+      });
+      await run("cancel", "--from", "devnet-0", ...KEY);
+      expect((await sweep()).out).toMatch(/^Paid 8 MOB/);
+      ledger.fund(payer, [20n * MOB]);
+      await expect(sweep(...KEY)).rejects.toThrow("was cancelled");
+    });
   });
 
   test("leaves a reserve, but only with --all", async () => {

@@ -18,7 +18,7 @@ import { checkConfirmation } from "../../wallet/confirmation.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
 import { adviseOnUnknown, isKeyCancelled, isStoppedInFlight } from "../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
-import { formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
+import { formatCancelCommand, formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
@@ -72,6 +72,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
     isConfirmed,
     isNewKey: options.idempotencyKey === undefined,
     suggestedFlags: formatWalletFlags(options),
+    cancelCommand: formatCancelCommand(account, idempotencyKey, options),
   };
   const interruptAdvice = adviseOnUnknown(account, idempotencyKey, options);
 

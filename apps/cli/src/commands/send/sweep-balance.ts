@@ -14,9 +14,12 @@ import type { WalletScope } from "../../wallet/wallet-scope.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import { confirmCost, NOT_SENT, type PaymentOrder, sumFunds } from "./review-payment.ts";
 
-/** A key is bound to the amount that was approved for it, and a whole balance leaves nothing for a higher fee. */
+/**
+ * A key is bound to the amount that was approved for it, and a whole balance leaves nothing for a higher fee. The outcome
+ * `unpaid` is not final, so a new key could pay in addition to the old one.
+ */
 const SWEEP_AGAIN =
-  "this idempotency key is bound to its original amount; to send the current balance minus the current fee, repeat --all with a new key or without one";
+  "this idempotency key is bound to its original amount, and a command that repeats it can still pay that amount once the balance and --max-fee cover the fee; before you repeat --all with a new key or without one, cancel this payment with";
 
 /**
  * Sends the payment of `send --all`. Outside a devnet, it first shows the amount and all fees, and asks for confirmation.
@@ -27,7 +30,7 @@ const SWEEP_AGAIN =
 export async function sweepBalance(
   scope: WalletScope,
   session: WalletSession,
-  order: PaymentOrder,
+  order: PaymentOrder & { readonly cancelCommand: string },
   options: SweepOptions,
   fail: (cause: unknown) => never,
 ): Promise<Payment> {
@@ -60,7 +63,7 @@ export async function sweepBalance(
     if (outcome === "unknown" && isUnaffordable) {
       throw new CliError("the outcome of the payment is not known yet", {
         cause,
-        advice: `its transaction may still complete until it expires, but cannot be rebuilt with the higher fee; repeat the command with ${idempotencyKeyFlag(idempotencyKey)} until it reports that the payment was not sent, and only then with a new key`,
+        advice: `its transaction may still complete until it expires, but cannot be rebuilt with the higher fee; repeat the command with ${idempotencyKeyFlag(idempotencyKey)} to see the outcome; before you repeat --all with a new key, cancel this payment with: ${order.cancelCommand}`,
       });
     }
     if (outcome !== "unpaid") return fail(error);
@@ -73,7 +76,10 @@ export async function sweepBalance(
     // A fee above the limit of a first run has not bound the key.
     const isBound = approved !== undefined || earlier !== undefined || error.code === "InsufficientFunds";
     if (isUnaffordable && isBound)
-      throw new CliError("the payment was not sent", { cause, advice: SWEEP_AGAIN });
+      throw new CliError("the payment was not sent", {
+        cause,
+        advice: `${SWEEP_AGAIN}: ${order.cancelCommand}`,
+      });
     if (!approved?.merges || error.code === "IdempotencyKeyReused") return fail(error);
     throw new CliError("stopped while merging the account's outputs", {
       cause,
