@@ -97,6 +97,7 @@ export class Schedule {
     ]);
     const day = async () => {
       const drills = new Drills(this.#world, this.#teller, this.operator, this.program);
+      await this.#biller.holdFirstMove();
       await drills.cancelWithinLimit();
       // Check this before the first crash, because rebuilding the tables would find these deposits too.
       await this.#world.until("the deposits that the first import skipped", async () =>

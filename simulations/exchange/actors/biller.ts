@@ -1,10 +1,13 @@
 import { decodePrintable } from "@mobilecoin-ts/account";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { FuzzRandom } from "../../fuzz/random.ts";
+import { MIN_FEES } from "../bookkeeper/check-moves.ts";
 import { u64 } from "../world/api-client.ts";
-import { START_TIME } from "../world/mortal-service.ts";
+import { INVOICE_MOVES, START_TIME } from "../world/mortal-service.ts";
 import { HOT, TOKENS, UNIT } from "../world/parties.ts";
 import type { Bill } from "../world/records.ts";
+import { LOWEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 import type { World } from "../world/world.ts";
 import { outputTo } from "./depositors.ts";
 
@@ -26,6 +29,8 @@ const [PAST, FUTURE] = [BigInt(START_TIME / 1000 - 60), 4_000_000_000n];
 
 /** A value that covers any fee of a run, but is not worth a move. */
 const DUST = 500n;
+/** The time in which a healthy service notices that a move is due, and submits it. */
+const MOVE_MARGIN_MS = 2_000;
 
 const invoice = z
   .object({
@@ -94,23 +99,64 @@ export class Biller {
   }
 
   /**
+   * Pays an invoice one unit less than a move requires, waits until a move would be due, and pays the last unit. The nodes
+   * withhold the move until the account's status is recorded, because a move is otherwise pending for less than a block.
+   * Call this before any other payment or fee change.
+   */
+  async holdFirstMove(): Promise<void> {
+    const world = this.#world;
+    const { clock, network, records } = world;
+    const amount = { value: MIN_FEES * BigInt(LOWEST_MINIMUM_FEE), tokenId: 0n };
+    const hasTimestamps = network.archive === undefined;
+    const bill: Bill = { key: "the smallest invoice", amount, isOverdue: false, hasTimestamps };
+    records.bills.push(bill);
+    await this.#payNow(bill, [{ ...amount, value: amount.value - 1n }]);
+    await clock.sleep(INVOICE_MOVES.delayMs + MOVE_MARGIN_MS);
+
+    const withheld: Tx[] = [];
+    network.dropped = withheld;
+    await this.#payNow(bill, [{ ...amount, value: 1n }]);
+    await world.until("the smallest move", async () => withheld[0]);
+    await this.#recordStatusUntil("the status during a move");
+    network.dropped = undefined;
+    for (const tx of withheld) network.broadcast(tx);
+    network.closeBlock();
+    await this.#recordStatusUntil("the end of the smallest move", (funds) => funds === 0n);
+    world.count("heldMoves");
+  }
+
+  /**
    * Pays a settled invoice again after the last withdrawal, and sends it dust in the other token. Records the account's status
    * until the payment has moved.
    */
   async payAfterClosing(): Promise<void> {
-    const world = this.#world;
-    const { api, network, records } = world;
-    const code = decodePrintable((await createInvoice(world, records.bills[0]!)).payment_request);
-    if (code.kind !== "paymentRequest") throw new Error("the first invoice has no payment request");
-    const { address, tokenId } = code.request;
-    const amounts = [
+    const bill = this.#world.records.bills.find(({ key }) => key === "invoice 0")!;
+    const { tokenId } = bill.amount;
+    await this.#payNow(bill, [
       { value: UNIT, tokenId },
       { value: DUST, tokenId: 1n - tokenId },
-    ];
+    ]);
+    await this.#recordStatusUntil("the move of the invoice funds", (funds) => funds <= DUST);
+    this.#world.count("invoiceMoves");
+  }
+
+  /** Pays an invoice in a new block, and waits until the account has scanned that block. */
+  async #payNow(bill: Bill, amounts: readonly Bill["amount"][]): Promise<void> {
+    const { network } = this.#world;
+    const code = decodePrintable((await createInvoice(this.#world, bill)).payment_request);
+    if (code.kind !== "paymentRequest") throw new Error(`${bill.key} has no payment request`);
+    const { address } = code.request;
     network.receive(amounts.map((amount) => outputTo(address, amount, "none", network.hintFor(address))));
     network.closeBlock();
-    const paidAt = network.ledger.blockCount;
-    await world.until("the move of the invoice funds", async () => {
+    await this.#recordStatusUntil(`the payment of ${bill.key}`);
+  }
+
+  /** Records the account's status from the current block on, until `isDone` accepts the invoice funds of every token. */
+  async #recordStatusUntil(goal: string, isDone: (funds: bigint) => boolean = () => true): Promise<void> {
+    const world = this.#world;
+    const { api, network, records } = world;
+    const { blockCount } = network.ledger;
+    await world.until(goal, async () => {
       const params = { account_id: world.accountIds.get(HOT) };
       const { account, backup_only_per_token: funds } = await api.rpc(
         "v2",
@@ -118,15 +164,14 @@ export class Biller {
         params,
         accountStatus,
       );
-      if (account.next_block_index < paidAt) return undefined;
+      if (account.next_block_index < blockCount) return undefined;
       records.backupReports.push({
         minBlocks: Number(account.next_block_index),
         maxBlocks: Number(network.ledger.blockCount),
         funds,
       });
-      return Object.values(funds).every((value) => value <= DUST) || undefined;
+      return Object.values(funds).every(isDone) || undefined;
     });
-    world.count("invoiceMoves");
   }
 
   /** Records the ids of new events. */

@@ -6,7 +6,7 @@ import type { Records } from "../world/records.ts";
 import { HIGHEST_MINIMUM_FEE } from "../world/unreliable-network.ts";
 
 /** The documented minimum value of a move, in fees. */
-const MIN_FEES = 10n;
+export const MIN_FEES = 10n;
 
 /** Returns whether a transaction merges invoice funds into one output and a decoy. */
 export function isMove(

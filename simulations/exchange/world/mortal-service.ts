@@ -25,7 +25,7 @@ export const TOMBSTONE_DISTANCE = 15n;
 /** The time at which a run starts. It is the start of a UTC day, so that daily limits do not reset during the run. */
 export const START_TIME = Date.UTC(2026, 0, 5);
 /** The budget covers every move of a run, so only dust may remain on invoices. */
-const INVOICE_MOVES = { dailyFees: new Map(TOKENS.map((tokenId) => [tokenId, UNIT])), delayMs: 3_000 };
+export const INVOICE_MOVES = { dailyFees: new Map(TOKENS.map((tokenId) => [tokenId, UNIT])), delayMs: 3_000 };
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 /** The maximum time to wait for the servers to close, in real milliseconds. */
 const MAX_CLOSE_MS = 10_000;
@@ -78,7 +78,7 @@ export class MortalService {
   restores = 0;
   readonly #options: Options;
   readonly #processes = new Map<MortalProcess, Promise<void>>();
-  readonly #closing: Promise<void>[] = [];
+  readonly #servers: { disconnect(): Promise<void> }[] = [];
   #backups = 0;
   #current: Instance | undefined;
 
@@ -130,7 +130,8 @@ export class MortalService {
     const running = [...this.#processes];
     for (const [process] of running) process.kill();
     await Promise.all(running.map(([, ended]) => ended));
-    await Promise.race([Promise.all(this.#closing), delay(MAX_CLOSE_MS, undefined, { ref: false })]);
+    const closing = Promise.all(this.#servers.map((servers) => servers.disconnect()));
+    await Promise.race([closing, delay(MAX_CLOSE_MS, undefined, { ref: false })]);
   }
 
   async #crash(): Promise<void> {
@@ -178,9 +179,9 @@ export class MortalService {
       ...{ ...LOOPBACK, mobilecoind: LOOPBACK, mobilecoindJson: LOOPBACK },
       ...{ apiKey: OPERATOR_KEY, clock },
     });
-    // Closing the servers only frees their ports. The crashed process is already cut off from its database and the
-    // network.
-    resources.defer(() => void this.#closing.push(servers.close()));
+    // A graceful close waits for the tasks of the crashed process, which never finish, so `stop` frees the ports.
+    this.#servers.push(servers);
+    resources.defer(() => void servers.close());
     const { url, mobilecoindJsonUrl: gatewayUrl, mobilecoindUri } = servers;
     if (gatewayUrl === undefined || mobilecoindUri === undefined)
       throw new Error("the wallet service did not start its mobilecoind API");

@@ -61,7 +61,18 @@ function createSqliteStorage(directory: string): Storage {
   const remove = async () => rmSync(store, { recursive: true, force: true });
   return {
     location: directory,
-    connect: (owner) => openDatabase(directory, { passphrase: PASSPHRASE }, owner),
+    async connect(owner) {
+      const connection = await openDatabase(directory, { passphrase: PASSPHRASE }, owner);
+      // A simulated crash does not lose the operating system's cache, so waiting for the disk would check nothing.
+      connection.execute({
+        toOperationNode: () => ({
+          kind: "RawNode",
+          sqlFragments: ["PRAGMA synchronous = OFF"],
+          parameters: [],
+        }),
+      });
+      return connection;
+    },
     reset: remove,
     remove,
   };

@@ -24,7 +24,7 @@ import { TOKENS } from "./parties.ts";
 const NODES = 3;
 const BLOCK_INTERVAL_MS = 1_000;
 const MAX_QUORUM_DELAY_MS = 3_000;
-const LOWEST_MINIMUM_FEE = 100;
+export const LOWEST_MINIMUM_FEE = 100;
 export const HIGHEST_MINIMUM_FEE = 199;
 
 /** The odds of each fault, as 1 in N calls or blocks. */
