@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileS
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import { ed25519PublicKey, ed25519Sign } from "@mobilecoin-ts/crypto";
+import { bytesToHex, ed25519PublicKey, ed25519Sign } from "@mobilecoin-ts/crypto";
 import {
   ArchiveFetcher,
   archiveBlockPath,
@@ -115,25 +115,35 @@ function openNew(): LedgerStore {
   return LedgerStore.open(mkdtempSync(join(directory, "ledger-")), { create: true });
 }
 
+/** Returns each table's name, entry count and hash. */
+async function summarizeTables({ folder }: LedgerStore, hasHiddenRows = false): Promise<string[]> {
+  const tables = new LedgerTables(folder, true);
+  const summary = TABLE_NAMES.map(([name]) => {
+    const hash = createHash("sha256");
+    const entries = [...tables.entries(name)];
+    for (const { key, value } of entries) hash.update(key).update(value);
+    return `${name} ${hasHiddenRows ? entries.length : tables.entryCount(name)} ${hash.digest("hex")}`;
+  });
+  await tables.close();
+  return summary;
+}
+
+/** The expected tables by the id of the last block. They are cached because each single append waits for the disk. */
+const expectedTables = new Map<string, string[]>();
+
 /** Checks that a ledger has the same tables as one to which `blocks` were appended one at a time. */
 async function expectTablesOf(
   store: LedgerStore,
   blocks: readonly BlockData[],
   hasHiddenRows = store.deferred.count() > 0n,
 ): Promise<void> {
-  await using plain = openNew();
-  for (const data of blocks) plain.appendBlock(data);
-  const tables = [store, plain].map(({ folder }) => new LedgerTables(folder, true));
-  for (const [name] of TABLE_NAMES) {
-    const [found, wanted] = tables.map((one) => {
-      const hash = createHash("sha256");
-      const entries = [...one.entries(name)];
-      for (const { key, value } of entries) hash.update(key).update(value);
-      return [hasHiddenRows ? entries.length : one.entryCount(name), hash.digest("hex")];
-    });
-    expect(found, name).toEqual(wanted);
+  const id = bytesToHex(blocks.at(-1)!.block.id);
+  if (!expectedTables.has(id)) {
+    await using plain = openNew();
+    for (const data of blocks) plain.appendBlock(data);
+    expectedTables.set(id, await summarizeTables(plain));
   }
-  await Promise.all(tables.map((one) => one.close()));
+  expect(await summarizeTables(store, hasHiddenRows)).toEqual(expectedTables.get(id));
 }
 
 test("threads commit ranges that equal single appends, and each block is reported once it can be read", async () => {
