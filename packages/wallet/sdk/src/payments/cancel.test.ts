@@ -161,6 +161,19 @@ test.for(["cancel", "cancelKey"] as const)("%s stops nothing if maxFee is invali
   expect(await wallet.readStop("order-2")).toMatchObject({ isStopped: false });
 });
 
+test("cancel returns the result of a paid or cancelled payment, whatever the token of maxFee", async () => {
+  await using wallet = await walletOf(shop, ledger);
+  const maxFee = { value: FEE, tokenId: 1n };
+  await (await wallet.pay(invoice, { idempotencyKey: "order-2" })).confirmed();
+  expect((await wallet.cancel("order-2", { maxFee })).isCancelled).toBe(false);
+  const { fate } = ledger;
+  ledger.fate = "forgotten";
+  await wallet.pay(invoice, key);
+  ledger.fate = fate;
+  await wallet.cancel("order-1");
+  expect((await wallet.cancel("order-1", { maxFee })).isCancelled).toBe(true);
+});
+
 test("maxFee may be in any token if the payment is not stored yet", async () => {
   await using wallet = await walletOf(shop, ledger);
   const maxFee = { value: FEE, tokenId: 1n };

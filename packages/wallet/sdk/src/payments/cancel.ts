@@ -125,7 +125,9 @@ async function stopIfCancellable(
 ) {
   const found = await pipeline.journal.find(id);
   if (found !== undefined && found.state.kind !== "paid") requireLock(found);
-  if (maxFee !== undefined) {
+  // A decided payment needs no fee, and an error would hide its result.
+  const isDecided = found !== undefined && (found.state.kind === "paid" || isCancelled(found));
+  if (maxFee !== undefined && !isDecided) {
     const hasTerms = found !== undefined && found.state.kind !== "new";
     const feeToken = tokenId ?? (hasTerms ? found.terms.tokenId : await pipeline.findSweepToken(id));
     // If the store lacks the payment, a final cancellation pays in token 0, and any other one only stops the running calls.
