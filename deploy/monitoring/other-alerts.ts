@@ -95,7 +95,7 @@ export const walletAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "The wallet service {{ $labels.instance }} is not keeping up with the network: balances and deposits are out of date",
-      todo: "Check `sync_status` in `get_wallet_status`. `scanning` is expected after an import or a rescan. For `storeUnavailable`, free disk space or repair the database. Otherwise, check the nodes, the archives or Fog.",
+      todo: "Check `sync_status` in `get_wallet_status`. `scanning` is expected after an import or a rescan. If it persists, search the log for `could not sync an account`, which names the account. For `storeUnavailable`, free disk space or repair the database. Otherwise, check the nodes, the archives or Fog.",
       example: { 'wallet_service_ready{instance="s"}': "0x30" },
     },
     {

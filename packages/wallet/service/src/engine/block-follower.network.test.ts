@@ -1,5 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import { createLogger } from "@mobilecoin-ts/service";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { ManualPolls } from "../testing/manual-polls.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
@@ -128,4 +129,24 @@ test("removing an account during its sync is not reported as a network failure",
   network.append([]);
   await synced(engine, network);
   expect(events).not.toContain("unreachable");
+});
+
+test("the log names an account that cannot sync, once a minute", async () => {
+  const network = ledgerOfStrangers(1);
+  const lines: unknown[] = [];
+  const destination = { write: (line: string) => lines.push(JSON.parse(line)) };
+  const logger = createLogger({ name: "wallet", level: "warn", destination });
+  let now = 0;
+  const polls = new ManualPolls(() => now);
+  await using engine = await testEngine({ network, logger, ...polls.options });
+  await engine.createAccount();
+  await polls.settle(engine, network);
+  vi.spyOn(AccountWallet.prototype, "sync").mockRejectedValue(new Error("unreadable record"));
+  const { id } = await engine.createAccount();
+  for (let i = 0; i < 3; i++) await polls.poll();
+  const warning = { accountId: id, err: { message: "unreadable record" } };
+  expect(lines).toMatchObject([warning]);
+  now += 60_000;
+  await polls.poll();
+  expect(lines).toMatchObject([warning, warning]);
 });
