@@ -184,7 +184,9 @@ test("a scan starts at the requested block, after an estimate of its size", asyn
   await run(`account import late --file ${join(network.dataDir, "accounts/bob.json")} --since 3`);
   expect(await run("account balance late")).toEqual({
     out: "1 MOB\n",
-    err: expect.stringContaining("starts at block 3 of 4, and reads about 1 MB"),
+    err: expect.stringMatching(
+      /starts at block 3 of 4, and reads about 1 MB.*before block 3 are not included/s,
+    ),
   });
   expect(await balance("late --since all")).toBe("11 MOB");
   rmSync(join(network.dataDir, "wallets"), { recursive: true });
