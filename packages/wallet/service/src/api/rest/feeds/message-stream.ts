@@ -18,7 +18,8 @@ export async function sendMessages(client: WebSocket, follower: Follower): Promi
   client.on("pong", () => {
     isAlive = true;
   });
-  const refuse = () => client.close(POLICY_VIOLATION, "the API key was revoked");
+  const refuse = () =>
+    client.close(POLICY_VIOLATION, "the API key was revoked, or no longer has the required scope");
   const heartbeat = setInterval(() => {
     if (!isAlive) return client.terminate();
     if (!isAllowed()) return refuse();
