@@ -174,6 +174,20 @@ test("cancel returns the result of a paid or cancelled payment, whatever the tok
   expect((await wallet.cancel("order-1", { maxFee })).isCancelled).toBe(true);
 });
 
+test("an invalid maxFee does not report a key that another device has paid as unpaid", async () => {
+  await using prepared = await walletOf(shop, ledger);
+  await prepared.prepare(invoice, key);
+  await using empty = await walletOf(shop, ledger);
+  await using payer = await walletOf(shop, ledger);
+  await (await payer.pay(invoice, key)).confirmed();
+  for (const wallet of [prepared, empty]) {
+    await expect(wallet.cancel("order-1", { maxFee: -1n })).rejects.toMatchObject({
+      code: "InvalidPayment",
+      data: { outcome: "unknown", idempotencyKey: "order-1" },
+    });
+  }
+});
+
 test("maxFee may be in any token if the payment is not stored yet", async () => {
   await using wallet = await walletOf(shop, ledger);
   const maxFee = { value: FEE, tokenId: 1n };

@@ -15,6 +15,7 @@ import { keyContested, markStopped, outcomeUnknown, sweepKeyReused } from "./err
 import { KeyEvidence, type KeyState } from "./evidence/key-evidence.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
+import { withOutcome } from "./outcome.ts";
 import type { PayOptions } from "./payee.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { isAboutKey } from "./running-requests.ts";
@@ -130,8 +131,13 @@ async function stopIfCancellable(
   if (maxFee !== undefined && !isDecided) {
     const hasTerms = found !== undefined && found.state.kind !== "new";
     const feeToken = tokenId ?? (hasTerms ? found.terms.tokenId : await pipeline.findSweepToken(id));
-    // If the store lacks the payment, a final cancellation pays in token 0, and any other one only stops the running calls.
-    requireValidValue(network, maxFee, isFinal ? (feeToken ?? 0n) : feeToken, "maxFee");
+    try {
+      // If the store lacks the payment, a final cancellation pays in token 0, and any other one only stops the running calls.
+      requireValidValue(network, maxFee, isFinal ? (feeToken ?? 0n) : feeToken, "maxFee");
+    } catch (error) {
+      // This call has not read the ledger, in which another device may have paid the key.
+      throw withOutcome(error, { outcome: "unknown", idempotencyKey: id });
+    }
   }
   return { found, stopped: await pipeline.stop(id, isFinal) };
 }
