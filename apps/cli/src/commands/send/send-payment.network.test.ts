@@ -192,6 +192,20 @@ describe("mobilecoin send", () => {
     });
   });
 
+  test("warns that cancel only discards a sweep whose fee rose during its merges", async () => {
+    ledger.fund(payer, Array<bigint>(16).fill(2n * MOB));
+    const propose = ledger.propose.bind(ledger);
+    vi.spyOn(ledger, "propose").mockImplementationOnce((tx) =>
+      propose(tx).finally(() => {
+        ledger.minimumFees = new Map([[0n, MOB]]);
+      }),
+    );
+    await expect(sweep(...KEY)).rejects.toMatchObject({
+      advice: expect.stringContaining('if cancel prints "Discarded", the key can still pay'),
+    });
+    expect((await run("cancel", "--from", "devnet-0", ...KEY)).out).toMatch(/^Discarded/);
+  });
+
   test("leaves a reserve, but only with --all", async () => {
     await expect(send("1", "--reserve", "1")).rejects.toThrow("--reserve requires --all");
     await expect(sweep("--reserve", "10")).rejects.toThrow("nothing to send after the fee and the reserve");

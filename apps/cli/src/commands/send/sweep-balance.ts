@@ -19,7 +19,7 @@ import { confirmCost, NOT_SENT, type PaymentOrder, sumFunds } from "./review-pay
  * `unpaid` is not final, so a new key could pay in addition to the old one.
  */
 const SWEEP_AGAIN =
-  "this idempotency key is bound to its original amount, and a command that repeats it can still pay that amount once the balance and --max-fee cover the fee; before you repeat --all with a new key or without one, cancel this payment with";
+  'this idempotency key is bound to its original amount, and a command that repeats it can still pay that amount once the balance and --max-fee cover the fee; before you repeat --all with a new key or without one, cancel this payment; if cancel prints "Discarded", the key can still pay, so make sure that no script repeats it; to cancel, run';
 
 /**
  * Sends the payment of `send --all`. Outside a devnet, it first shows the amount and all fees, and asks for confirmation.
