@@ -67,17 +67,6 @@ export function readValue(
   );
 }
 
-/** Validates an optional value like `readValue`, but accepts any token if `tokenId` is undefined. @throws SdkError `InvalidPayment`. */
-export function requireValidValue(
-  network: TokenSource,
-  input: AmountLike | undefined,
-  tokenId: bigint | undefined,
-  name: string,
-): void {
-  const amount = toAmount(input, network);
-  readValue(network, input, tokenId ?? u64(amount?.tokenId ?? 0n, `${name}.tokenId`), name);
-}
-
 /** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
 function toAmount(input: AmountLike | undefined, network: TokenSource): Amount | undefined {
   if (typeof input !== "string") return typeof input === "object" ? input : undefined;

@@ -146,7 +146,7 @@ test("a cancellation over Fog has the usual two outputs, and keeps funds on the 
   ]);
 });
 
-test.for(["cancel", "cancelKey"] as const)("%s stops nothing if maxFee is invalid", async (method) => {
+test.for(["cancel", "cancelKey"] as const)("%s stops even if maxFee is invalid", async (method) => {
   ledger.fate = "forgotten";
   await using wallet = await walletOf(shop, ledger);
   await wallet.pay(invoice, key);
@@ -155,10 +155,8 @@ test.for(["cancel", "cancelKey"] as const)("%s stops nothing if maxFee is invali
       code: "InvalidPayment",
       data: { outcome: "unknown" },
     });
-    expect(await wallet.readStop("order-1")).toMatchObject({ isStopped: false });
+    expect(await wallet.readStop("order-1")).toMatchObject({ isStopped: true });
   }
-  await expect(wallet[method]("order-2", { maxFee: -1n })).rejects.toThrow("maxFee");
-  expect(await wallet.readStop("order-2")).toMatchObject({ isStopped: false });
 });
 
 test("cancel returns the result of a paid or cancelled payment, whatever the token of maxFee", async () => {
@@ -180,12 +178,11 @@ test("an invalid maxFee does not report a key that another device has paid as un
   await using empty = await walletOf(shop, ledger);
   await using payer = await walletOf(shop, ledger);
   await (await payer.pay(invoice, key)).confirmed();
-  for (const wallet of [prepared, empty]) {
-    await expect(wallet.cancel("order-1", { maxFee: -1n })).rejects.toMatchObject({
-      code: "InvalidPayment",
-      data: { outcome: "unknown", idempotencyKey: "order-1" },
-    });
-  }
+  expect((await prepared.cancel("order-1", { maxFee: -1n })).outcome).toBe("paid");
+  await expect(empty.cancel("order-1", { maxFee: -1n })).rejects.toMatchObject({
+    code: "UnknownPayment",
+    data: { outcome: "unknown" },
+  });
 });
 
 test("maxFee may be in any token if the payment is not stored yet", async () => {

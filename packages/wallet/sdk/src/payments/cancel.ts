@@ -9,13 +9,12 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { withChangeIndex } from "../sync/change-index.ts";
-import { readValue, requireValidValue } from "./arguments.ts";
+import { readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
 import { keyContested, markStopped, outcomeUnknown, sweepKeyReused } from "./errors.ts";
 import { KeyEvidence, type KeyState } from "./evidence/key-evidence.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
-import { withOutcome } from "./outcome.ts";
 import type { PayOptions } from "./payee.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { isAboutKey } from "./running-requests.ts";
@@ -40,7 +39,7 @@ export async function cancelPayment(
   id: string,
   options: CancelOptions,
 ): Promise<PaymentRecord> {
-  const { found, stopped } = await stopIfCancellable(core, id, false, { maxFee: options.maxFee });
+  const { found, stopped } = await stopIfCancellable(core, id, false);
   if (stopped.state.kind === "new") {
     // Another device may have paid the key.
     throw new SdkError(
@@ -63,7 +62,7 @@ export async function cancelKey(
   key: string,
   { tokenId, from, ...options }: CancelKeyOptions,
 ): Promise<KeyState> {
-  const { stopped } = await stopIfCancellable(core, key, true, { maxFee: options.maxFee, tokenId });
+  const { stopped } = await stopIfCancellable(core, key, true);
   const findResult = async () => {
     const state = await readKey(core, key, options.signal);
     return state === "open" ? undefined : state;
@@ -113,32 +112,10 @@ export async function readKey(
   return state;
 }
 
-/**
- * Stops a payment, and returns its record before and after.
- *
- * @throws SdkError `InvalidPayment`, without storing anything, if the payment has no lock or `maxFee` is invalid.
- */
-async function stopIfCancellable(
-  { pipeline, network }: PaymentContext,
-  id: string,
-  isFinal: boolean,
-  { maxFee, tokenId }: { readonly maxFee: CancelOptions["maxFee"]; readonly tokenId?: bigint | undefined },
-) {
+/** Stops a payment, and returns its record before and after. Throws the errors of `requireLock` without storing anything. */
+async function stopIfCancellable({ pipeline }: PaymentContext, id: string, isFinal: boolean) {
   const found = await pipeline.journal.find(id);
   if (found !== undefined && found.state.kind !== "paid") requireLock(found);
-  // A decided payment needs no fee, and an error would hide its result.
-  const isDecided = found !== undefined && (found.state.kind === "paid" || isCancelled(found));
-  if (maxFee !== undefined && !isDecided) {
-    const hasTerms = found !== undefined && found.state.kind !== "new";
-    const feeToken = tokenId ?? (hasTerms ? found.terms.tokenId : await pipeline.findSweepToken(id));
-    try {
-      // If the store lacks the payment, a final cancellation pays in token 0, and any other one only stops the running calls.
-      requireValidValue(network, maxFee, isFinal ? (feeToken ?? 0n) : feeToken, "maxFee");
-    } catch (error) {
-      // This call has not read the ledger, in which another device may have paid the key.
-      throw withOutcome(error, { outcome: "unknown", idempotencyKey: id });
-    }
-  }
   return { found, stopped: await pipeline.stop(id, isFinal) };
 }
 

@@ -459,11 +459,6 @@ export class Pipeline {
   async hasSweep(id: string): Promise<boolean> {
     return (await findSweep(this.#options.records, id)) !== undefined;
   }
-
-  /** Returns the token of a stored sweep, which may not have built its payment yet. */
-  async findSweepToken(id: string): Promise<bigint | undefined> {
-    return (await findSweepTerms(this.#options.records, id))?.tokenId;
-  }
 }
 
 function isBeingSent(record: PaymentRecord | undefined): boolean {
