@@ -199,6 +199,18 @@ test("a read key gets a transaction only after it has been submitted", async () 
   await expect(reader.transaction(log.id)).resolves.toBeDefined();
 });
 
+test("a read key does not get a transaction that failed before it was submitted", async () => {
+  const { account, engine, engineOf, newKey } = await openService();
+  const { log } = await account.build(order(MOB));
+  await account.pay(order(25n * MOB));
+  await inStep(engine, network);
+  await expect.poll(() => engine.reads.transactionLog(log.id)).toMatchObject({ status: "failed" });
+  const builder = await engineOf(await newKey({ scopes: ["read", "build"] }));
+  await expect(builder.transaction(log.id)).resolves.toBeDefined();
+  const reader = await engineOf(await newKey({ scopes: ["read"] }));
+  await expect(reader.transaction(log.id)).rejects.toMatchObject({ code: "Forbidden" });
+});
+
 describe("an approval", () => {
   const needed = { code: "ApprovalNeeded" };
 

@@ -294,9 +294,18 @@ function runStored<T>(
  */
 function reveal<T>(context: KeyContext, log: TransactionLog, read: () => Promise<T>): Promise<T> {
   // A payment that is being cancelled is pending even if it was never submitted.
-  if (log.status !== "signed" && !log.isCancelling) return read();
+  const needsAuthorization = log.status === "signed" || log.isCancelling;
+  if (!needsAuthorization && log.submittedBlockIndex !== undefined) return read();
   const key = context.payer.currentKey();
   const { id, scopes } = key;
+  const canBuild = scopes.includes("build") || scopes.includes("submit");
+  if (!canBuild) {
+    throw new WalletServiceError(
+      "Forbidden",
+      `this transaction has not been submitted, so API key ${id} needs the scope build or submit to read it`,
+    );
+  }
+  if (!needsAuthorization) return read();
   // A stopped payment cannot be authorized, and a stop must not be a way around the checks.
   if (log.isCancelRequested && hasPayoutRules(key)) {
     throw new WalletServiceError(
@@ -305,11 +314,7 @@ function reveal<T>(context: KeyContext, log: TransactionLog, read: () => Promise
       { data: markStopped() },
     );
   }
-  if (scopes.includes("build") || scopes.includes("submit")) return runStored(context, log, read);
-  throw new WalletServiceError(
-    "Forbidden",
-    `this transaction has not been submitted, so API key ${id} needs the scope build or submit to read it`,
-  );
+  return runStored(context, log, read);
 }
 
 async function operatorOnly(): Promise<never> {
