@@ -10,6 +10,7 @@ export const RELEASES: readonly Release[] = [
   { version: "0.3", commit: "8f8a04089dad766dfb4b1db11a174bacc083f306" },
   { version: "0.4", commit: "0b2080173628aa0d1aed519ed6fad2e806b7f3ef" },
   { version: "0.5", commit: "e02a830c7fe46d41aee3b807eb0debbb94135cc0" },
+  { version: "0.6", commit: "4d6ec948e55d0ce422bc20777543f2cf80490085" },
 ];
 
 const SHORT_HASH_LENGTH = 7;
