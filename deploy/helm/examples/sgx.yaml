@@ -1,6 +1,6 @@
 # A network on SGX hardware with every workload. deploy/kubernetes/sgx is rendered from these values.
 chainId: example
-image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+image: registry.example.com/mobilecoin-ts:0.7.0-sgx
 enclaves: sgx
 fog:
   overseer:

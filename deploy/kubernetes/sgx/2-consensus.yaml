@@ -175,7 +175,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -205,7 +205,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -317,7 +317,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -350,7 +350,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -379,7 +379,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -504,7 +504,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -534,7 +534,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -646,7 +646,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -679,7 +679,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -708,7 +708,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -833,7 +833,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -863,7 +863,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -975,7 +975,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1008,7 +1008,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1037,7 +1037,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m

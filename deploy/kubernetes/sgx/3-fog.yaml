@@ -230,7 +230,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -339,7 +339,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -397,7 +397,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -495,7 +495,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -562,7 +562,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -591,7 +591,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -694,7 +694,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -768,7 +768,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -797,7 +797,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -900,7 +900,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -974,7 +974,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1003,7 +1003,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1132,7 +1132,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1160,7 +1160,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1192,7 +1192,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1248,7 +1248,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1338,7 +1338,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1367,7 +1367,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1488,7 +1488,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1516,7 +1516,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1548,7 +1548,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1604,7 +1604,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1677,7 +1677,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1706,7 +1706,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1827,7 +1827,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1855,7 +1855,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1887,7 +1887,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1943,7 +1943,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2020,7 +2020,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2049,7 +2049,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2170,7 +2170,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2198,7 +2198,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2230,7 +2230,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -2286,7 +2286,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2363,7 +2363,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2392,7 +2392,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.6.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
           resources:
             requests:
               cpu: 50m

@@ -167,7 +167,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -193,7 +193,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -223,7 +223,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "2"
@@ -329,7 +329,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -362,7 +362,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -476,7 +476,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -502,7 +502,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -532,7 +532,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "2"
@@ -638,7 +638,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -671,7 +671,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -785,7 +785,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -811,7 +811,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -841,7 +841,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "2"
@@ -947,7 +947,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -980,7 +980,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m

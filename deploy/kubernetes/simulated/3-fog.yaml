@@ -230,7 +230,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -339,7 +339,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 250m
@@ -397,7 +397,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -487,7 +487,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -514,7 +514,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -575,7 +575,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -667,7 +667,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -694,7 +694,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -762,7 +762,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -854,7 +854,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -881,7 +881,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -949,7 +949,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1067,7 +1067,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1093,7 +1093,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1121,7 +1121,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 250m
@@ -1153,7 +1153,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -1209,7 +1209,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -1293,7 +1293,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1403,7 +1403,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1429,7 +1429,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1457,7 +1457,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 250m
@@ -1489,7 +1489,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -1545,7 +1545,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -1612,7 +1612,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1722,7 +1722,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1748,7 +1748,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -1776,7 +1776,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 250m
@@ -1808,7 +1808,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -1864,7 +1864,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -1935,7 +1935,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -2045,7 +2045,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -2071,7 +2071,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
@@ -2099,7 +2099,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 250m
@@ -2131,7 +2131,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 100m
@@ -2187,7 +2187,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: "1"
@@ -2258,7 +2258,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.6.0
+          image: registry.example.com/mobilecoin-ts:0.7.0
           resources:
             requests:
               cpu: 50m
