@@ -163,6 +163,7 @@ export const SECTIONS: readonly Section[] = [
         entries: [
           "docs/reference/wallet-service.md",
           "docs/reference/deposits.md",
+          "docs/reference/withdrawals.md",
           "docs/reference/invoices.md",
           "docs/reference/cancellations.md",
           "docs/reference/restores.md",

@@ -1,4 +1,4 @@
-/** The reasons why a payment can fail. See docs/wallet-service/withdrawals.md. */
+/** The reasons why a payment can fail. See docs/reference/withdrawals.md. */
 export const FAILURE_REASONS = [
   "expired",
   "input_spent",
