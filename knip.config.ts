@@ -34,6 +34,7 @@ const config: KnipConfig = {
         "scripts/*.{ts,mjs}",
         "scripts/apps/{main,draw-icons}.ts",
         "scripts/apps/screenshots.ts",
+        "scripts/generate/write-*.ts",
         "scripts/mutation/{main,test-process-main,vitest-runner}.ts",
         "integration/record-release/main.ts",
         "integration/shop/local-docker.ts",

@@ -46,7 +46,7 @@ export function renderedFiles(): ReadonlyMap<string, string> {
     EXAMPLES.flatMap((example) =>
       [...renderChart(example, { renderNamespace: true })].map(([name, objects]) => [
         `deploy/kubernetes/${example}/${name}`,
-        `# Rendered from deploy/helm by \`npm run deployment\`. Do not edit.\n${toYaml(...objects)}`,
+        `# Rendered from deploy/helm by \`npm run generate\`. Do not edit.\n${toYaml(...objects)}`,
       ]),
     ),
   );

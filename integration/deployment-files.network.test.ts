@@ -44,7 +44,7 @@ test("the runbook contains no Prometheus template expressions", () => {
   ).toBeNull();
 });
 
-test("the generated files are up to date (regenerate them with: npm run deployment)", () => {
+test("the generated files are up to date (regenerate them with: npm run generate)", () => {
   const files = deploymentFiles();
   const outdated = [...files].filter(([path, text]) => readFileSync(join(root, path), "utf8") !== text);
   expect(outdated.map(([path]) => path)).toEqual([]);

@@ -32,7 +32,7 @@ function render(values: object) {
   return { specs, pod, server };
 }
 
-test("deploy/kubernetes is the chart's output (regenerate it with: npm run deployment)", () => {
+test("deploy/kubernetes is the chart's output (regenerate it with: npm run generate)", () => {
   const files = renderedFiles();
   expect(new Set(globSync(RENDERED, { cwd: root }))).toEqual(new Set(files.keys()));
   const outdated = [...files].filter(([path, text]) => readFileSync(join(root, path), "utf8") !== text);

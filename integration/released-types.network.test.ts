@@ -1,9 +1,14 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { BUILT_FOLDER, ENTRIES_DIRECTORY } from "../scripts/package/published.ts";
-import { listPublicEntries, listPublicNames, PUBLIC_NAMES_FILE } from "../scripts/release/public-names.ts";
-import { findLostExports, TypeComparison } from "../scripts/release/type-comparison.ts";
+import {
+  findLostNames,
+  listDeclaredEntries,
+  listPublicEntries,
+  listPublicNames,
+  PUBLIC_NAMES_FILE,
+} from "../scripts/release/public-names.ts";
+import { TypeComparison } from "../scripts/release/type-comparison.ts";
 import {
   createScratchDirectory,
   openTypeProgram,
@@ -30,7 +35,7 @@ test("the public names match the checked-in list", () => {
     { added, removed },
     `The public names differ from ${PUBLIC_NAMES_FILE}. A released name must be kept permanently, so export a name that ` +
       'only other packages need from an "./internal" entry point. If the change is intended for users, run: ' +
-      "npx node scripts/record-public-names.ts",
+      "npm run generate",
   ).toEqual({ added: [], removed: [] });
 });
 
@@ -44,13 +49,7 @@ describeReleases(
     beforeAll(() => {
       const { path } = resources.use(createScratchDirectory(root));
       extractArchive(directory, "declarations.tar", path);
-      const cwd = join(path, BUILT_FOLDER, ENTRIES_DIRECTORY);
-      released = new Map(
-        globSync("**/*.d.ts", { cwd }).map((file) => [
-          file.replaceAll("\\", "/").replace(/\.d\.ts$/, ""),
-          join(cwd, file),
-        ]),
-      );
+      released = listDeclaredEntries(path);
       program = resources.use(openTypeProgram(root, [...released.values(), ...entries.values()]));
     });
     afterAll(() => resources.dispose());
@@ -62,12 +61,7 @@ describeReleases(
 
     test("every entry point still exports its values and types", () => {
       expect(program.listExports(released.get("sdk") ?? "").has("OpenWallet")).toBe(true);
-      const lost = [...released].flatMap(([entry, file]) =>
-        findLostExports(program.listExports(file), listCurrentExports(entry)).map(
-          (loss) => `${entry}: ${loss}`,
-        ),
-      );
-      expect(lost).toEqual([]);
+      expect(findLostNames(program, released, entries)).toEqual([]);
     });
 
     test("programs that use the app entry points still compile", () => {

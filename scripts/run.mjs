@@ -20,6 +20,7 @@ const entries = {
   test: args[0] === "--mutate" ? ["scripts/mutation/main.ts"] : ["scripts/test.ts"],
   simulate: ["scripts/simulate.ts"],
   bench: ["scripts/bench.ts"],
+  generate: ["scripts/generate.ts"],
   reference: ["scripts/reference/main.ts"],
   apps: ["scripts/apps/main.ts"],
   docs: ["node_modules/vitepress/bin/vitepress.js"],

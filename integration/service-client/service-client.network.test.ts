@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import {
   createIdempotencyKey,
@@ -16,7 +17,7 @@ import {
 } from "../../packages/wallet/service/src/api/rest/webhooks/signature.ts";
 import { synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { API_KEY, SHOP, TestShop } from "../../packages/wallet/service/src/testing/test-shop.ts";
-import { generateTypes, TYPES_FILE } from "./generate-types.ts";
+import { generateTypes, TYPES_FILE } from "../../scripts/generate/client-types.ts";
 
 const MOB = 10n ** 12n;
 const payee = AccountKey.random().defaultSubaddress;
@@ -53,7 +54,9 @@ const order = (amount: string) => ({
 
 test("the client's types match the service's schemas", async () => {
   const [rpc, http] = [await shop.call("/wallet/v2/openrpc.json"), await shop.call("/openapi.json")];
-  await expect(await generateTypes(rpc.body, http.body)).toMatchFileSnapshot(TYPES_FILE);
+  expect(readFileSync(TYPES_FILE, "utf8"), "the types are out of date; run: npm run generate").toBe(
+    await generateTypes(rpc.body, http.body),
+  );
 });
 
 test("a withdrawal whose response is lost is paid once, and appears in the statement", async () => {

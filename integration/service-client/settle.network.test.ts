@@ -257,7 +257,10 @@ test("follows a feed through a restore that invalidates its cursor", async () =>
 
 test("the guide's program credits, pays and refunds", async () => {
   const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-  expect(read("docs/wallet-service/exchange.md")).toContain(read("examples/exchange/exchange.ts"));
+  expect(
+    read("docs/wallet-service/exchange.md"),
+    "the guide is out of date; run: npm run generate",
+  ).toContain(read("examples/exchange/exchange.ts"));
 
   const [service, books, stop] = [connect(), new SqliteBooks(":memory:"), new AbortController()];
   const options = { ...POLL, signal: stop.signal, onRetry() {} };

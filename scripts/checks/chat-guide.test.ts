@@ -17,7 +17,8 @@ const paymentFiles = readSources("src/payments/*");
 
 test("the chat guide contains each of the example's payment files in full", () => {
   expect(paymentFiles).not.toEqual([]);
-  for (const file of paymentFiles) expect(blocks).toContain(file);
+  for (const file of paymentFiles)
+    expect(blocks, "the guide is out of date; run: npm run generate").toContain(file);
 });
 
 test("all code in the chat guide appears in the example", () => {

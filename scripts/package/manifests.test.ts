@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 test("the root manifest lists the commands and dependencies of all packages", () => {
   const manifest = readManifest(root);
   const fields = combinedManifestFields(manifest, readWorkspace(root));
-  expect(manifest, "run `npm run package` to update it").toEqual({ ...manifest, ...fields });
+  expect(manifest, "package.json is out of date; run: npm run generate").toEqual({ ...manifest, ...fields });
 });
 
 test("every peer dependency is optional, so that npm installs none of them", () => {

@@ -148,7 +148,7 @@ async function write(output: string): Promise<void> {
   );
   writeFileSync(
     join(output, "README.md"),
-    `# API reference\n\nGenerated from the code by \`npm run reference\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | Every error and how to handle it |\n`,
+    `# API reference\n\nGenerated from the code by \`npm run generate\`.\n\n| Entry point | Contents |\n|---|---|\n${rows.join("\n")}\n| [Errors](errors.md) | Every error and how to handle it |\n`,
   );
 }
 
@@ -172,7 +172,7 @@ if (!values.check) {
     (page) => is.get(page) !== should.get(page),
   );
   if (stale.length > 0) {
-    process.stderr.write(`${stale.join(", ")} in docs/sdk/api are out of date: run \`npm run reference\`\n`);
+    process.stderr.write(`${stale.join(", ")} in docs/sdk/api are out of date: run \`npm run generate\`\n`);
     process.exitCode = 1;
   }
 }

@@ -1,4 +1,4 @@
-# Rendered from deploy/helm by `npm run deployment`. Do not edit.
+# Rendered from deploy/helm by `npm run generate`. Do not edit.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -61,7 +61,7 @@ ${examples("mobilecoin enclave verify", "mobilecoin enclave verify --lock fog-vi
       if (!matches) {
         throw new CliError("a rebuilt enclave differs from the expected one", {
           advice:
-            "use the release's sources, SGX image and manifest options; after an intended source change, run: npm run lock-enclaves",
+            "use the release's sources, SGX image and manifest options; after an intended source change, run: npm run generate",
         });
       }
     });

@@ -1,4 +1,4 @@
-// Generated from the wallet service's schemas. To update it, run: npx vitest run integration/service-client -u
+// Generated from the wallet service's schemas. To update it, run: npm run generate
 
 export interface Methods {
   get_accounts: {

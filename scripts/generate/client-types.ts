@@ -9,8 +9,7 @@ export const TYPES_FILE = fileURLToPath(
 );
 const BIOME = fileURLToPath(import.meta.resolve("@biomejs/biome/bin/biome"));
 
-const BANNER =
-  "// Generated from the wallet service's schemas. To update it, run: npx vitest run integration/service-client -u";
+const BANNER = "// Generated from the wallet service's schemas. To update it, run: npm run generate";
 
 /** The JSON-RPC methods that the client calls. */
 const METHODS = [

@@ -1,0 +1,46 @@
+import { hasHelm, RENDERED } from "../../deploy/chart.ts";
+import type { Generator } from "./run-generators.ts";
+
+/**
+ * Every generator of committed files. Each one follows those whose output it reads: the public names and the API
+ * reference include the client's types. Release fixtures are recorded once, so they have no generator.
+ */
+export const GENERATORS: readonly Generator[] = [
+  {
+    name: "manifest",
+    script: "scripts/generate/write-manifest.ts",
+    files: ["package.json", "package-lock.json"],
+  },
+  {
+    name: "enclaves",
+    script: "scripts/lock-enclaves.ts",
+    files: ["apps/cli/src/commands/enclave/enclaves.lock.json"],
+  },
+  {
+    name: "client-types",
+    script: "scripts/generate/write-client-types.ts",
+    files: ["packages/wallet/client/src/service/api-types.ts"],
+  },
+  { name: "public-names", script: "scripts/record-public-names.ts", files: ["integration/public-names.txt"] },
+  { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/flags.md"] },
+  {
+    name: "guides",
+    script: "scripts/generate/write-guides.ts",
+    files: ["docs/sdk/chat.md", "docs/wallet-service/exchange.md"],
+  },
+  {
+    name: "deployment",
+    script: "deploy/write.ts",
+    files: [
+      "deploy/systemd/*.{service,conf}",
+      "deploy/monitoring/**/*.{yaml,json}",
+      RENDERED,
+      "docs/operators/{alerts,deployment-reference}.md",
+    ],
+    findOmission: () =>
+      hasHelm()
+        ? undefined
+        : "deploy/kubernetes, because Helm 4 is not on the PATH. If you changed deploy/helm, install Helm 4 and run this command again.",
+  },
+  { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/*.md"] },
+];
