@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { createGlob, ENDINGS, RELOAD_ENDING, type Tier } from "./scripts/test-run/tiers.ts";
+import { createGlobs, OFFLINE_TIERS, type Tier } from "./scripts/test-run/tiers.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -14,19 +14,19 @@ const TIMEOUT_MS = 300_000;
 
 /**
  * These tiers run together, with more workers than cores, because their processes often wait for each other. Vitest caps
- * a percentage at the number of cores.
+ * a percentage at the number of cores. It starts the projects in alphabetical order, so the slow tier's short files keep
+ * the cores busy while the last servers finish.
  */
 const WAITING = { sequence: { groupOrder: 1 }, maxWorkers: Math.ceil(1.5 * availableParallelism()) };
 
 function defineTier(
   tier: Tier,
   overrides: TestProjectInlineConfiguration["test"] = {},
-  endings = ENDINGS[tier].filter((ending) => ending !== RELOAD_ENDING),
 ): TestProjectInlineConfiguration {
   return {
     test: {
       name: tier,
-      include: endings.map(createGlob),
+      include: createGlobs(tier),
       provide: { isFullSize: tier === "long" },
       testTimeout: TIMEOUT_MS,
       hookTimeout: TIMEOUT_MS,
@@ -40,7 +40,7 @@ function defineTier(
       experimental: { viteModuleRunner: false },
       setupFiles: [
         "scripts/test-run/property-tests.ts",
-        ...(tier === "unit" ? ["scripts/test-run/no-ports.ts"] : []),
+        ...(OFFLINE_TIERS.includes(tier) ? ["scripts/test-run/no-ports.ts"] : []),
       ],
       // The AWS client queries the instance metadata service for credentials, which no test may do.
       env: { AWS_EC2_METADATA_DISABLED: "true" },
@@ -49,12 +49,27 @@ function defineTier(
   };
 }
 
+/** Defines the project for a tier's `reload` tests, which need Vite's module runner. */
+function defineReloadTests(
+  tier: Tier,
+  overrides: TestProjectInlineConfiguration["test"] = {},
+): TestProjectInlineConfiguration {
+  return defineTier(tier, {
+    ...overrides,
+    name: `${tier} reload`,
+    include: createGlobs(tier, { reload: true }),
+    experimental: { viteModuleRunner: true },
+  });
+}
+
 // A project's name starts with its tier.
 export default defineConfig({
   test: {
     projects: [
       defineTier("unit"),
-      defineTier("unit", { name: "unit reload", experimental: { viteModuleRunner: true } }, [RELOAD_ENDING]),
+      defineReloadTests("unit"),
+      defineTier("slow", WAITING),
+      defineReloadTests("slow", WAITING),
       defineTier("network", WAITING),
       defineTier("postgres", WAITING),
       defineTier("browser", WAITING),

@@ -13,7 +13,7 @@ import { type Duration, formatSlowest, readDurations, recordDurations } from "./
 import { showProgress } from "./test-run/progress.ts";
 import { type Failure, readReport, type Skip } from "./test-run/report.ts";
 import { listMissing, TIER_NEEDS } from "./test-run/requirements.ts";
-import { STATIC_CHECKS } from "./test-run/static-checks.ts";
+import { type Checks, SLOW_CHECKS, STATIC_CHECKS } from "./test-run/static-checks.ts";
 import { formatSummary } from "./test-run/summary.ts";
 import { isTier, TIERS } from "./test-run/tiers.ts";
 
@@ -22,8 +22,9 @@ const USAGE = `Usage: npm test -- [TIER...] [FILE...] [options]
 Runs the test files that are in a TIER and whose path contains a FILE. The default tiers are static and unit, or all tiers of
 test files if you specify a FILE or -t.
 
-  static     the type checker, the linter, and the checks for layering, unused code and tiers
+  static     the type checker, the linter, and the checks for layering and tiers
   unit       tests that need nothing else (*.test.ts)
+  slow       such tests that take more than two seconds (*.slow.test.ts), and the check for unused code
   network    tests that start servers or other processes (*.network.test.ts)
   postgres   tests that need PostgreSQL (*.postgres.test.ts)
   browser    tests that need Chromium (*.browser.test.ts)
@@ -67,7 +68,8 @@ if (options.help) {
   await watchTests();
 } else {
   const tests = projects.length > 0 ? runTests() : undefined;
-  if (tiers.includes(STATIC)) await runStaticChecks();
+  if (tiers.includes(STATIC)) await runChecks(STATIC, STATIC_CHECKS);
+  if (tiers.includes("slow") && !isFiltered) await runChecks("slow", SLOW_CHECKS);
   await tests;
   // The duration of part of a file would hide that of the whole file.
   if (options.testNamePattern === undefined) recordDurations(durations);
@@ -76,7 +78,7 @@ if (options.help) {
 
 function isSelected({ tier, name }: Duration): boolean {
   if (namedTiers.length > 0 && !namedTiers.includes(tier)) return false;
-  if (isTier(tier) && !existsSync(join(root, name))) return false;
+  if (name.endsWith(".test.ts") && !existsSync(join(root, name))) return false;
   return files.length === 0 || files.some((file) => matches(name, file));
 }
 
@@ -127,13 +129,13 @@ function checkEnvironment(): boolean {
   return problems.length === 0;
 }
 
-async function runStaticChecks(): Promise<void> {
+async function runChecks(tier: string, checks: Checks): Promise<void> {
   // The checks inherit this priority, so they mostly use the CPU time that waiting tests leave idle.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-  for (const [name, check] of Object.entries(STATIC_CHECKS)) {
+  for (const [name, check] of Object.entries(checks)) {
     const start = performance.now();
     const problems = await check();
-    durations.push({ tier: STATIC, name, seconds: (performance.now() - start) / 1000 });
+    durations.push({ tier, name, seconds: (performance.now() - start) / 1000 });
     if (problems === "") passed += 1;
     else failures.push({ where: name, reason: problems });
   }

@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [static, unit, network, postgres, browser]
+        part: [static, unit, slow, network, postgres, browser]
     steps:
       - uses: actions/checkout@v5
         with:

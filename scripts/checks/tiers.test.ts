@@ -20,6 +20,8 @@ const call = (name: string, args = ""): string => `await ${name}(${args});`;
 test.each([
   "packages/a/src/a.netwrok.test.ts",
   "packages/a/src/a.long.browser.test.ts",
+  "packages/a/src/a.slow.network.test.ts",
+  "packages/a/src/a.soak.slow.test.ts",
   "apps/a/src/a.test.tsx",
   "integration/a.spec.ts",
   "deploy/a.test.ts",
@@ -32,6 +34,8 @@ test.each([
 
 test.each([
   [call("useDevnet"), "a.test.ts", "a.network.test.ts"],
+  [call("useDevnet"), "a.slow.test.ts", "a.network.test.ts"],
+  [call("inject", '"isFullSize"'), "a.slow.test.ts", "a.slow.soak.test.ts"],
   [call("hasPostgres"), "a.network.test.ts", "a.postgres.test.ts"],
   [call("findChromium"), "a.postgres.test.ts", "a.browser.test.ts"],
   [call("inject", '"isFullSize"'), "a.test.ts", "a.soak.test.ts"],

@@ -70,7 +70,7 @@ function checkTestFile(root: string, path: string): string[] {
   }
   const source = readFileSync(join(root, path), "utf8");
   if (source.includes('inject("isFullSize")') && !findTiers(path).includes("long"))
-    return [`${path} has a full size that no tier runs: add .soak to its name`];
+    return [`${path} has a full size that no tier runs: add .soak before .test.ts in its name`];
   const need = NEEDS.find(({ pattern }) => pattern.test(source));
   if (need === undefined || TIERS.indexOf(need.tier) <= TIERS.indexOf(tier)) return [];
   return [`${path} needs more than the ${tier} tier provides: end its name in .${need.tier}.test.ts`];

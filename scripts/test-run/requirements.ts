@@ -55,6 +55,7 @@ export type Requirement = keyof typeof PROBES;
 /** The requirements of each tier of test files. Simulations declare theirs in their catalog. */
 export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
   unit: ["OpenSSL", "lmdb-utils"],
+  slow: ["OpenSSL", "lmdb-utils"],
   network: ["Helm 4", "Prometheus", "nginx", "OpenSSL", "user namespaces"],
   postgres: ["PostgreSQL", "PgBouncer", "OpenSSL"],
   browser: ["Chromium"],

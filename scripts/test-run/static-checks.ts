@@ -9,17 +9,22 @@ import { checkTiers } from "../checks/tiers.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-/** The static checks by name. Each returns its problems, or an empty string if there are none. */
-export const STATIC_CHECKS: Readonly<Record<string, () => string | Promise<string>>> = {
+/** Checks by name. Each returns its problems, or an empty string if there are none. */
+export type Checks = Readonly<Record<string, () => string | Promise<string>>>;
+
+/** The checks of the static tier. */
+export const STATIC_CHECKS: Checks = {
   // Parallel checkers repeat part of the work, which takes CPU time from the tests.
   "type check": () => runTool("typescript/bin/tsc", ["-p", ".", "--checkers", "1"]),
   "lint and format": () => runTool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]),
-  "unused code": () => runTool("knip/bin/knip.js", []),
   layering: () => [...checkLayers(root), ...checkServiceLayers(root), ...checkDirectories(root)].join("\n"),
   "import cycles": () => checkImportCycles(root).join("\n"),
   "enclave imports": () => checkEnclaveImports(root).join("\n"),
   tiers: () => checkTiers(root).join("\n"),
 };
+
+/** The checks that run next to the slow tier's test files. */
+export const SLOW_CHECKS: Checks = { "unused code": () => runTool("knip/bin/knip.js", []) };
 
 /** Runs a tool, and returns its output if it fails or an empty string if it succeeds. */
 function runTool(script: string, args: readonly string[]): Promise<string> {

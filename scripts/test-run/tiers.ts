@@ -1,7 +1,7 @@
 /** A test file's name states what it needs, and therefore which tier runs it. See CONTRIBUTING.md. */
 
 /** The tiers of test files. Each one may use everything that the earlier ones use. */
-export const TIERS = ["unit", "network", "postgres", "browser", "long"] as const;
+export const TIERS = ["unit", "slow", "network", "postgres", "browser", "long"] as const;
 export type Tier = (typeof TIERS)[number];
 
 /** The directories in which the test runner looks for tests. */
@@ -16,25 +16,31 @@ export const TEST_DIRECTORIES = [
   "testkit",
 ];
 
-/** The ending of a unit test that reloads or mocks modules. */
-export const RELOAD_ENDING = ".reload.test.ts";
+/** The tiers whose tests need no server, and must not listen on a port. They differ only in their duration. */
+export const OFFLINE_TIERS: readonly Tier[] = ["unit", "slow"];
 
-/** The endings of each tier's file names. A `soak` test runs a sample in the unit tier, and at full size in the long tier. */
+/**
+ * The endings of each tier's file names. A `soak` test runs a sample in the unit or slow tier, and at full size in the long
+ * tier. A `reload` test reloads or mocks modules.
+ */
 export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
-  unit: [".test.ts", ".soak.test.ts", RELOAD_ENDING],
+  unit: [".test.ts", ".soak.test.ts", ".reload.test.ts"],
+  slow: [".slow.test.ts", ".slow.soak.test.ts", ".slow.reload.test.ts"],
   network: [".network.test.ts"],
   postgres: [".postgres.test.ts"],
   browser: [".browser.test.ts"],
-  long: [".long.test.ts", ".soak.test.ts"],
+  long: [".long.test.ts", ".soak.test.ts", ".slow.soak.test.ts"],
 };
 
 export function isTier(name: string): name is Tier {
   return TIERS.some((tier) => tier === name);
 }
 
-/** Returns a glob for the test files that have exactly this ending. */
-export function createGlob(ending: string): string {
-  return `{${TEST_DIRECTORIES.join()}}/**/+([^.])${ending}`;
+/** Returns the globs for either a tier's `reload` tests or its other tests, which need different module runners. */
+export function createGlobs(tier: Tier, { reload = false } = {}): string[] {
+  return ENDINGS[tier]
+    .filter((ending) => ending.includes(".reload.") === reload)
+    .map((ending) => `{${TEST_DIRECTORIES.join()}}/**/+([^.])${ending}`);
 }
 
 /** Returns the tiers that run a file, whose path is relative to the repository root. */
