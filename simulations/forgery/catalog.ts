@@ -27,14 +27,16 @@ export function listVariants({ needs = [] }: Forgery): Variant[] {
 }
 
 /**
- * The cases that `npm test` runs. A forgery's sample depends on its name, so adding a forgery does not change the others.
+ * The cases that the tests run. A forgery's sample depends on its name, so adding a forgery does not change the others.
  * In a mutation run, a seed is an index into this list.
  */
 export const CASES = Object.entries(FORGERIES).flatMap(([name, forgery]) =>
-  sampleVariants(listVariants(forgery), forgery.samples ?? 3, crc32(name)).map((variant, i) => ({
+  sampleVariants(listVariants(forgery), forgery.samples ?? 3, crc32(name)).map((variant, i, sample) => ({
     name,
     forgery,
     variant,
     isQuick: i >= (forgery.fullSamples ?? 0),
+    // The unit tier runs each forgery's last case, and the slow tier runs the others.
+    tier: i === sample.length - 1 ? "unit" : "slow",
   })),
 );

@@ -14,7 +14,7 @@ export function sampleMutations(count: number, seed: number): string[] {
     .slice(0, count);
 }
 
-/** Checks that each named mutation (by default, all of them) changes the verdict in a case that `npm test` runs. */
+/** Checks that each named mutation (by default, all of them) changes the verdict in a case that the tests run. */
 export async function mutateVerifier(names: readonly string[]): Promise<void> {
   // Each mutation has its own worker, which would otherwise spend most of its time compiling the same sources.
   process.env.NODE_COMPILE_CACHE ??= fileURLToPath(new URL("../../.state/forgery-cache", import.meta.url));

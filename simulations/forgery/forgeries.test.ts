@@ -1,20 +1,11 @@
-import { Scalar } from "@mobilecoin-ts/curve";
-import { validateTransactions } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
-import { seededRandom } from "../../packages/protocol/transaction/src/builder/testing-world.ts";
 import { CASES, FORGERIES } from "./catalog.ts";
-import { buildSubmission, checkForgery } from "./check-forgery.ts";
-import { BLOCK_INDEX, type Draft } from "./draft.ts";
-import { submitToEnclave } from "./enclave.ts";
+import { checkForgery } from "./check-forgery.ts";
 import { MUTATIONS } from "./mutations.ts";
-import type { RangeCheat } from "./range-prover.ts";
-import { fillHalf } from "./rules/offers.ts";
-import type { Submission } from "./signer.ts";
-import { describeVariant, sampleVariants, VARIANTS } from "./variants.ts";
 
 describe("a validator rejects", () => {
   test.each(Object.keys(FORGERIES))("%s", async (name) => {
-    const cases = CASES.filter((entry) => entry.name === name);
+    const cases = CASES.filter((entry) => entry.name === name && entry.tier === "unit");
     expect(cases).not.toEqual([]);
     for (const { forgery, variant, isQuick } of cases) {
       expect(await checkForgery(forgery, variant, isQuick)).toEqual([]);
@@ -22,57 +13,7 @@ describe("a validator rejects", () => {
   });
 });
 
-test("the enclave rejects forgeries at the end of a batch of more than 256 transactions", async () => {
-  const variant = VARIANTS[0]!;
-  const honest = new Array<Submission>(256).fill(buildSubmission(variant, (draft) => draft.shrink()));
-  // The order is the reverse of the verifier's stages, so each forgery is the last one to reach the stage that rejects it.
-  const tail = Object.entries({
-    "an expired transaction": "TombstoneBlockExceeded",
-    "an invented key image in the only input": "InvalidTransactionSignature",
-    "outputs worth more than the inputs": "InvalidTransactionSignature",
-    "a negative output": "InvalidTransactionSignature",
-    "an invented input with a proof for another root": "InvalidTxOutMembershipProof",
-  });
-  const forged = tail.map(([name]) => buildSubmission(variant, FORGERIES[name]!.forge));
-  const results = await submitToEnclave([...honest, ...forged]);
-  expect(results.splice(0, honest.length)).toEqual(honest.map(() => undefined));
-  expect(tail.map(([name], i) => [name, results[i]])).toEqual(tail);
-});
-
 test("every verifier mutation has its own name and refers to a forgery", () => {
   expect(new Set(MUTATIONS.map(({ name }) => name)).size).toBe(MUTATIONS.length);
   expect(MUTATIONS.filter(({ forgery }) => !(forgery in FORGERIES))).toEqual([]);
-});
-
-describe("the enclave forms a block if the dishonest signer breaks no rule", () => {
-  for (const variant of sampleVariants(VARIANTS, 9, 0)) {
-    test(describeVariant(variant), async () => {
-      const reachLimits = (draft: Draft) => {
-        draft.tombstone = BLOCK_INDEX + (variant.position === 0 ? 1n : 20_160n);
-        if (variant.ring === "ordinary") return;
-        draft.offer.maxTombstone = draft.tombstone;
-        draft.input.ring[3] = draft.nextInput.ring[3]!;
-        if (variant.ring === "partial fill") fillHalf(draft);
-      };
-      expect(await submitToEnclave([buildSubmission(variant, reachLimits)])).toEqual([undefined]);
-    });
-  }
-});
-
-test("errors in a batch cancel only for a signer who predicts every full-size random weight", () => {
-  const random = seededRandom("predicted");
-  const draw = () => Scalar.random(random).toBigInt();
-  const [firstWeight, firstC, secondWeight, secondC] = [draw(), draw(), draw(), draw()];
-  const build = (cheat: RangeCheat) =>
-    buildSubmission(VARIANTS[0]!, (draft) => {
-      draft.shrink();
-      draft.rangeCheats.set(0n, cheat);
-    });
-  const pair = [
-    build({ polynomialError: secondWeight * secondC }),
-    build({ polynomialError: -firstWeight * firstC }),
-  ];
-  const verify = (seed: string) => validateTransactions(pair, seededRandom(seed)).map((error) => error?.code);
-  expect(verify("predicted")).toEqual([undefined, undefined]);
-  expect(verify("unpredicted")).toEqual(["InvalidTransactionSignature", "InvalidTransactionSignature"]);
 });

@@ -11,9 +11,9 @@ export interface Forgery {
   readonly isEnclaveRule?: boolean;
   /** The conditions that a variant must meet. */
   readonly needs?: readonly Condition[];
-  /** The number of variants in `npm test`. The default is 3, which covers each position. */
+  /** The number of variants that the tests run. The default is 3, which covers each position. */
   readonly samples?: number;
-  /** The number of those variants that `npm test` also verifies in a batch and in the enclave. The nightly run does so for all. */
+  /** The number of those variants that the tests also verify in a batch and in the enclave. The nightly run does so for all. */
   readonly fullSamples?: number;
   readonly forge: (draft: Draft) => void;
   /** Edits a second transaction, which is submitted together with the first. */

@@ -6,7 +6,7 @@ import { type Observation, TracedTable } from "../../packages/fog/oblivious/src/
 import { CROWDED, LARGE, SMALL_LAYOUTS, STORE_SHAPES, STRIPED } from "./map-shapes.ts";
 
 // An observer sees two things: the paths that are read, and everything else. These tests check that everything else is
-// identical for all keys, values and random numbers. revealed-paths.test.ts checks the paths.
+// identical for all keys, values and random numbers. revealed-paths.slow.test.ts checks the paths.
 
 const OPERATIONS = ["read", "write", "count", "remove"] as const;
 const ABSENT = 1_000_000;

@@ -13,8 +13,8 @@ const sqlite = nodeSqlite(directory);
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /**
- * Runs a scenario once for each step at which it can be interrupted, until it finishes before that step. `npm test`
- * samples the steps, and `npm test -- long` runs them all.
+ * Runs a scenario once for each step at which it can be interrupted, until it finishes before that step. The slow
+ * tier samples the steps, and the long tier runs them all.
  *
  * @param scenario Must call `isDue` at each step, and interrupt the payment when it returns true.
  */

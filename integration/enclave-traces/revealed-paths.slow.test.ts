@@ -6,7 +6,7 @@ import { TracedTable } from "../../packages/fog/oblivious/src/testing/traced-tab
 import { CROWDED, LARGE, LEDGER, SMALL_LAYOUTS, STRIPED } from "./map-shapes.ts";
 
 // Every path that a map reads must be uniformly random and independent of all others, whatever the keys are.
-// access-pattern.test.ts checks that an observer sees nothing else.
+// access-pattern.slow.test.ts checks that an observer sees nothing else.
 
 const ABSENT = 1_000_000;
 
