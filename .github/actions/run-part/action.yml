@@ -17,9 +17,8 @@ runs:
       with:
         node-version: 24
         cache: npm
-    # .ci/run installs Helm 4 and the Kubernetes control plane with micromamba.
-    - if: inputs.part == 'helm' || inputs.part == 'network'
-      uses: mamba-org/setup-micromamba@v2
+    # .ci/run decides which programs a part needs, and installs Helm 4, Caddy, Compose and Kubernetes with micromamba.
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - name: Install Gramine
