@@ -121,9 +121,29 @@ describe.skipIf(chromium === undefined)("app screens", () => {
       expect(await opener.evaluate((element) => element === document.activeElement)).toBe(true);
     });
 
+    test("a sheet restores focus in the same task that removes its content", async () => {
+      const { frame } = gallery;
+      await frame.getByRole("button", { name: "Open a sheet" }).click();
+      const state = await frame.getByRole("dialog", { name: "A sheet" }).evaluate(
+        (sheet) =>
+          new Promise((resolve) => {
+            new MutationObserver(() =>
+              resolve({ isOpen: sheet.hasAttribute("open"), focused: document.activeElement?.textContent }),
+            ).observe(sheet, { childList: true });
+            sheet.querySelector<HTMLElement>("header button")?.click();
+          }),
+      );
+      expect(state).toEqual({ isOpen: false, focused: "Open a sheet" });
+    });
+
     test("navigation focuses the heading, and going back restores the scroll position", async () => {
       const { frame } = gallery;
-      const focused = () => frame.evaluate(() => document.activeElement?.textContent);
+      // A page moves the focus and scrolls just before its first paint, so read the focus in that frame.
+      const focused = () =>
+        frame.evaluate(async () => {
+          await new Promise(requestAnimationFrame);
+          return document.activeElement?.textContent;
+        });
       await frame.getByRole("link", { name: "To another page" }).click();
       await frame.getByRole("heading", { name: "/below" }).waitFor();
       expect(await focused()).toBe("/below");

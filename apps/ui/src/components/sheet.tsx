@@ -29,10 +29,12 @@ export function Sheet({ open, onClose, title, children, actions, side = "center"
   close.current = onClose;
   useLayoutEffect(() => (open ? closeOnBack(() => close.current()) : undefined), [open]);
   useEffect(() => {
+    if (open) dialog.current?.showModal();
+  }, [open]);
+  // Close in the render that removes the content. Otherwise an empty dialog is painted, and keeps the page inert.
+  useLayoutEffect(() => {
     const element = dialog.current;
-    if (!open || element === null) return;
-    element.showModal();
-    return () => element.close();
+    return open ? () => element?.close() : undefined;
   }, [open]);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users have Esc and the close button
