@@ -10,6 +10,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildClientPackage, CLIENT } from "./package/client.ts";
 import { compileWorkspace } from "./package/compile.ts";
+import { LOCK_FILE, readLockfile, selectLockedPackages } from "./package/locked-dependencies.ts";
 import {
   COMMANDS_FOLDER,
   packedManifest,
@@ -44,6 +45,7 @@ if (options.prepare) {
   const manifest = readManifest(root);
   const directory = stage("all", root, all, packedRootManifest(manifest));
   cpSync(join(root, COMMANDS_FOLDER), join(directory, COMMANDS_FOLDER), { recursive: true });
+  writeJson(join(directory, LOCK_FILE), selectLockedPackages(readLockfile(join(root, "package-lock.json"))));
   const directories = [directory];
   for (const own of packages) {
     const { files, manifest: packed } =

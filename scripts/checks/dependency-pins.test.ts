@@ -1,5 +1,5 @@
 /**
- * A version range promises only a library's public API, and users install the published packages without our lockfile.
+ * A version range promises only a library's public API, and apps install the published packages without our lockfile.
  * A dependency whose internals we use must therefore have an exact version.
  */
 import { globSync, readFileSync } from "node:fs";

@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { z } from "zod";
+import { resolveLocked } from "../package/locked-dependencies.ts";
 
 const names = z.union([z.array(z.string()), z.string().transform((name) => [name])]);
 
@@ -25,9 +26,8 @@ const { packages } = z
 
 /** Returns the package that `name` resolves to from the package at `path`. */
 function resolve(path: string, name: string): z.infer<typeof lockedPackage> | undefined {
-  if (path === "") return packages[`node_modules/${name}`];
-  const parent = path.slice(0, Math.max(0, path.lastIndexOf("/")));
-  return packages[`${path}/node_modules/${name}`] ?? resolve(parent, name);
+  const resolved = resolveLocked(packages, path, name);
+  return resolved === undefined ? undefined : packages[resolved];
 }
 
 const optionalDependencies = Object.entries(packages).map(([path, { optionalDependencies }]) => ({

@@ -1,10 +1,10 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { z } from "zod";
+import { readStages } from "../../../testkit/package/containerfile.ts";
 import { ROOT } from "../paths.ts";
 import { Container } from "../sandbox/container.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import { readStages } from "./containerfile.ts";
 import { addFile, baseImage, type Image, SOURCES } from "./image.ts";
 
 /** The id of the user that servers run as. */
@@ -39,10 +39,10 @@ export function mobilecoinImage(sandbox: Sandbox, authority?: string): Image {
     addFile(files, target, isPackage ? "" : readFileSync(join(sandbox.deploy, relative("deploy", source))));
   };
   const run = (command: string): void => {
-    const [, tarball] = /^npm install --global (?:--\S+ )*(\S+)$/.exec(command) ?? [];
+    const inputs = /^sh (\S+\/install\.sh) (\S+) \/usr\/local$/.exec(command)?.slice(1);
     const [, id, home, user] =
       /^useradd --uid (\d+) --user-group --create-home --home-dir (\S+) (\S+)$/.exec(command) ?? [];
-    if (tarball !== undefined && existsSync(join(files, tarball))) installCommand(files, authority);
+    if (inputs?.every((path) => existsSync(join(files, path)))) installCommand(files, authority);
     else if (home !== undefined) {
       appendFileSync(join(files, "etc/passwd"), `${user}:x:${id}:${id}::${home}:/bin/sh\n`);
       mkdirSync(join(files, home), { recursive: true });

@@ -4,7 +4,7 @@ import { gramineManifest } from "@mobilecoin-ts/enclave";
 import { EXAMPLES } from "../../../deploy/chart.ts";
 import { type Manifest, ofKind, readExample, templateOf } from "../../../testkit/kubernetes/manifests.ts";
 import { containersOf, type PodTemplate, type Probe } from "../../../testkit/kubernetes/pod-schema.ts";
-import { readStages } from "../images/containerfile.ts";
+import { readStages } from "../../../testkit/package/containerfile.ts";
 import type { Checks } from "../sandbox/sandbox.ts";
 import { type Client, INGRESS_NAMESPACE, isAllowed } from "./network-policy.ts";
 
