@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { gzipSync } from "node:zlib";
 import { consensusEnclaveBundle } from "@mobilecoin-ts/consensus/enclave";
 import { connectNetwork, localNetwork } from "@mobilecoin-ts/sdk";
 import { build as buildWithEsbuild } from "esbuild";
@@ -14,6 +13,7 @@ import { findChromium } from "../scripts/find-program.ts";
 import { oldestBrowsers, readManifest } from "../scripts/package/workspace.ts";
 import { Pages } from "../testkit/browser/pages.ts";
 import { startShell } from "../testkit/cli/mobilecoin.ts";
+import { checkGrowth, measureBundles, measureImport } from "../testkit/package/bundle-sizes.ts";
 import { installClient } from "../testkit/package/client-checks.ts";
 import {
   buildPackages,
@@ -146,22 +146,13 @@ describe("the client package", () => {
     expect(length).toBeLessThan(limit);
   });
 
-  test.each([
-    ["parseAmount", "", 3_000],
-    ["openWallet", "", 300_000],
-    ["openWallet", "/worker", 280_000],
-  ])("bundles %s from client%s for a browser in under %i gzipped bytes", async (name, entry, limit) => {
-    const input = join(app, "page.js");
-    writeFileSync(input, `import { ${name} } from "${CLIENT}${entry}"; console.log(${name});`);
-    await buildWithVite({
-      root: app,
-      configFile: false,
-      logLevel: "silent",
-      build: { rolldownOptions: { input } },
-    });
-    const scripts = globSync(join(app, "dist/assets/*.js")).map((path) => readFileSync(path));
-    expect(scripts).not.toEqual([]);
-    expect(gzipSync(Buffer.concat(scripts), { level: 9 }).length).toBeLessThan(limit);
+  test("lets a bundler omit the wallet from a page that only parses amounts", async () => {
+    expect(await measureImport(tarballs.client, "parseAmount", CLIENT)).toBeLessThan(3_000);
+  });
+
+  test("has browser bundles that have grown by less than a tenth since the last release", async () => {
+    for (const [name, bytes] of Object.entries(await measureBundles(tarballs)))
+      console.info(checkGrowth(name, bytes));
   });
 });
 

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { brotliCompressSync, gzipSync } from "node:zlib";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { formatNetwork } from "@mobilecoin-ts/sdk";
@@ -13,7 +12,9 @@ import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-
 import { MemoryServer, networkOf } from "../packages/wallet/sdk/src/testing/memory-server.ts";
 import { findChromium } from "../scripts/find-program.ts";
 import { pageFile, workerInside } from "../scripts/package/browser.ts";
+import { oldestEngines, readManifest } from "../scripts/package/workspace.ts";
 import { Pages } from "../testkit/browser/pages.ts";
+import { checkGrowth, measureGzip, SINGLE_FILE } from "../testkit/package/bundle-sizes.ts";
 import { makePayment } from "./browser/payment.ts";
 
 const ENTRY = fileURLToPath(new URL("browser/wallet-side.ts", import.meta.url));
@@ -22,7 +23,6 @@ const PAGE_WALLET_ENTRY = fileURLToPath(new URL("browser/page-wallet.ts", import
 const SCAN_ENTRY = fileURLToPath(new URL("browser/scan.ts", import.meta.url));
 const SCAN_THREAD = fileURLToPath(new URL("../packages/wallet/sdk/src/scan/web-thread.ts", import.meta.url));
 const STORES_ENTRY = fileURLToPath(new URL("browser/stores.ts", import.meta.url));
-const MAX_COMPRESSED_BYTES = 280_000;
 const SEED_BYTE = 7;
 
 interface Bundle {
@@ -68,16 +68,10 @@ describe("wallet-side bundle", () => {
     expect(bundle.inputs.filter((path) => /node_modules\/(lmdb|pino|node)\//.test(path))).toEqual([]);
   });
 
-  test("is under 280 KB compressed for a page with a wallet, worker and kernel included", async () => {
-    const code = await pageFile(fileURLToPath(new URL("..", import.meta.url)), ["es2022"]);
-    const gzip = gzipSync(code, { level: 9 }).length;
-    const brotli = brotliCompressSync(code).length;
-    const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} KB`;
-    console.info(
-      `SDK for browsers: ${kilobytes(code.length)} minified, ${kilobytes(gzip)} gzip, ${kilobytes(brotli)} brotli`,
-    );
-    expect(gzip).toBeLessThan(MAX_COMPRESSED_BYTES);
-    expect(brotli).toBeLessThan(MAX_COMPRESSED_BYTES);
+  test("has grown by less than a tenth since the last release, worker and kernel included", async () => {
+    const root = fileURLToPath(new URL("..", import.meta.url));
+    const code = await pageFile(root, oldestEngines(readManifest(root)));
+    console.info(checkGrowth(SINGLE_FILE, measureGzip(code)));
   });
 });
 

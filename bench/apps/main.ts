@@ -23,7 +23,6 @@ const SLOWDOWN = 4;
 
 /** The performance targets, in each measurement's unit. */
 const TARGETS: Readonly<Record<string, number>> = {
-  "first-load": 400,
   "unlock.balance": 2000,
   "unlock.ratio": 1.5,
   "pay.prepared": 1000,

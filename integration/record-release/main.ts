@@ -1,14 +1,21 @@
-/** Records the on-chain vectors and data fixtures of a release. See ../releases/README.md. */
+/** Records the on-chain vectors, data fixtures and bundle sizes of a release. See ../releases/README.md. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { measureBundles, SIZES_FILE } from "../../testkit/package/bundle-sizes.ts";
+import { buildPackages } from "../../testkit/package/installed-package.ts";
 import { recordVectors, VECTORS_FILE } from "./ledger-vectors.ts";
 import { recordNetworkData } from "./network-data.ts";
 import { recordWalletData } from "./wallet-data.ts";
 
 const [release, ...selected] = process.argv.slice(2);
-const PARTS = { vectors: writeVectors, network: writeNetworkData, wallets: writeWalletData };
+const PARTS = {
+  vectors: writeVectors,
+  network: writeNetworkData,
+  wallets: writeWalletData,
+  sizes: writeSizes,
+};
 if (release === undefined || !selected.every((name) => name in PARTS)) {
   console.error(`usage: main.ts DIRECTORY [${Object.keys(PARTS).join("] [")}]`);
   process.exit(2);
@@ -37,6 +44,11 @@ async function writeWalletData(target: string): Promise<void> {
   const service = ["service", "service.backup", "service.sql"];
   const names = ["expected.json", "net", "fileStore", "lmdbStore", "journal", "payout", ...service];
   writeArchive(join(target, "wallet-data.tar.zst"), names);
+}
+
+async function writeSizes(target: string): Promise<void> {
+  const sizes = await measureBundles(await buildPackages());
+  writeFileSync(join(target, SIZES_FILE), `${JSON.stringify(sizes, null, 1)}\n`);
 }
 
 function writeArchive(file: string, names: readonly string[]): void {

@@ -10,9 +10,7 @@ import {
   rolldown,
 } from "rolldown";
 import { DISPOSE_SYMBOLS } from "../package/dispose-symbols.ts";
-import { dropUnusedConstants } from "../package/unused-constants.ts";
 import { oldestBrowsers, readManifest } from "../package/workspace.ts";
-import { packWorker, READ_SCRIPT } from "./packed-worker.ts";
 
 /** The bundle directory within the app's output. */
 const FOLDER = "files";
@@ -93,7 +91,7 @@ export class Bundler {
       preserveEntrySignatures: "allow-extension",
       platform: "browser",
       transform: { target: this.#target, define },
-      plugins: [this.#programs(), withoutDefaultDevice(), dropUnusedConstants(), ...plugins],
+      plugins: [this.#programs(), withoutDefaultDevice(), ...plugins],
       // A plugin bundles the workers, so slow plugins are expected.
       checks: { pluginTimings: false },
     });
@@ -182,11 +180,7 @@ export class Bundler {
     const [, program] = PROGRAM.exec(source) ?? [];
     if (program === undefined) throw new Error(`no worker entry point found in ${path}`);
     const file = await this.bundleWorker(relative(this.#root, join(dirname(path), program)));
-    if (!source.includes(READ_SCRIPT)) return source.replace(program, `./${basename(file)}`);
-    const { text, hash, starter } = packWorker(String(this.files.get(file)), source);
-    const name = `${basename(program, ".ts")}-${hash}.js`;
-    this.files.set(`${FOLDER}/${name}`, text).delete(file);
-    return starter.replace(program, `./${name}`);
+    return source.replace(program, `./${basename(file)}`);
   }
 }
 

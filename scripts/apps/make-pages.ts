@@ -18,8 +18,7 @@ const TOOLS = [
   "package.json",
   "node_modules/esbuild/package.json",
   "node_modules/rolldown/package.json",
-  ...["build-app", "bundler", "licences", "packed-worker", "policy"].map((name) => `scripts/apps/${name}.ts`),
-  ...["unused-constants", "word-packing"].map((name) => `scripts/package/${name}.ts`),
+  ...["build-app", "bundler", "licences", "policy"].map((name) => `scripts/apps/${name}.ts`),
 ];
 
 /** The inputs of an app's last build. */

@@ -6,10 +6,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { rolldown } from "rolldown";
-import { minifySync } from "rolldown/utils";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
-import { packScript } from "./script-packing.ts";
-import { dropUnusedConstants } from "./unused-constants.ts";
 
 /** The module that starts the worker, relative to the root. */
 export const WORKER_STARTER = "packages/wallet/sdk/src/worker/start-worker.ts";
@@ -26,8 +23,6 @@ export async function bundleScript(
     input: entry,
     platform: "browser",
     transform: { target },
-    plugins: [dropUnusedConstants()],
-    checks: { pluginTimings: false },
   });
   const { output } = await bundle.generate({
     format,
@@ -45,9 +40,8 @@ export async function withWorkerInside(path: string, target: string | string[]):
   const [address, program] = ADDRESS.exec(source) ?? [];
   if (address === undefined || program === undefined) throw new Error(`${path} does not start a worker`);
   const script = await bundleScript(join(dirname(path), program), target);
-  const { code, prose, unpack } = packScript(script.match(PARTS) ?? []);
-  const list = (parts: readonly string[]) => parts.map((part) => `() => ${JSON.stringify(part)}`);
-  return `const PROGRAM = [${list(code)}];\nconst PROSE = [${list(prose)}];\nconst unpack = ${unpack};\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
+  const parts = (script.match(PARTS) ?? []).map((part) => `() => ${JSON.stringify(part)}`);
+  return `const PROGRAM = [${parts}];\n${PROGRAM_URL}${source.replace(address, "await programUrl()")}`;
 }
 
 /**
@@ -61,7 +55,7 @@ const PROGRAM_URL = `let url;
 async function programUrl() {
   const parts = [];
   for (const part of url ? [] : PROGRAM) {
-    parts.push(new Blob([unpack(part(), PROSE[parts.length]())]));
+    parts.push(new Blob([part()]));
     await new Promise((resolve) => setTimeout(resolve));
   }
   return (url ??= URL.createObjectURL(new Blob(parts, { type: "text/javascript" })));
@@ -96,13 +90,7 @@ export async function bundleForPages(entry: string, target: string[]): Promise<U
     entryPoints: [entry],
     plugins: [workerInside(target)],
   });
-  // The two minifiers find different savings. Together they save about 1 KB after gzip.
-  const { code, errors } = minifySync(entry.replace(/\.ts$/, ".js"), outputFiles[0]!.text, {
-    module: true,
-    compress: { target },
-  });
-  if (errors.length > 0) throw new Error(`cannot minify ${entry}: ${errors[0]?.message}`);
-  return new TextEncoder().encode(code);
+  return outputFiles[0]!.contents;
 }
 
 /** Bundles the browser SDK into a single file. */
