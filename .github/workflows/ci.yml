@@ -21,7 +21,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [static, unit, slow, network, postgres, browser]
+        # The network tier has the most work, so several jobs share its files.
+        include:
+          - { part: static, shard: 1/1 }
+          - { part: unit, shard: 1/1 }
+          - { part: slow, shard: 1/1 }
+          - { part: network, shard: 1/3 }
+          - { part: network, shard: 2/3 }
+          - { part: network, shard: 3/3 }
+          - { part: postgres, shard: 1/1 }
+          - { part: browser, shard: 1/1 }
+    env:
+      MOBILECOIN_TEST_SHARD: ${{ matrix.shard }}
     steps:
       - uses: actions/checkout@v5
         with:

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -50,6 +50,16 @@ test("reports a workflow that omits a part", () => {
   expect(checkFile(".github/workflows/nightly.yml", workflow)).toEqual([
     expect.stringMatching(/nightly\.yml: expected the parts consensus, .*got long$/),
   ]);
+});
+
+test.each([
+  ["part: slow", /expected the parts static, unit, slow, .*got static, unit, network/],
+  ["shard: 2/3", /expected network to have the shards 1\/2, 2\/2, got 1\/3, 3\/3$/],
+])("reports a pull request workflow without the job that has %s", (job, problem) => {
+  const path = ".github/workflows/ci.yml";
+  const lines = readFileSync(join(import.meta.dirname, "../..", path), "utf8").split("\n");
+  const workflow = lines.filter((line) => !line.includes(job)).join("\n");
+  expect(checkFile(path, workflow)).toEqual([expect.stringMatching(problem)]);
 });
 
 test("requires a nightly budget for every simulation, and limits their sum", () => {

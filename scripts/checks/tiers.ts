@@ -32,7 +32,7 @@ export function checkTiers(root: string): string[] {
     ...programs
       .filter((path) => !listed.some(({ entry }) => entry === path))
       .map((path) => `${path} is in no tier: add it to a catalog in scripts/programs`),
-    ...checkWorkflow(root, "ci", ["static", ...TIERS.filter((tier) => tier !== "long")]),
+    ...checkGateWorkflow(root),
     ...checkWorkflow(root, "nightly", Object.keys(SIMULATIONS.programs)),
     ...checkWorkflow(
       root,
@@ -77,16 +77,43 @@ function checkTestFile(root: string, path: string): string[] {
 }
 
 const workflowSchema = z.object({
-  jobs: z.object({
-    test: z.object({ strategy: z.object({ matrix: z.object({ part: z.array(z.string()) }) }) }),
-  }),
+  jobs: z.object({ test: z.object({ strategy: z.object({ matrix: z.unknown() }) }) }),
 });
+const partsSchema = z.object({ part: z.array(z.string()) });
+const shardsSchema = z.object({ include: z.array(z.object({ part: z.string(), shard: z.string() })) });
 
 function checkWorkflow(root: string, name: string, expected: readonly string[]): string[] {
   const path = `.github/workflows/${name}.yml`;
-  const { part } = workflowSchema.parse(parse(readFileSync(join(root, path), "utf8"))).jobs.test.strategy
-    .matrix;
-  return part.toSorted().join() === expected.toSorted().join()
+  return compareLists(
+    `${path}: expected the parts`,
+    expected,
+    partsSchema.parse(readMatrix(root, path)).part,
+  );
+}
+
+/** Checks that the jobs for a pull request cover every tier of `.ci/run`, and every shard of each tier. */
+function checkGateWorkflow(root: string): string[] {
+  const path = ".github/workflows/ci.yml";
+  const jobs = Map.groupBy(shardsSchema.parse(readMatrix(root, path)).include, ({ part }) => part);
+  const tiers = ["static", ...TIERS.filter((tier) => tier !== "long")];
+  return [
+    ...compareLists(`${path}: expected the parts`, tiers, [...jobs.keys()]),
+    ...[...jobs].flatMap(([part, rows]) =>
+      compareLists(
+        `${path}: expected ${part} to have the shards`,
+        rows.map((_, i) => `${i + 1}/${rows.length}`),
+        rows.map(({ shard }) => shard),
+      ),
+    ),
+  ];
+}
+
+function readMatrix(root: string, path: string): unknown {
+  return workflowSchema.parse(parse(readFileSync(join(root, path), "utf8"))).jobs.test.strategy.matrix;
+}
+
+function compareLists(problem: string, expected: readonly string[], actual: readonly string[]): string[] {
+  return actual.toSorted().join() === expected.toSorted().join()
     ? []
-    : [`${path}: expected the parts ${expected.join(", ")}, got ${part.join(", ")}`];
+    : [`${problem} ${expected.join(", ")}, got ${actual.join(", ")}`];
 }

@@ -1,14 +1,17 @@
-// Runs tests and writes a report file. Usage: REPORT quiet|verbose PROJECTS NAME-PATTERN [FILTER...]. An empty pattern
-// matches every name. This is a separate process because a test can kill the process that it runs in.
+// Runs the tests of the request file in its argument, and writes a report file. This is a separate process because a test can
+// kill the process that it runs in.
+import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { type Reporter, type SerializedError, startVitest, type TestCase } from "vitest/node";
 import { type Failure, tell } from "./report.ts";
+import { requestSchema } from "./request.ts";
 
 const MAX_REASON_LINES = 25;
 
-const [report = "", output = "quiet", projects = "*", testNamePattern = "", ...filters] =
-  process.argv.slice(2);
+const { report, verbose, projects, filters, testNamePattern, shard } = requestSchema.parse(
+  JSON.parse(readFileSync(process.argv[2] ?? "", "utf8")),
+);
 
 function reasonOf(error: SerializedError & { readonly diff?: string }): string {
   const frame = error.stacks?.[0];
@@ -76,11 +79,12 @@ const reporter: Reporter = {
   },
 };
 
-const vitest = await startVitest(filters, {
+const vitest = await startVitest([...filters], {
   run: true,
   watch: false,
-  project: projects.split(","),
-  reporters: [output === "verbose" ? "verbose" : "minimal", reporter],
+  project: projects,
+  reporters: [verbose ? "verbose" : "minimal", reporter],
   ...(testNamePattern === "" ? {} : { testNamePattern }),
+  ...(shard === undefined ? {} : { shard: `${shard.index}/${shard.count}` }),
 });
 await vitest.exit();

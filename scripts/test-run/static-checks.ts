@@ -6,17 +6,21 @@ import { checkImportCycles } from "../checks/import-cycles.ts";
 import { checkLayers } from "../checks/layers.ts";
 import { checkServiceLayers } from "../checks/service-layers.ts";
 import { checkTiers } from "../checks/tiers.ts";
+import type { Changes } from "./changed-files.ts";
+import { checkChangedTypes } from "./changed-types.ts";
 
 const root = join(import.meta.dirname, "../..");
 
 /** Checks by name. Each returns its problems, or an empty string if there are none. */
 export type Checks = Readonly<Record<string, () => string | Promise<string>>>;
 
+/** More paths than this may exceed the limit of a command line on Windows. */
+const MAX_LINTED_FILES = 200;
+
 /** The checks of the static tier. */
 export const STATIC_CHECKS: Checks = {
-  // Parallel checkers repeat part of the work, which takes CPU time from the tests.
-  "type check": () => runTool("typescript/bin/tsc", ["-p", ".", "--checkers", "1"]),
-  "lint and format": () => runTool("@biomejs/biome/bin/biome", ["check", "--error-on-warnings", "."]),
+  "type check": () => checkAllTypes(root),
+  "lint and format": () => lint(root, ["."]),
   layering: () => [...checkLayers(root), ...checkServiceLayers(root), ...checkDirectories(root)].join("\n"),
   "import cycles": () => checkImportCycles(root).join("\n"),
   "enclave imports": () => checkEnclaveImports(root).join("\n"),
@@ -24,13 +28,42 @@ export const STATIC_CHECKS: Checks = {
 };
 
 /** The checks that run next to the slow tier's test files. */
-export const SLOW_CHECKS: Checks = { "unused code": () => runTool("knip/bin/knip.js", []) };
+export const SLOW_CHECKS: Checks = { "unused code": () => runTool(root, "knip/bin/knip.js", []) };
+
+/** Returns the static checks, with types and lint limited to the changed files unless the tool's configuration has changed. */
+export function createChangedChecks(
+  directory: string,
+  changes: Pick<Changes, "modified" | "deleted">,
+): Checks {
+  const { modified } = changes;
+  const lintsAll = modified.includes("biome.json") || modified.length > MAX_LINTED_FILES;
+  return {
+    ...STATIC_CHECKS,
+    "type check": () =>
+      modified.includes("tsconfig.json") ? checkAllTypes(directory) : checkChangedTypes(directory, changes),
+    "lint and format": () => {
+      if (lintsAll) return lint(directory, ["."]);
+      // The prefix keeps a name that starts with a dash from being read as an option.
+      const paths = modified.map((path) => `./${path}`);
+      return paths.length === 0 ? "" : lint(directory, ["--no-errors-on-unmatched", ...paths]);
+    },
+  };
+}
+
+function checkAllTypes(cwd: string): Promise<string> {
+  // Parallel checkers repeat part of the work, which takes CPU time from the tests.
+  return runTool(cwd, "typescript/bin/tsc", ["-p", ".", "--checkers", "1"]);
+}
+
+function lint(cwd: string, args: readonly string[]): Promise<string> {
+  return runTool(cwd, "@biomejs/biome/bin/biome", ["check", "--error-on-warnings", ...args]);
+}
 
 /** Runs a tool, and returns its output if it fails or an empty string if it succeeds. */
-function runTool(script: string, args: readonly string[]): Promise<string> {
+function runTool(cwd: string, script: string, args: readonly string[]): Promise<string> {
   const path = join(root, "node_modules", script);
   return new Promise((resolve) => {
-    execFile(process.execPath, [path, ...args], { cwd: root, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
+    execFile(process.execPath, [path, ...args], { cwd, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
       resolve(
         error === null ? "" : `${stdout}${stderr}`.trim() || `exited with ${error.signal ?? error.code}`,
       ),
