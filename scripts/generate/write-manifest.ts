@@ -1,5 +1,23 @@
-/** Copies the commands and dependencies of all packages to the root manifest. */
+/** Copies the commands and dependencies of all packages to the root manifest, and updates the lockfile. */
+import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { updateRootManifest } from "../package/manifests.ts";
+import { npmCommand } from "../pinned-node/npm-command.mjs";
+import { findUnlockedManifests } from "./lockfile.ts";
 
-updateRootManifest(join(import.meta.dirname, "../.."));
+const root = join(import.meta.dirname, "../..");
+
+// npm may need the registry, so it runs only after a change. Check first, because the update edits the lockfile too.
+const isLocked = findUnlockedManifests(root).length === 0;
+if (updateRootManifest(root) || !isLocked) {
+  const args = [
+    "install",
+    "--package-lock-only",
+    "--ignore-scripts",
+    "--loglevel=error",
+    "--engine-strict=false",
+  ];
+  const { status, error } = spawnSync(...npmCommand(root, args));
+  if (error !== undefined) throw error;
+  process.exitCode = status ?? 1;
+}
