@@ -34,7 +34,8 @@ function rowOf({ name, comment, type }: DeclarationReflection): string[] {
     return found && Comment.combineDisplayParts(found.content).trim();
   };
   const remedy = tag("@remedy");
-  if (comment === undefined || remedy === undefined) throw new Error(`${name} has no @remedy`);
+  if (comment === undefined || remedy === undefined)
+    throw new Error(`the error code ${name} needs a docstring with a @remedy tag`);
   const data = String(type) === "ErrorData" ? "" : `\`${type}\``;
   return [
     `\`${name}\``,

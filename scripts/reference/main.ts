@@ -138,11 +138,13 @@ async function readCode(): Promise<{ readonly app: Application; readonly project
 
 async function write(output: string): Promise<void> {
   const { app, project } = await readCode();
+  // Rendering empties the directory, so an undocumented error must be rejected before that.
+  const errors = errorPage(project);
   app.renderer.defineTheme("reference", ReferenceTheme);
   app.options.setValue("theme", "reference");
   app.options.setValue("markdown", output);
   await app.generateOutputs(project);
-  writeFileSync(join(output, "errors.md"), errorPage(project));
+  writeFileSync(join(output, "errors.md"), errors);
   const rows = [...CLIENT_ENTRIES, ...SDK_ENTRIES].map(
     ({ name, intro }) => `| [\`${formatImportPath(name)}\`](${name}.md) | ${intro} |`,
   );
