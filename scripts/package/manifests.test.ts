@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { combinedManifestFields } from "./manifests.ts";
@@ -9,6 +11,11 @@ test("the root manifest lists the commands and dependencies of all packages", ()
   const manifest = readManifest(root);
   const fields = combinedManifestFields(manifest, readWorkspace(root));
   expect(manifest, "package.json is out of date; run: npm run generate").toEqual({ ...manifest, ...fields });
+});
+
+test("every command has a launcher", () => {
+  const missing = Object.values(readManifest(root).bin ?? {}).filter((path) => !existsSync(join(root, path)));
+  expect(missing, "add a launcher like bin/mobilecoin.mjs").toEqual([]);
 });
 
 test("every peer dependency is optional, so that npm installs none of them", () => {

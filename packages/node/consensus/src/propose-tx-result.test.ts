@@ -1,7 +1,7 @@
-import { TransactionError } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
+import { TransactionError, type TransactionErrorCodes } from "@mobilecoin-ts/transaction";
+import { expect, expectTypeOf, test } from "vitest";
 import { ConsensusError } from "./error.ts";
-import { PROPOSE_TX_RESULTS, proposeTxResultOf } from "./propose-tx-result.ts";
+import { PROPOSE_TX_RESULTS, type ProposeTxResult, proposeTxResultOf } from "./propose-tx-result.ts";
 
 const inputRule = (cause: TransactionError) => new TransactionError("validation", "InputRule", "", { cause });
 
@@ -37,4 +37,9 @@ test.each<[string, unknown, string | undefined]>([
 test("assigns each result a unique number", () => {
   const numbers = Object.values(PROPOSE_TX_RESULTS);
   expect(new Set(numbers).size).toBe(numbers.length);
+});
+
+// The type check enforces this. A code without a result would be reported as a failure of the node.
+test("has a result for every validation code", () => {
+  expectTypeOf<Exclude<TransactionErrorCodes["validation"], ProposeTxResult>>().toEqualTypeOf<"InputRule">();
 });

@@ -32,7 +32,7 @@ export type SgxLock = z.infer<typeof sgxLockSchema>;
 type LockedBundle = z.infer<typeof bundleSchema>;
 
 export const readSourceLock = (): SourceLock =>
-  readLock(SOURCE_LOCK_FILE, sourceLockSchema, "npm run lock-enclaves");
+  readLock(SOURCE_LOCK_FILE, sourceLockSchema, "npm run generate");
 
 export const readSgxLock = (file: string): SgxLock =>
   readLock(file, sgxLockSchema, "mobilecoin enclave lock");
