@@ -73,6 +73,7 @@ const config: KnipConfig = {
       ignoreDependencies: ["@biomejs/biome", "preact", "whatwg-url-minimum", ...Object.keys(dependencies)],
     },
     "scripts/pinned-node": {
+      entry: ["*.d.mts"],
       ignoreDependencies: [/^node-/],
     },
     "packages/*/*": {
