@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import { invoiceJson } from "../api/rest/invoices/invoice-json.ts";
+import { invoiceJson } from "../api/shared/feed-items.ts";
 import type { SyncStatus, WalletEngine } from "../model/engine.ts";
 import type { SignatureSource } from "../model/ledger-reads.ts";
 import { backUpWalletService, restoreWalletService } from "../operations/backup/maintenance.ts";

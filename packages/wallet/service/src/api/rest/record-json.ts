@@ -4,8 +4,8 @@ import { type ApiKey, SCOPES } from "../../guard/api-key.ts";
 import { type Approval, STATUSES } from "../../guard/approval.ts";
 import { ACTIONS, type GuardEntry } from "../../guard/guard-entry.ts";
 import type { Payout } from "../../guard/payout.ts";
+import { amount } from "../shared/values/amount-json.ts";
 import * as out from "../shared/values/results.ts";
-import { amount } from "./amount-json.ts";
 import { type Progress, TOPICS, type Webhook } from "./webhooks/webhook.ts";
 
 const { text, integer, omitIfUndefined: optional } = out;

@@ -3,8 +3,8 @@ import { formatStatement, type toMovementJson } from "@mobilecoin-ts/sdk/interna
 import { RESPONSE_SENT } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import { WalletServiceError } from "../../model/error.ts";
+import { amountJson } from "../shared/values/amount-json.ts";
 import { decimalSchema, plain } from "../shared/values/results.ts";
-import { amountJson } from "./amount-json.ts";
 import { defineRoute } from "./route.ts";
 
 const bound = z

@@ -5,7 +5,7 @@ import { WebSocket } from "ws";
 import { printableAddress } from "../../model/shapes.ts";
 import { FEE, MOB, synced } from "../../testing/test-engine.ts";
 import { SHOP, TestShop } from "../../testing/test-shop.ts";
-import { withdrawalJson } from "./feeds/withdrawal-source.ts";
+import { withdrawalJson } from "../shared/feed-items.ts";
 import { statementJson } from "./statement-routes.ts";
 
 const PAYEE = AccountKey.random().defaultSubaddress;

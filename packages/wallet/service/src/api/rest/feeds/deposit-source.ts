@@ -1,6 +1,5 @@
 import type { WalletEngine } from "../../../model/engine.ts";
-import { decimal, described, hex, named, nullable, text } from "../../shared/values/results.ts";
-import { amount } from "../amount-json.ts";
+import { depositJson } from "../../shared/feed-items.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /** The maximum number of deposits that one message to full-service's webhook covers. */
@@ -38,17 +37,3 @@ export function accountSource(engine: WalletEngine): FeedSource {
     },
   };
 }
-
-export const depositFields = {
-  cursor: text,
-  accountId: text,
-  txoId: text,
-  subaddressIndex: decimal,
-  comment: text,
-  amount,
-  blockIndex: decimal,
-  receivedAt: described(nullable(decimal), "The block's timestamp in Unix seconds."),
-  publicKey: described(hex, "Identifies the deposit on every service."),
-};
-
-export const depositJson = named("Deposit", depositFields);

@@ -1,15 +1,14 @@
 import type { IncomingMessage } from "node:http";
 import { RESPONSE_SENT, sendJson } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
+import { depositFields, depositJson, withdrawalJson } from "../../shared/feed-items.ts";
 import { listOf, nullable, object, serialized, text } from "../../shared/values/results.ts";
 import { pageLimit, readQuery, requireKnown } from "../parameters.ts";
 import { approvalEventJson } from "../record-json.ts";
 import { defineRoute, type Route, type RouteContext } from "../route.ts";
-import { depositFields, depositJson } from "./deposit-source.ts";
 import { sendEvents } from "./event-stream.ts";
 import type { FeedSource, Follower } from "./feed-source.ts";
 import { startingCursor } from "./starting-cursor.ts";
-import { withdrawalJson } from "./withdrawal-source.ts";
 
 const pageQuery = z.object({ after: z.string().optional(), limit: pageLimit });
 export const feedQuery = pageQuery.extend({ redeliver: z.stringbool().default(false) });

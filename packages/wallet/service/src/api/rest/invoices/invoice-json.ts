@@ -8,9 +8,9 @@ import { isLate } from "../../../engine/indexing/funding.ts";
 import { LIST_CURSOR } from "../../../engine/indexing/invoice-index.ts";
 import { encodeRequest, INVOICE_STATES, type InvoiceStatus } from "../../../engine/invoices/invoice-state.ts";
 import { printableAddress } from "../../../model/shapes.ts";
-import { decimalSchema } from "../../shared/values/results.ts";
+import { invoiceJson } from "../../shared/feed-items.ts";
+import { toAmountJson } from "../../shared/values/amount-json.ts";
 import { text, webUrl } from "../../shared/values/text.ts";
-import { amountJson, toAmountJson } from "../amount-json.ts";
 import { pageLimit } from "../parameters.ts";
 
 /** The latest expiry, in the year 2106. The limit also rejects a time in milliseconds. */
@@ -61,43 +61,6 @@ export const invoiceListQuery = z.object({
   after: z.string().regex(LIST_CURSOR, "must be the `cursor` of the previous page").optional(),
   limit: pageLimit.refine((limit) => limit > 0, "must be above 0"),
 });
-
-export const invoiceJson = z
-  .object({
-    id: z.string().describe("The invoice's id, which is also the path of its checkout page."),
-    state: z.enum(INVOICE_STATES),
-    account_id: z.string(),
-    idempotency_key: z.string(),
-    reference: z.string(),
-    amount: amountJson,
-    received: amountJson.describe("The sum of the counted deposits, including late ones."),
-    expires_at: decimalSchema,
-    cancelled_at: decimalSchema
-      .nullable()
-      .describe("The time at which the shop cancelled the invoice. It does not affect `state`."),
-    first_block_index: decimalSchema,
-    is_watched: z.boolean().describe("Whether the service would find a new payment without a recheck."),
-    checkout_url: z
-      .string()
-      .nullable()
-      .describe("The invoice's checkout page, if the service serves those pages."),
-    return_url: z.string().nullable(),
-    subaddress_index: decimalSchema,
-    address: z.string(),
-    payment_request: z.string(),
-    link: z.string().describe("The payment request as a mob: URI."),
-    deposits: z.array(
-      z.object({
-        public_key: z.string(),
-        amount: amountJson,
-        block_index: decimalSchema,
-        received_at: decimalSchema.nullable(),
-        is_counted: z.boolean().describe("False for a deposit in another token."),
-        is_late: z.boolean(),
-      }),
-    ),
-  })
-  .meta({ title: "Invoice" });
 
 export const invoicePageJson = z.object({
   invoices: z.array(invoiceJson),

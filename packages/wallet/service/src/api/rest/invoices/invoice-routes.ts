@@ -2,6 +2,7 @@ import { z } from "zod";
 import type { InvoiceStatus } from "../../../engine/invoices/invoice-state.ts";
 import type { Invoices } from "../../../engine/invoices/invoices.ts";
 import { WalletServiceError } from "../../../model/error.ts";
+import { invoiceJson } from "../../shared/feed-items.ts";
 import { plain } from "../../shared/values/results.ts";
 import { defineFeed } from "../feeds/feed-routes.ts";
 import { readQuery, requireKnown } from "../parameters.ts";
@@ -10,7 +11,6 @@ import {
   formatInvoice,
   invoiceEventJson,
   invoiceId,
-  invoiceJson,
   invoiceListQuery,
   invoicePageJson,
   invoiceRequest,

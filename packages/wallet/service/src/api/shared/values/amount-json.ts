@@ -1,6 +1,6 @@
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
-import { decimalSchema, serialized } from "../shared/values/results.ts";
+import { decimalSchema, serialized } from "./results.ts";
 
 export const amountJson = z.object({ value: decimalSchema, token_id: decimalSchema });
 
