@@ -1,5 +1,6 @@
 import { fibonacciDelays, retry, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { MISPLACED_PARAMETER } from "@mobilecoin-ts/sdk/internal/values";
 import type { Methods, Routes } from "./api-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { rejectOptions } from "./reject-options.ts";
@@ -107,11 +108,7 @@ export class Transport {
     stopped?: AbortSignal,
   ): Promise<T> {
     // Other members are harmless, so that a caller can pass any context that has a signal.
-    rejectOptions(
-      options,
-      /^(dry.?run|idempotency.?key|(account|token).?id|after|cursor|limit|offset|name)$/i,
-      "the request options take no parameters",
-    );
+    rejectOptions(options, MISPLACED_PARAMETER, "the request options take no parameters");
     rejectOptions(options, /^(timeout|maxRetries)/i, "pass a signal, or configure it in createServiceClient");
     const { signal, isRepeatable = true } = options;
     const { timeoutMs = 60_000, maxRetries = 3, fetch = defaultFetch } = this.#options;

@@ -3,6 +3,7 @@
  * map is written first, and the ids are those that were written, so the two match even if the history changes meanwhile.
  */
 
+import { LIST_FILTERS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Scope } from "../../guard/api-key.ts";
 import type { Page } from "../../model/engine.ts";
 import { formatJsonLine, type JsonText, jsonName } from "../shared/values/json.ts";
@@ -11,17 +12,6 @@ import { listOf, mapOf, object, type Result, text } from "../shared/values/resul
 import { type Declaration, defineMethod, type Method, type MethodContext } from "./method.ts";
 import { IdList } from "./values/id-list.ts";
 import type { Parameters, ValuesOf } from "./values/parameters.ts";
-
-/** The names that would filter a list, although its items may have no such field. */
-const FILTERS = [
-  "unspent",
-  "txo_status",
-  "subaddress_indices",
-  "assigned_address",
-  "payment_request_id",
-  "comment",
-  "index",
-];
 
 /** Describes the result of a list method. */
 interface ListResult<T> {
@@ -51,7 +41,7 @@ export function listMethod<Fields extends Parameters, T>(
     ...(result.ids && { [result.ids]: listOf(text) }),
     [result.map]: mapOf(result.item),
   });
-  const listFilters = () => [...FILTERS, ...listFields(schema).flatMap(listAbbreviations)];
+  const listFilters = () => [...LIST_FILTERS, ...listFields(schema).flatMap(listAbbreviations)];
   return defineMethod(name, scope, { ...options, listFilters }, schema, async (context, params) =>
     writeList(result, run(context, params), selectIds?.(params)),
   );

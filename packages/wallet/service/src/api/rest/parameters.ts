@@ -1,4 +1,5 @@
 import type { IncomingMessage } from "node:http";
+import { ROUTE_SELECTORS } from "@mobilecoin-ts/sdk/internal/values";
 import { readJson, validate } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import { WalletServiceError } from "../../model/error.ts";
@@ -24,13 +25,6 @@ export const queryCount = z
 /** The `limit` query parameter. Larger values are reduced to the maximum. */
 export const pageLimit = queryCount.transform((limit) => Math.min(limit, 1000)).default(100);
 
-/** The names that restrict a route, although they can be harmless in a JSON-RPC request. */
-const SELECTORS =
-  `id key_id invoice_id idempotency_key customer customer_id type order order_by sort reverse date created
-  scope secret topic events event_types enabled_events enabled active paused disabled revoked first_block_index`.split(
-    /\s+/,
-  );
-
 interface RouteRules {
   readonly name: string;
   readonly method: string;
@@ -47,7 +41,7 @@ export function createParameterReader<Request extends z.ZodObject>(
   const isPost = method === "POST";
   const known = Object.keys(request.shape);
   const isStrict = spends || request.def.catchall instanceof z.ZodNever;
-  const listFilters = () => [...SELECTORS, ...(isPost ? [] : listFields(response.schema))];
+  const listFilters = () => [...ROUTE_SELECTORS, ...(isPost ? [] : listFields(response.schema))];
   const rule = { call: name, isStrict, listFilters };
   const check = createRequestCheck(rule, request);
   return async (incoming) => {

@@ -3,48 +3,18 @@
  * cannot have been meant to restrict the call.
  */
 import { nearestNames } from "@mobilecoin-ts/documents";
+import {
+  COMMON_RESTRICTIONS,
+  RESTRICTING_WORDS,
+  RESTRICTION_SYNONYMS,
+} from "@mobilecoin-ts/sdk/internal/values";
 
 /** The names that are safe to show. Any other name could be a misplaced secret, such as a key in hex or a recovery phrase. */
 const PRINTABLE_NAME = /^(?![0-9a-f]{16})[\w.[\]-]{1,40}$/i;
 
-/** The names that restrict a call. The names in one row have the same meaning. */
-const RESTRICTIONS = indexRows([
-  "dry_run is_dry_run dry simulate preview validate_only test test_mode no_submit quote estimate what_if",
-  "account_id account from_account_id from_account source_account_id monitor_id",
-  "token_id token currency asset",
-  "after cursor starting_after since since_id next next_cursor last_cursor start_cursor page_token last_id last_event_id",
-  "spend_subaddress from_subaddress sender_subaddress source_subaddress from_address",
-  "subaddress_index subaddress",
-  "change_subaddress change_address change_to",
-  "address public_address public_address_b58",
-  "input_txo_ids inputs input_list input_txos txo_ids utxos",
-  "amount value value_pmob amount_pmob",
-  "fee fee_value fee_amount fee_pmob",
-  "max_fee_value max_fee fee_limit",
-  "max_spendable_value max_input_value max_input_utxo_value",
-  "reserve_value reserve keep",
-  "tombstone_block tombstone tombstone_block_index",
-  "expires_at expires_in expiry expiration deadline valid_until",
-  "min_block_index min_received_block_index from_block start_block",
-  "max_block_index max_received_block_index to_block end_block",
-  "from start start_date from_date",
-  "to end end_date to_date until before",
-  "block_index block",
-  "limit count page_size per_page",
-  "offset page skip",
-  "status state outcome",
-  "direction",
-  "submit broadcast send",
-]);
-
-/** Matches any other snake_case name that sets a bound or a condition, such as `max_total` or `unspent_only`. */
-const RESTRICTING_WORD = new RegExp(
-  "(^|[^a-z])(max|min|maximum|minimum|limits?|only|excluded?|filters?|where|require|fee|reserve|after|before|since|" +
-    "cursor|inputs?|dry|simulation|relay|(spend|from|sender|source)[^a-z](sub)?address|(from|to|start|end)[^a-z]block)($|[^a-z])",
-);
-
-/** The restrictions whose typos are also rejected by calls that do not support them. */
-const COMMON_RESTRICTIONS = ["dry_run", "account_id", "token_id", "spend_subaddress"].map(normalize);
+const RESTRICTIONS = indexRows(RESTRICTION_SYNONYMS);
+const RESTRICTING_WORD = new RegExp(`(^|[^a-z])(${RESTRICTING_WORDS})($|[^a-z])`);
+const COMMON = COMMON_RESTRICTIONS.map(normalize);
 
 /** Caches the parameters by normalized name, because one request can have very many unknown names. */
 const normalizedNames = new WeakMap<readonly string[], ReadonlyMap<string, string>>();
@@ -101,7 +71,7 @@ function isRestriction(name: string): boolean {
   const words = name.replace(/([a-z])([A-Z])/g, "$1_$2").toLowerCase();
   const normalized = normalize(name);
   if (RESTRICTIONS.has(normalized) || RESTRICTING_WORD.test(words)) return true;
-  return COMMON_RESTRICTIONS.some((common) => isTypo(normalized, common));
+  return COMMON.some((common) => isTypo(normalized, common));
 }
 
 /** Returns whether a value asks for nothing, as in `account_id: null` and `dry_run: false`, but not `submit: false`. */
