@@ -43,6 +43,12 @@ export const RESTRICTING_WORDS =
 /** The restrictions whose typos are also rejected by calls that do not support them. */
 export const COMMON_RESTRICTIONS = ["dry_run", "account_id", "token_id", "spend_subaddress"];
 
+/**
+ * The restrictions that can only select from a list. For a call that creates or identifies one item, they are harmless
+ * columns of the caller's own record.
+ */
+export const PROGRESS_COLUMNS = ["status", "state", "outcome", "direction", "block_index", "cursor"];
+
 /** The names that would filter a JSON-RPC list, although its items may have no such field. */
 export const LIST_FILTERS = [
   "unspent",

@@ -29,24 +29,6 @@ export function splitDepositQuery(query: DepositQuery): [FeedPosition, (deposit:
   return [position, matches];
 }
 
-/** The members of a withdrawal's request and log that neither identify it nor are options of a cancellation. */
-const DETAILS =
-  `recipient_public_address amount addresses_and_amounts comment input_txo_ids fee_value fee_token_id
-  tombstone_block max_spendable_value block_version spend_subaddress sender_memo_credential_subaddress_index
-  payment_request_id token_id reserve_value id input_txos output_txos change_txos value_map fee_amount status outcome
-  submitted_block_index tombstone_block_index finalized_block_index sent_time created_at submitted_at finalized_at
-  failure_reason doubt is_cancelled is_cancel_requested cancels`.split(/\s+/);
-
-/** Removes the details from a withdrawal's whole request or log, so that a caller can use either to identify it. */
-export function omitDetails<Params extends object>(params: Params): Params {
-  const copy = { ...params };
-  const isWhole = ["recipient_public_address", "addresses_and_amounts", "output_txos"].some(
-    (name) => name in copy,
-  );
-  if (isWhole) for (const name of DETAILS) Reflect.deleteProperty(copy, name);
-  return copy;
-}
-
 /** Checks that a withdrawal has a key. The service would generate one for each attempt, so a retry would pay again. */
 export function requireKey({ idempotency_key: key }: WithdrawalId): void {
   if (typeof key === "string" && key.trim() !== "") return;

@@ -84,9 +84,10 @@ class Withdrawal {
 
   /** Returns whether any caller has cancelled the withdrawal. A new request would reopen one that was only discarded. */
   async #isCancelRequested(): Promise<boolean> {
+    const { account_id, idempotency_key } = this.#request;
     let log: TransactionLog | undefined;
     try {
-      log = await this.#calls.get(this.#request, this.#options);
+      log = await this.#calls.get({ account_id, idempotency_key }, this.#options);
     } catch (error) {
       if (!hasCode(error, ["TransactionLogNotFound"])) throw error;
     }

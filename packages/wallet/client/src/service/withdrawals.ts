@@ -1,5 +1,5 @@
 import type { TransactionLog } from "./api-types.ts";
-import { addPage, omitDetails, requireKey, toAmountJson } from "./arguments.ts";
+import { addPage, requireKey, toAmountJson } from "./arguments.ts";
 import type { ServiceClient, SweepDryRun, SweepParams } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { listFeed } from "./feeds.ts";
@@ -32,17 +32,15 @@ export function bindWithdrawals(api: Transport, running: RunningCalls): ServiceC
       return result[LOG];
     },
     sweep,
-    get: async (params, call) =>
-      (await api.method("get_transaction_log", omitDetails(params), LOG, call))[LOG],
+    get: async (params, call) => (await api.method("get_transaction_log", params, LOG, call))[LOG],
     async cancel(params, call) {
-      const request = omitDetails(params);
       const stop = (idempotency_key: string | undefined) => {
-        if (idempotency_key && !isDryRun(request, call))
-          running.stop({ account_id: request.account_id, idempotency_key });
+        if (idempotency_key && !isDryRun(params, call))
+          running.stop({ account_id: params.account_id, idempotency_key });
       };
-      stop(request.idempotency_key);
-      const result = await api.method("cancel_transaction", request, "outcome", call);
-      if (!request.idempotency_key) stop(result[LOG]?.idempotency_key);
+      stop(params.idempotency_key);
+      const result = await api.method("cancel_transaction", params, "outcome", call);
+      if (!params.idempotency_key) stop(result[LOG]?.idempotency_key);
       return result;
     },
     async *list(params = {}, call) {

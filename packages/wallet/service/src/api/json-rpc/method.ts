@@ -1,3 +1,4 @@
+import { PROGRESS_COLUMNS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Logger } from "@mobilecoin-ts/service";
 import { z } from "zod";
 import type { Scope } from "../../guard/api-key.ts";
@@ -7,6 +8,7 @@ import { createRequestCheck, type Members, membersOf } from "../shared/request-c
 import { type Json, type JsonText, jsonName } from "../shared/values/json.ts";
 import type { Results, WrittenBy } from "../shared/values/results.ts";
 import * as results from "../shared/values/results.ts";
+import { createFieldFilter, type WholeObject } from "../shared/whole-objects.ts";
 import { RpcError } from "./error.ts";
 import type { ServiceFacts } from "./service-facts.ts";
 import { IDEMPOTENCY_KEY, idempotencyKeyOf } from "./values/idempotency-key.ts";
@@ -48,12 +50,14 @@ export interface Declaration<Fields extends Parameters> {
   readonly spends?: Spending | undefined;
   /** Whether keys with payout rules are forbidden, because limits cannot measure the funds that the method exposes. */
   readonly needsUnrestrictedKey?: boolean;
-  /** Whether every unknown parameter is rejected. Set it if the method moves funds and full-service does not define it. */
+  /** Whether every unknown parameter is rejected. Set it for a new method that sends funds. */
   readonly isStrict?: boolean;
   /** Whether calls have a `GuardedCall.pollId`. */
   readonly isPolled?: boolean;
   /** The camelCase names that look like restrictions, but that existing clients send and expect to be ignored. */
   readonly ignores?: readonly string[];
+  /** The objects that a caller may send whole. Their fields are ignored, unless they are parameters of the method. */
+  readonly accepts?: readonly WholeObject[];
   /** Returns the JSON names that a caller could mistake for filters of the list that the method returns. */
   readonly listFilters?: () => readonly string[];
 }
@@ -111,6 +115,7 @@ export function defineMethod<Fields extends Parameters>(
   run: (context: MethodContext, params: ValuesOf<Fields>) => Promise<Json | JsonText>,
 ): Method {
   const { summary, spends, needsUnrestrictedKey = false, isStrict = false, ignores = [] } = options;
+  const { accepts, listFilters } = options;
   // `Fields` is inferred from `params`, so it is an empty object type if `params` is omitted.
   const fields = options.params ?? ({} as Fields);
   const schema = parameters.object(fields);
@@ -122,8 +127,14 @@ export function defineMethod<Fields extends Parameters>(
   const names = params.map(({ name }) => name);
   const unknownParameters = new UnknownParameterLog(name, names);
   const takesKey = names.includes(IDEMPOTENCY_KEY);
+  const omitFields = createFieldFilter(accepts ?? [], names);
+  const isAboutOneItem = (spends !== undefined || accepts !== undefined) && listFilters === undefined;
+  // A method that takes `first_block_index` must not ignore `block_index`.
+  const columns = isAboutOneItem
+    ? PROGRESS_COLUMNS.filter((column) => !names.some((own) => own.endsWith(column)))
+    : [];
   const findRejected = createRequestCheck(
-    { call: name, isStrict, ignored: ignores.map(jsonName), listFilters: options.listFilters },
+    { call: name, isStrict, ignored: [...ignores.map(jsonName), ...columns], listFilters },
     schema,
   );
 
@@ -155,7 +166,7 @@ export function defineMethod<Fields extends Parameters>(
     result,
     async call(context, rawParams, outside = []) {
       const sent = membersOf(rawParams ?? {});
-      const members = sent && withIdempotencyKey(sent);
+      const members = sent && omitFields(withIdempotencyKey(sent));
       const values = parameters.parseParams(schema, members ?? rawParams);
       const rejection = findRejected(members, outside);
       if (rejection !== undefined) throw new RpcError("InvalidParams", rejection);

@@ -52,7 +52,8 @@ export const GUARD_ROUTES = [
     scope: "manage",
     spends: false,
     request: z.object({ id: z.string() }),
-    subject: apiKeyJson,
+    // A part of the record, such as some of its scopes, may be meant to restrict the call.
+    accepts: [{ markers: [["name", "scopes", "created_at"]], schemas: [apiKeyJson.schema] }],
     response: object({ key: apiKeyJson }),
     handle: async ({ id }, { guard, key }) => ({ key: await guard.revokeKey(key, id) }),
   }),

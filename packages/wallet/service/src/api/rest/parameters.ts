@@ -12,6 +12,7 @@ import {
 } from "../shared/request-check.ts";
 import { listFields } from "../shared/values/json-schema.ts";
 import type { Result } from "../shared/values/results.ts";
+import { createFieldFilter, type WholeObject } from "../shared/whole-objects.ts";
 
 /** The request body limits. The largest bodies are lists of allowed addresses. */
 const BODY_LIMITS = { maxBytes: 8 * 1024 * 1024, maxElements: 100_000 };
@@ -30,20 +31,20 @@ interface RouteRules {
   readonly method: string;
   readonly spends: boolean;
   readonly response: Result<never>;
-  readonly subject?: Result<never>;
+  readonly accepts?: readonly WholeObject[];
 }
 
 /** Returns a function that reads a route's parameters, and throws if one is invalid or a restriction would be ignored. */
 export function createParameterReader<Request extends z.ZodObject>(
-  { name, method, spends, response, subject }: RouteRules,
+  { name, method, spends, response, accepts = [] }: RouteRules,
   request: Request,
 ): (incoming: IncomingMessage) => Promise<z.output<Request>> {
   const isPost = method === "POST";
   const known = Object.keys(request.shape);
   const isStrict = spends || request.def.catchall instanceof z.ZodNever;
   const listFilters = () => [...ROUTE_SELECTORS, ...(isPost ? [] : listFields(response.schema))];
-  const rule = { call: name, isStrict, listFilters };
-  const check = createRequestCheck(rule, request);
+  const check = createRequestCheck({ call: name, isStrict, listFilters }, request);
+  const omitFields = createFieldFilter(accepts, known);
   return async (incoming) => {
     const outside = isPost ? listOutsideBody(incoming) : [];
     if (mentionsIdempotencyKey(outside)) {
@@ -65,11 +66,7 @@ export function createParameterReader<Request extends z.ZodObject>(
         reject(`${name} got different values for the parameter ${one}: pass it once`);
     }
     const values = isPost ? body : Object.fromEntries(query);
-    // A part of the record, such as some of a key's scopes, may be meant to restrict the call.
-    const checkValues = subject?.schema.safeParse(body).success
-      ? createRequestCheck({ ...rule, ignored: listFields(subject.schema) }, request)
-      : check;
-    reject(checkValues(values, isPost ? outside : [...members]));
+    reject(isPost ? check(omitFields(members), outside) : check(values, [...members]));
     if (isStrict) requireKnown(name, known, [...query.keys(), ...members.keys()]);
     return validate(request, values);
   };

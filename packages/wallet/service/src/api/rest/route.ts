@@ -7,6 +7,7 @@ import type { Guard, GuardedCall } from "../../guard/guard.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 import { formatJsonLine } from "../shared/values/json.ts";
 import type { Result } from "../shared/values/results.ts";
+import type { WholeObject } from "../shared/whole-objects.ts";
 import type { FeedSource } from "./feeds/feed-source.ts";
 import { createParameterReader } from "./parameters.ts";
 import type { Topic } from "./webhooks/webhook.ts";
@@ -45,8 +46,8 @@ interface Declaration<Request extends z.ZodObject, T> {
   /** The query of a GET, or the body of a POST. A `z.strictObject` rejects harmless unknown parameters too. */
   readonly request: Request;
   readonly response: Result<T>;
-  /** The record that the request identifies. A caller may send all of it instead of only its id. */
-  readonly subject?: Result<never>;
+  /** The objects that a caller may send whole in a POST. Their fields are ignored, unless `request` has them. */
+  readonly accepts?: readonly WholeObject[];
   /** The media type that the route can send instead of JSON. */
   readonly alternativeType?: string;
   /** The feed that is also delivered over a WebSocket at this path, and to webhooks. */

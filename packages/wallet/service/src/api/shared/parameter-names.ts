@@ -54,7 +54,7 @@ export function findRejectedParameter(
 function findIntended(name: string, known: ReadonlyMap<string, string>): string | undefined {
   const synonyms = resemblesIdempotencyKey(name) ? ["idempotencykey"] : RESTRICTIONS.get(name);
   const similar = [...known.keys()].find((other) => synonyms?.includes(other) ?? isTypo(name, other));
-  return known.get(name) ?? (similar && known.get(similar));
+  return known.get(name) ?? known.get(name.replace(/^is/, "")) ?? (similar && known.get(similar));
 }
 
 /** Returns whether two names differ in one place, by one character, by a swap or, if they are long, by two characters. */

@@ -16,10 +16,11 @@ import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { accountModel } from "../models/account.ts";
 import { accountSecretsModel } from "../models/account-secrets.ts";
+import { WHOLE_ACCOUNT } from "../models/whole-responses.ts";
 import { known } from "../values/known.ts";
 import type { Parameter, ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
-import { hasSameKeys } from "./addresses.ts";
+import { hasSameKeys } from "./find-assigned.ts";
 import { fogInfoOf, fogInfoParameter } from "./fog-info.ts";
 
 /** Every account has subaddresses 0 and 1, as in full-service. */
@@ -153,12 +154,14 @@ export const EXPORTED_NAMES = ["accountId"];
 
 export const accountKeyMethods = [
   method("create_account", "export", {
+    accepts: [WHOLE_ACCOUNT],
     summary: "Creates an account with a new 24-word recovery phrase.",
     params: { ...creation, ...withFog },
     result: { account: accountModel },
     run: async ({ engine }, params) => ({ account: await engine.createAccount(accountOptions(params)) }),
   }),
   method("import_account", "export", {
+    accepts: [WHOLE_ACCOUNT],
     ignores: EXPORTED_NAMES,
     summary: "Imports an account from its recovery phrase.",
     params: { mnemonic: take.code, ...importing, ...withFog },

@@ -1,9 +1,7 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
-import { equalBytes } from "@mobilecoin-ts/crypto";
 import { z } from "zod";
 import { requirePayable } from "../../../engine/accounts/admission.ts";
 import type { AssignedAddress, WalletEngine } from "../../../model/engine.ts";
-import { WalletServiceError } from "../../../model/error.ts";
 import { bool, decimal, formatAddress, hex, model, nullable, text } from "../../shared/values/results.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
@@ -12,22 +10,10 @@ import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
+import { findAssigned } from "./find-assigned.ts";
 import { listAddresses } from "./paginate.ts";
 import { settled } from "./settled.ts";
-
-/** Returns whether two addresses have the same keys, regardless of their Fog details. */
-export function hasSameKeys(a: PublicAddress, b: PublicAddress): boolean {
-  return equalBytes(a.viewPublicKey, b.viewPublicKey) && equalBytes(a.spendPublicKey, b.spendPublicKey);
-}
-
-/** Returns the assigned address that has the same keys as `address`. @throws WalletServiceError `AddressNotFound` */
-export async function findAssigned(engine: WalletEngine, address: PublicAddress): Promise<AssignedAddress> {
-  const found = await engine.reads.findAddress(address);
-  if (found !== undefined && hasSameKeys(found.address, address)) return found;
-  throw new WalletServiceError("AddressNotFound", "no account in this service has assigned this address", {
-    data: { id: formatAddress(address) },
-  });
-}
+import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 /** Returns an assigned address for a payer. @throws WalletServiceError `AddressNotFound`, `InvalidArgument` */
 export async function readPayable(
@@ -57,6 +43,7 @@ const detailsModel = model(
 /** Defines the methods that assign an address and read it by index, for an API version's address format. */
 export const defineAssignmentMethods = (format: typeof addressModel) => [
   method("assign_address_for_account", "build", {
+    accepts: WHOLE_OBJECTS,
     summary:
       "Assigns the next subaddress of an account, or the one at subaddress_index, which makes the call repeatable.",
     params: {
@@ -97,6 +84,7 @@ export const addressMethods = [
     }),
   }),
   listMethod("get_addresses", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Lists the assigned addresses of one account or of all accounts.",
     params: {
       accountId: take.optional(take.code),

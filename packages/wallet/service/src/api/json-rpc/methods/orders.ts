@@ -7,7 +7,7 @@ import { amountParameter } from "../models/amounts.ts";
 import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
-import { findAssigned } from "./addresses.ts";
+import { findAssigned } from "./find-assigned.ts";
 import { settled } from "./settled.ts";
 
 /** The parameters that all payments share, regardless of their payees. */
@@ -35,6 +35,8 @@ export const paymentParameters = {
   senderMemoCredentialSubaddressIndex: take.optional(take.u64),
   paymentRequestId: take.optional(take.u64),
 };
+
+export const withdrawalParameters = { ...paymentParameters, comment: take.optional(take.text) };
 
 export const burnParameters = {
   ...orderParameters,

@@ -27,7 +27,7 @@ import { method } from "../method.ts";
 import { txProposalParameter } from "../models/tx-proposal.ts";
 import { txoModel } from "../models/txo.ts";
 import * as take from "../values/parameters.ts";
-import { findAssigned } from "./addresses.ts";
+import { findAssigned } from "./find-assigned.ts";
 import { settled } from "./settled.ts";
 
 export const maskedAmountFields = {

@@ -9,6 +9,7 @@ import { transactionLogModel } from "../models/transaction-log.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { paymentParameters, sweepParameters } from "./orders.ts";
+import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 const confirmationModel = object({ txoId: text, txoIndex: decimal, confirmation: wrappedHex });
 
@@ -51,7 +52,8 @@ async function readLog(
 
 export const transactionLogMethods = [
   method("get_transaction_log", "read", {
-    // A caller may identify a payment by repeating its whole request.
+    accepts: WHOLE_OBJECTS,
+    // A caller may also repeat only a part of the payment's request.
     ignores: Object.keys({ ...paymentParameters, ...sweepParameters }),
     summary:
       "Returns the log of a transaction, by its id or by account_id and idempotency_key; it never pays.",
@@ -60,6 +62,7 @@ export const transactionLogMethods = [
     run: async ({ engine }, params) => ({ transactionLog: await readLog(engine, params) }),
   }),
   listMethod("get_transaction_logs", "read", {
+    accepts: WHOLE_OBJECTS,
     summary:
       "Lists transaction logs, newest first, optionally by account, status, idempotency key and block of submission.",
     params: {

@@ -9,6 +9,7 @@ import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
 import { outcomeModel, transactionLogModel } from "../models/transaction-log.ts";
 import { type SignedTransaction, txProposalModel, txProposalParameter } from "../models/tx-proposal.ts";
+import { WHOLE_EVENT, WHOLE_LOG } from "../models/whole-responses.ts";
 import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
@@ -20,8 +21,10 @@ import {
   readPaymentOrder,
   spendSubaddressOf,
   sweepParameters,
+  withdrawalParameters,
 } from "./orders.ts";
 import { settled } from "./settled.ts";
+import { WHOLE_OBJECTS, WHOLE_REQUEST } from "./whole-requests.ts";
 
 export const submitParameters = {
   txProposal: txProposalParameter,
@@ -114,7 +117,8 @@ export const transactionMethods = [
   method("build_and_submit_transaction", "submit", {
     spends: "order",
     summary: "Builds and submits a payment; retries with the same idempotency_key pay only once.",
-    params: { ...paymentParameters, comment: take.optional(take.text) },
+    params: withdrawalParameters,
+    accepts: [WHOLE_LOG, WHOLE_EVENT],
     result: { transactionLog: transactionLogModel, txProposal: nullable(txProposalModel) },
     async run({ engine }, { comment, ...params }) {
       const order = await readPaymentOrder(engine, params);
@@ -148,7 +152,12 @@ export const transactionMethods = [
   }),
   method("cancel_transaction", "submit", {
     spends: "existing",
-    isStrict: true,
+    // The method is not strict, because a payment whose cancellation is rejected goes on to pay.
+    accepts: [
+      ...WHOLE_OBJECTS,
+      { ...WHOLE_REQUEST, shadows: ["fee_token_id", "spend_subaddress"] },
+      { ...WHOLE_EVENT, markers: [["payees", "idempotency_key"]], shadows: ["transaction_log_id"] },
+    ],
     isPolled: true,
     summary:
       "Stops a payment and cancels it, unless it lands first; final also cancels a failed or unknown idempotency_key, and dry_run only returns the fee.",

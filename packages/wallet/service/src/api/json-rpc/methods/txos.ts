@@ -9,7 +9,7 @@ import { txOutModel } from "../models/protocol.ts";
 import { txoModel } from "../models/txo.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
-import { findAssigned } from "./addresses.ts";
+import { findAssigned } from "./find-assigned.ts";
 import { settled } from "./settled.ts";
 
 export const TXO_STATUSES = [

@@ -4,7 +4,7 @@ import { bool, constant, decimal, listOf, mapOf, object, text } from "../../shar
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { defineRename } from "../methods/accounts.ts";
-import { findAssigned } from "../methods/addresses.ts";
+import { findAssigned } from "../methods/find-assigned.ts";
 import { knownBlocks, totalBalances } from "../methods/network.ts";
 import { settled } from "../methods/settled.ts";
 import * as take from "../values/parameters.ts";

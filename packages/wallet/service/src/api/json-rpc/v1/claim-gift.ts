@@ -25,7 +25,7 @@ import { memoBuilderOf } from "../../shared/proposals/memo.ts";
 import { networkTerms } from "../../shared/proposals/network-terms.ts";
 import { paymentOf } from "../../shared/proposals/tx-proposal.ts";
 import type { UnspentTxOut } from "../../shared/proposals/unspent-tx-out.ts";
-import { findAssigned } from "../methods/addresses.ts";
+import { findAssigned } from "../methods/find-assigned.ts";
 import { giftLabel, statusOfGift } from "./gift-status.ts";
 import { recoverClaim } from "./recover-claim.ts";
 

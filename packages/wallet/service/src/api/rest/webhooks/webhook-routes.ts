@@ -8,6 +8,8 @@ const DAY_SECONDS = 86_400;
 
 const webhookId = z.object({ id: z.string() });
 
+const WHOLE_WEBHOOK = { markers: [["id", "url", "topic", "created_at"]], schemas: [webhookJson.schema] };
+
 /** The routes that operators use to manage webhooks. */
 export const WEBHOOK_ROUTES = [
   defineRoute({
@@ -36,6 +38,7 @@ export const WEBHOOK_ROUTES = [
       after: z.string().nullish(),
       redeliver: z.boolean().nullish(),
     }),
+    accepts: [WHOLE_WEBHOOK],
     response: object({ webhook: webhookJson, secret: text }),
     async handle(body, { webhooks, guard, key }) {
       const added = await webhooks.add({
@@ -58,7 +61,7 @@ export const WEBHOOK_ROUTES = [
     scope: "manage",
     spends: false,
     request: webhookId,
-    subject: webhookJson,
+    accepts: [WHOLE_WEBHOOK],
     response: object({ undelivered: object({ count: nullable(integer), hasMore: bool, after: text }) }),
     async handle({ id }, { webhooks, guard, key }) {
       const undelivered = await webhooks.readBacklog(id);
@@ -97,7 +100,7 @@ export const WEBHOOK_ROUTES = [
     scope: "manage",
     spends: false,
     request: webhookId,
-    subject: webhookJson,
+    accepts: [WHOLE_WEBHOOK],
     response: object({}),
     async handle({ id }, { webhooks, guard, key }) {
       await webhooks.resume(id);

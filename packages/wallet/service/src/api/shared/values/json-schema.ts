@@ -24,6 +24,12 @@ export function jsonSchemaOf(schema: z.ZodType): object {
   return described;
 }
 
+/** Returns the names of an object schema's top-level fields. */
+export function listOwnFields(schema: z.ZodType): string[] {
+  const described = jsonSchemaOf(schema);
+  return "properties" in described ? Object.keys(described.properties ?? {}) : [];
+}
+
 /** Returns the names of a schema's fields, at any depth. */
 export function listFields(schema: z.ZodType): string[] {
   const visit = (node: unknown): string[] => {

@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import { hasSameKeys } from "../../../api/json-rpc/methods/addresses.ts";
+import { hasSameKeys } from "../../../api/json-rpc/methods/find-assigned.ts";
 import { addAmount, type Balances } from "../../../engine/migration/balances.ts";
 import type { AccountOptions, ImportedKeys } from "../../../model/engine.ts";
 import { explainDamage } from "../damage.ts";

@@ -1,0 +1,23 @@
+/** The responses that programs pass back to a method, instead of selecting the fields that it needs. */
+import { depositJson, invoiceJson, withdrawalJson } from "../../shared/feed-items.ts";
+import type { WholeObject } from "../../shared/whole-objects.ts";
+import { accountModel, addressModel } from "./account.ts";
+import { transactionLogModel } from "./transaction-log.ts";
+
+export const WHOLE_LOG: WholeObject = { markers: [["output_txos"]], schemas: [transactionLogModel.schema] };
+
+export const WHOLE_EVENT: WholeObject = { markers: [["account_id", "payees"]], schemas: [withdrawalJson] };
+
+export const WHOLE_ACCOUNT: WholeObject = {
+  markers: [["id", "main_address", "next_block_index"]],
+  schemas: [accountModel.schema],
+};
+
+/** The responses that have an `account_id`. */
+export const WHOLE_RESPONSES: readonly WholeObject[] = [
+  WHOLE_LOG,
+  WHOLE_EVENT,
+  { markers: [["account_id", "public_address_b58", "subaddress_index"]], schemas: [addressModel.schema] },
+  { markers: [["account_id", "txo_id", "public_key", "amount"]], schemas: [depositJson.schema] },
+  { markers: [["account_id", "payment_request", "state"]], schemas: [invoiceJson] },
+];
