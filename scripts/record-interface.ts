@@ -1,4 +1,4 @@
-/** Records this checkout's exports, declarations, CLI options and API descriptions as release fixtures. See docs/internals/releasing.md. */
+/** Records this checkout's exports, declarations, typed client, CLI options and API descriptions as release fixtures. See docs/internals/releasing.md. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
@@ -6,6 +6,7 @@ import { buildProgram } from "../apps/cli/src/program.ts";
 import { openApiDocument } from "../packages/node/explorer-api/src/http/openapi.ts";
 import { isInternalEntry, readWorkspace } from "./package/workspace.ts";
 import { archiveDeclarations } from "./release/declarations.ts";
+import { archivePackedClient, PACKED_CLIENT_FILE } from "./release/packed-client.ts";
 import { fetchServiceDocument } from "./release/service-documents.ts";
 
 /** Wildcards, and entry points that need a test runner or an enclave. */
@@ -22,6 +23,7 @@ if (directory === undefined || directory.startsWith("-") || existsSync(directory
 const files = {
   "exports.json": `${JSON.stringify(await listExports(), null, 1)}\n`,
   "declarations.tar.zst": await archiveDeclarations(root),
+  [PACKED_CLIENT_FILE]: archivePackedClient(root),
   "flags.txt": `${(await listFlags()).join("\n")}\n`,
   "openrpc.json": `${await fetchServiceDocument("/wallet/v2/openrpc.json")}\n`,
   "service-openapi.json": `${await fetchServiceDocument("/openapi.json")}\n`,
