@@ -199,6 +199,18 @@ describeReleases(
       });
     }
 
+    for (const store of stores) {
+      const { invoicesKey, invoices = [] } = store.expected;
+      if (invoicesKey === undefined) continue;
+      test(`${store.name} keeps an API key that can use only invoices`, async (context) => {
+        await using service = await start(store, context);
+        const client = new ServiceClient(service.url, invoicesKey);
+        const id = invoices[0]?.invoice.id ?? "";
+        await expect.poll(() => client.getInvoice(id), { timeout: 20_000 }).toMatchObject({ id });
+        await expect(client.request("/deposits", z.unknown())).rejects.toThrow("scope");
+      });
+    }
+
     // These tests come last, because they change the balances.
     for (const store of stores) {
       const { apiKey, invoices = [], invoiceEvents = [] } = store.expected;

@@ -2,9 +2,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
+import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { createKeyStore } from "@mobilecoin-ts/sdk/internal/key-store";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { runCommand } from "./record-release/clients.ts";
@@ -20,7 +22,7 @@ describeReleases(
     let directory: string;
     let devnet: Devnet;
     let fog: FogAccess & AsyncDisposable;
-    const { wallets, journal, payout } = readExpected(released);
+    const { wallets, journal, payout, stopped, keyStore } = readExpected(released);
 
     beforeAll(async () => {
       directory = mkdtempSync(join(tmpdir(), "released-"));
@@ -128,6 +130,30 @@ describeReleases(
       await payment.confirmed();
       expect(payment.amount).toBe(BigInt(picoMob));
       expect((await wallet.sync()).balance().total).toBeGreaterThan(0n);
+    });
+
+    if (stopped === undefined) return;
+    test("a payment with an unfinished cancel request stays stopped, and can be cancelled", async () => {
+      const { mnemonic, payee, idempotencyKey, picoMob } = stopped;
+      const store = fileStore(join(directory, "stopped"));
+      onTestFinished(() => store.close());
+      const account = AccountKey.fromMnemonic(mnemonic);
+      await using wallet = await openWallet({ account, store, network: devnet.ledger });
+      expect(await wallet.payment(idempotencyKey)).toMatchObject({
+        isCancelRequested: true,
+        outcome: "unknown",
+      });
+      const retry = wallet.pay({ to: payee, amount: BigInt(picoMob) }, { idempotencyKey });
+      await expect(retry).rejects.toMatchObject({ data: { isCancelRequested: true } });
+      expect(await wallet.cancel(idempotencyKey)).toMatchObject({ isCancelled: true, outcome: "unpaid" });
+      expect(wallet.rebuilt).toEqual([]);
+    });
+
+    if (keyStore === undefined) return;
+    test("the browser key store's record opens with its password", async () => {
+      const store = memoryStore();
+      await store.update("keyring", () => hexToBytes(keyStore.keyring));
+      expect(await createKeyStore(store).load(keyStore.password)).toBe(keyStore.phrase);
     });
   },
   ARCHIVE,

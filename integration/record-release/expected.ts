@@ -15,6 +15,8 @@ const serviceSchema = z.object({
   accountId: z.string(),
   unspent: z.string(),
   apiKey: z.string(),
+  /** An API key whose only scope is `invoices`. */
+  invoicesKey: z.string().optional(),
   /** The cursor after the last deposit. */
   cursor: z.string(),
   logId: z.string(),
@@ -58,7 +60,13 @@ export const expectedSchema = z.object({
   postgresService: serviceSchema.optional(),
   /** The contents of the file store `journal`. */
   journal: journalSchema.optional(),
+  /** The pending payment in the file store `stopped`. It has a cancel request, but no cancellation. */
+  stopped: z
+    .object({ mnemonic: z.string(), payee: z.string(), idempotencyKey: z.string(), picoMob: z.string() })
+    .optional(),
   payout: payoutSchema.optional(),
+  /** The browser key store's `keyring` record, and the phrase that it encrypts. */
+  keyStore: z.object({ keyring: z.hex(), password: z.string(), phrase: z.string() }).optional(),
 });
 
 export type Expected = z.infer<typeof expectedSchema>;

@@ -42,7 +42,16 @@ async function writeNetworkData(target: string): Promise<void> {
 async function writeWalletData(target: string): Promise<void> {
   await recordWalletData(scratch.path, target);
   const service = ["service", "service.backup", "service.sql"];
-  const names = ["expected.json", "net", "fileStore", "lmdbStore", "journal", "payout", ...service];
+  const names = [
+    "expected.json",
+    "net",
+    "fileStore",
+    "lmdbStore",
+    "journal",
+    "stopped",
+    "payout",
+    ...service,
+  ];
   writeArchive(join(target, "wallet-data.tar.zst"), names);
 }
 

@@ -137,11 +137,14 @@ async function fillStore(
   const feed = z.object({ deposits: z.array(z.looseObject({})), cursor: z.string() });
   const { deposits, cursor } = await client.request("/deposits", feed);
   const apiKey = created.secret;
+  const checkout = { name: "checkout", scopes: ["invoices"] };
+  const { secret: invoicesKey } = await client.request("/keys", z.object({ secret: z.string() }), checkout);
   return {
     passphrase,
     accountId,
     unspent: String(unspent),
     apiKey,
+    invoicesKey,
     cursor,
     logId,
     request,

@@ -5,8 +5,9 @@ import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/ac
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
-import { type LedgerAccess, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import { type LedgerAccess, memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { createKeyStore } from "@mobilecoin-ts/sdk/internal/key-store";
 import { txHash } from "@mobilecoin-ts/transaction";
 import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
 import { readUntil, runCommand } from "./clients.ts";
@@ -40,6 +41,8 @@ export async function recordWalletData(directory: string, release: string): Prom
     },
     ...(await recordServiceData(directory, devnet.ledger, fund)),
     journal: await fillJournal(join(directory, "journal"), devnet.ledger, fund),
+    keyStore: await fillKeyStore(),
+    stopped: await stopPayment(join(directory, "stopped"), devnet.ledger, fund),
     // The payout comes last, so that its pending transaction has not expired.
     payout: await interruptPayout(directory, devnet),
   };
@@ -65,6 +68,14 @@ async function fillStore(devnet: Devnet, store: Store): Promise<Expected["wallet
     paidPicoMob: String(amount),
     payee,
   };
+}
+
+async function fillKeyStore(): Promise<Expected["keyStore"]> {
+  const [store, phrase, password] = [memoryStore(), generateMnemonic(), "released key store password"];
+  await createKeyStore(store).save(phrase, password);
+  const keyring = await store.get("keyring");
+  if (keyring === undefined) throw new Error("the key store wrote no keyring record");
+  return { keyring: bytesToHex(keyring), password, phrase };
 }
 
 /** Leaves a file store with a cancelled payment, and a sweep that has stored its amount but has no payment yet. */
@@ -93,6 +104,20 @@ async function fillJournal(path: string, ledger: LedgerAccess, fund: Fund): Prom
     cancelled: { idempotencyKey: cancelled.id, picoMob: String(MOB) },
     sweep: { idempotencyKey, picoMob: String(swept) },
   };
+}
+
+/** Leaves a file store with a pending payment whose cancel request is stored, but whose cancellation was not sent. */
+async function stopPayment(path: string, ledger: LedgerAccess, fund: Fund): Promise<Expected["stopped"]> {
+  await using parts = new AsyncDisposableStack();
+  const store = parts.adopt(fileStore(path), (opened) => opened.close());
+  const mnemonic = generateMnemonic();
+  const account = AccountKey.fromMnemonic(mnemonic);
+  await fund(account.defaultSubaddress, 10n * MOB);
+  const wallet = parts.use(await openWallet({ account, store, network: loseFirstTransaction(ledger) }));
+  const [payee, idempotencyKey] = [formatAddress(AccountKey.random()), "order-3"];
+  await wallet.pay({ to: payee, amount: MOB }, { idempotencyKey });
+  await rejects(wallet.cancel(idempotencyKey, { maxFee: 1n }), { code: "FeeTooHigh" });
+  return { mnemonic, payee, idempotencyKey, picoMob: String(MOB) };
 }
 
 /**
