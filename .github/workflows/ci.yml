@@ -21,16 +21,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        part: [static, unit, slow, network, postgres, browser]
+        shard: [1/1]
         # The network tier has the most work, so several jobs share its files.
+        exclude:
+          - { part: network, shard: 1/1 }
         include:
-          - { part: static, shard: 1/1 }
-          - { part: unit, shard: 1/1 }
-          - { part: slow, shard: 1/1 }
           - { part: network, shard: 1/3 }
           - { part: network, shard: 2/3 }
           - { part: network, shard: 3/3 }
-          - { part: postgres, shard: 1/1 }
-          - { part: browser, shard: 1/1 }
     env:
       MOBILECOIN_TEST_SHARD: ${{ matrix.shard }}
     steps:

@@ -38,7 +38,8 @@ jobs:
             tar --create --gzip --file "mobilecoin-web-$app-${GITHUB_REF_NAME#v}.tar.gz" --directory apps \
               --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" "$app"
           done
-          sha256sum -- *.tgz *.tar.gz > SHA256SUMS
+          cp ../deploy/install.sh .
+          sha256sum -- *.tgz *.tar.gz install.sh > SHA256SUMS
           cat SHA256SUMS
       - uses: actions/upload-artifact@v6
         with:
@@ -46,5 +47,6 @@ jobs:
           path: |
             dist/*.tgz
             dist/*.tar.gz
+            dist/install.sh
             dist/SHA256SUMS
           if-no-files-found: error

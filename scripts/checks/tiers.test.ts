@@ -53,12 +53,11 @@ test("reports a workflow that omits a part", () => {
 });
 
 test.each([
-  ["part: slow", /expected the parts static, unit, slow, .*got static, unit, network/],
-  ["shard: 2/3", /expected network to have the shards 1\/2, 2\/2, got 1\/3, 3\/3$/],
-])("reports a pull request workflow without the job that has %s", (job, problem) => {
+  ["slow, ", /expected the parts static, unit, slow, .*got static, unit, network/],
+  ["- { part: network, shard: 2/3 }", /expected network to have the shards 1\/2, 2\/2, got 1\/3, 3\/3$/],
+])("reports a pull request workflow without the job %s", (job, problem) => {
   const path = ".github/workflows/ci.yml";
-  const lines = readFileSync(join(import.meta.dirname, "../..", path), "utf8").split("\n");
-  const workflow = lines.filter((line) => !line.includes(job)).join("\n");
+  const workflow = readFileSync(join(import.meta.dirname, "../..", path), "utf8").replace(job, "");
   expect(checkFile(path, workflow)).toEqual([expect.stringMatching(problem)]);
 });
 

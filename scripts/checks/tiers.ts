@@ -80,7 +80,12 @@ const workflowSchema = z.object({
   jobs: z.object({ test: z.object({ strategy: z.object({ matrix: z.unknown() }) }) }),
 });
 const partsSchema = z.object({ part: z.array(z.string()) });
-const shardsSchema = z.object({ include: z.array(z.object({ part: z.string(), shard: z.string() })) });
+const jobsSchema = z.array(z.object({ part: z.string(), shard: z.string() }));
+const shardsSchema = partsSchema.extend({
+  shard: z.array(z.string()),
+  exclude: jobsSchema,
+  include: jobsSchema,
+});
 
 function checkWorkflow(root: string, name: string, expected: readonly string[]): string[] {
   const path = `.github/workflows/${name}.yml`;
@@ -94,7 +99,11 @@ function checkWorkflow(root: string, name: string, expected: readonly string[]):
 /** Checks that the jobs for a pull request cover every tier of `.ci/run`, and every shard of each tier. */
 function checkGateWorkflow(root: string): string[] {
   const path = ".github/workflows/ci.yml";
-  const jobs = Map.groupBy(shardsSchema.parse(readMatrix(root, path)).include, ({ part }) => part);
+  const matrix = shardsSchema.parse(readMatrix(root, path));
+  const combined = matrix.part
+    .flatMap((part) => matrix.shard.map((shard) => ({ part, shard })))
+    .filter((job) => !matrix.exclude.some(({ part, shard }) => part === job.part && shard === job.shard));
+  const jobs = Map.groupBy([...combined, ...matrix.include], ({ part }) => part);
   const tiers = ["static", ...TIERS.filter((tier) => tier !== "long")];
   return [
     ...compareLists(`${path}: expected the parts`, tiers, [...jobs.keys()]),
