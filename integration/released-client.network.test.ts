@@ -6,7 +6,9 @@ import { pathToFileURL } from "node:url";
 import { zstdDecompressSync } from "node:zlib";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { createIdempotencyKey, createServiceClient, type ServiceClient } from "@mobilecoin-ts/client/service";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { txHash } from "@mobilecoin-ts/transaction";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { MOB, synced } from "../packages/wallet/service/src/testing/test-engine.ts";
 import { API_KEY, SHOP, TestShop } from "../packages/wallet/service/src/testing/test-shop.ts";
 import { PACKED_CLIENT_FILE } from "../scripts/release/packed-client.ts";
@@ -56,17 +58,17 @@ function definePrograms(loadClient: () => Promise<Connect>): void {
   let shop: TestShop;
   let service: ServiceClient;
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     shop = await TestShop.open();
     // With an index limit, the account can assign an address by its index.
     await shop.engine.removeAccount(shop.accountId);
     await shop.engine.importAccount({ accountKey: SHOP }, { subaddressIndexLimit: 20n });
-    shop.ledger.fund(payee, Array<bigint>(200).fill(1n));
-    shop.ledger.fund(SHOP.defaultSubaddress, Array<bigint>(12).fill(5n * MOB));
+    shop.ledger.fund(payee, Array<bigint>(40).fill(1n));
+    shop.ledger.fund(SHOP.defaultSubaddress, [5n * MOB, 5n * MOB]);
     await synced(shop.engine, shop.ledger);
     service = (await loadClient())({ url: shop.served.url, apiKey: API_KEY, fetch: fetchWithNewFields });
   });
-  afterAll(() => shop?.[Symbol.asyncDispose]());
+  afterEach(() => shop?.[Symbol.asyncDispose]());
 
   const createSweep = () => ({
     account_id: shop.accountId,
@@ -116,7 +118,8 @@ function definePrograms(loadClient: () => Promise<Connect>): void {
         row: { ...request, status: log.status, fee_amount: log.fee_amount, customer_id: "c-1" },
         key: { account_id, idempotency_key, reason: "fraud" },
       }[kind];
-      const sent = shop.ledger.proposed.length;
+      const paying = txHash(shop.ledger.proposed[0] ?? expect.unreachable());
+      const findCancellation = () => shop.ledger.proposed.find((tx) => !equalBytes(txHash(tx), paying));
       for (const option of [{ dryRun: true }, { max_fee: "1" }, { is_final: true }, { simulate: true }])
         await expect(withdrawals.cancel({ ...whole, ...option })).rejects.toMatchObject({
           code: "InvalidParams",
@@ -124,18 +127,18 @@ function definePrograms(loadClient: () => Promise<Connect>): void {
       await withdrawals.cancel({ ...whole, dry_run: true });
       expect(await withdrawals.get(log)).toMatchObject({ is_cancel_requested: false });
 
-      await withdrawals.cancel(whole);
-      expect(await withdrawals.get(log)).toMatchObject({ is_cancel_requested: true });
-      await expect.poll(() => shop.ledger.proposed.length).toBeGreaterThan(sent);
-      shop.ledger.fate = "appended";
+      // The network resumes once the payment is stopped, so that only the cancellation can land.
+      const resume = async () => {
+        await expect
+          .poll(() => withdrawals.get(log), { timeout: 20_000 })
+          .toMatchObject({ is_cancel_requested: true });
+        await expect.poll(findCancellation, { timeout: 20_000 }).toBeDefined();
+        shop.ledger.fate = "appended";
+        await shop.ledger.propose(findCancellation() ?? expect.unreachable());
+      };
+      await Promise.all([withdrawals.cancel(whole), resume()]);
       await expect
-        .poll(
-          () => {
-            shop.ledger.fund(payee, [1n]);
-            return withdrawals.cancel(whole);
-          },
-          { timeout: 20_000, interval: 100 },
-        )
+        .poll(() => withdrawals.cancel(whole), { timeout: 20_000 })
         .toMatchObject({ outcome: "unpaid" });
     },
   );
@@ -185,7 +188,6 @@ function definePrograms(loadClient: () => Promise<Connect>): void {
     expect(await webhooks.create({ ...settings, url: `${webhook.url}?2` })).toHaveProperty("secret");
   });
 
-  // This test comes last, because it empties the account.
   test("sweeps, and identifies the sweep by its request, but cannot sweep with a payment's request", async () => {
     const { withdrawals } = service;
     await expect(withdrawals.sweep(createRequest())).rejects.toMatchObject({ code: "InvalidParams" });
