@@ -5,9 +5,15 @@ import { runSeeds, type SeedRun } from "../testkit/runs/run-seeds.ts";
 runSeeds<SimulationResult & SeedRun>({
   command: "consensus",
   worker: new URL("./consensus/worker.ts", import.meta.url),
-  counts: ({ slots, messages, divergences, stalls }) => ({ slots, messages, divergences, stalls }),
-  describeFailure: ({ topology, divergences, stalls }) =>
-    divergences + stalls === 0
+  counts: ({ slots, messages, divergences, contradictions, stalls }) => ({
+    slots,
+    messages,
+    divergences,
+    contradictions,
+    stalls,
+  }),
+  describeFailure: ({ topology, divergences, contradictions, stalls }) =>
+    divergences + contradictions + stalls === 0
       ? undefined
-      : `(${topology}): ${divergences} slots diverged, ${stalls} nodes stalled`,
+      : `(${topology}): ${divergences} slots diverged, ${contradictions} had contradicting votes, ${stalls} nodes stalled`,
 });

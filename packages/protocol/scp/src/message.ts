@@ -111,12 +111,21 @@ export function ballotCounter<V>({ topic }: Message<V>): number {
 }
 
 /** Returns every list of values in a message. The lists can overlap. */
-export function mentionedLists<V>({ topic }: Message<V>): readonly (readonly V[])[] {
+export function mentionedLists<V>(message: Message<V>): readonly (readonly V[])[] {
+  return [...nominatedLists(message), ...ballotLists(message)];
+}
+
+/** Returns the values that a message votes for and accepts as nominated. */
+export function nominatedLists<V>({ topic }: Message<V>): readonly (readonly V[])[] {
+  return topic.kind === "nominate" || topic.kind === "nominatePrepare" ? [topic.x, topic.y] : [];
+}
+
+/** Returns the values of each ballot in a message. */
+export function ballotLists<V>({ topic }: Message<V>): readonly (readonly V[])[] {
   switch (topic.kind) {
     case "nominate":
-      return [topic.x, topic.y];
+      return [];
     case "nominatePrepare":
-      return [topic.x, topic.y, ...preparedLists(topic)];
     case "prepare":
       return preparedLists(topic);
     case "commit":
@@ -124,6 +133,17 @@ export function mentionedLists<V>({ topic }: Message<V>): readonly (readonly V[]
     case "externalize":
       return [topic.c.values];
   }
+}
+
+/** Returns whether a message states that a ballot with these values is confirmed as prepared. */
+export function confirmsPrepared<V>(
+  { topic }: Message<V>,
+  values: readonly V[],
+  compare: Compare<V>,
+): boolean {
+  if (topic.kind === "nominate") return false;
+  const ballot = topic.kind === "externalize" ? topic.c : topic.b;
+  return topic.hn > 0 && compareSequences(ballot.values, values, compare) === 0;
 }
 
 /** Returns every value that a message refers to, possibly with duplicates. */

@@ -2,7 +2,7 @@ import type { NodeId } from "@mobilecoin-ts/wire";
 import { ScpError } from "./error.ts";
 import type { Message } from "./message.ts";
 import { nodeKey, type QuorumSet } from "./quorum-set.ts";
-import type { ValueRules } from "./slot/config.ts";
+import type { LostValueRules, ValueRules } from "./slot/config.ts";
 import { Slot, type SlotEffects } from "./slot/slot.ts";
 import type { SlotState } from "./slot/state.ts";
 import type { TimerChange, TimerName } from "./slot/timers.ts";
@@ -15,6 +15,8 @@ export interface ScpNodeConfig<V> {
    * The number of externalized slots retained in order to respond to late messages. Defaults to 1, as in production.
    */
   readonly maxExternalizedSlots?: number;
+  /** @internal By default, no content is ever lost. */
+  readonly lostValues?: LostValueRules<V>;
 }
 
 export interface ExternalizedValues<V> {
@@ -98,6 +100,12 @@ export class ScpNode<V> {
   /** Returns the current slot's running timers with their full delays, to be set after `restore`. */
   resumeTimers(): readonly TimerChange[] {
     return this.#current.resumeTimers();
+  }
+
+  /** @internal Returns the first effects of a node that was rebuilt from stored votes, which repeat its statements. */
+  resume(): NodeEffects<V> {
+    const late = this.#externalized.flatMap((slot) => slot.lastMessage ?? []);
+    return this.#advance(this.#current.resume(), late);
   }
 
   /** Returns the externalized values of a slot, or undefined if the slot is not retained. */

@@ -1,5 +1,7 @@
+import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NodeId } from "@mobilecoin-ts/wire";
+import type { NodeLog } from "./node-log.ts";
 import type { ConsensusNodeOptions } from "./node-options.ts";
 import { connectPeers } from "./start/connect-peers.ts";
 import { type Consensus, joinConsensus } from "./start/join-consensus.ts";
@@ -7,10 +9,14 @@ import { listenForClients, listenForOperators, listenForPeers } from "./start/li
 import { createNodeParts, type NodeParts } from "./start/node-parts.ts";
 import { initializeEnclave, startEvidenceRenewal } from "./start/prepare-enclave.ts";
 import { requireUsableLedger } from "./start/require-usable-ledger.ts";
+import { openVotes } from "./votes/open-votes.ts";
 import type { ConsensusStatus } from "./worker/byzantine-ledger.ts";
 
 /** The time that in-flight calls have to finish when the node stops, in milliseconds. */
 const GRACE_MS = 2_000;
+
+/** The time that the node has to finish its slot when it stops, in milliseconds. Slots under full load take a few seconds. */
+const DRAIN_MS = 10_000;
 
 /** The status of a running node. */
 export interface ConsensusNodeStatus extends ConsensusStatus {
@@ -36,7 +42,7 @@ export class ConsensusNode implements AsyncDisposable {
    * Starts a node. When the promise resolves, the node has attestation evidence, is listening and participates in
    * consensus.
    *
-   * @throws NodeError `Configuration`, and any error from the enclave, the ledger or a socket.
+   * @throws NodeError `Configuration` or `Votes`, and any error from the enclave, the ledger or a socket.
    */
   static async start(options: ConsensusNodeOptions): Promise<ConsensusNode> {
     const { adminListenUri, logger, peerResponderId: peer, clientResponderId: client } = options;
@@ -51,13 +57,15 @@ export class ConsensusNode implements AsyncDisposable {
     const identity = await initializeEnclave(options);
     const parts = createNodeParts(options);
     started.use(await startEvidenceRenewal(parts));
-    const consensus = joinConsensus(parts, connectPeers(parts, started), started);
+    const votes = started.use(await openVotes(options));
+    const consensus = joinConsensus(parts, connectPeers(parts, started), votes, started);
     await listening(listenForPeers(parts, consensus));
     await listening(listenForClients(parts, consensus, identity));
     if (adminListenUri !== undefined) await listening(listenForOperators(adminListenUri, parts, consensus));
     consensus.worker.start();
     consensus.peers.start();
     consensus.practice.begin();
+    started.defer(() => drain(consensus, logger));
 
     logger.info({ peer, client }, "consensus node started");
     return new ConsensusNode(parts, consensus, started.move());
@@ -91,7 +99,10 @@ export class ConsensusNode implements AsyncDisposable {
     else intake.release();
   }
 
-  /** Finishes in-flight work and stops the node. The caller is responsible for closing the ledger and the enclave. */
+  /**
+   * Stops accepting transactions, finishes the pending ones and the current slot within ten seconds, and stops the node.
+   * The caller is responsible for closing the ledger and the enclave.
+   */
   async close(): Promise<void> {
     await this.#started.disposeAsync();
   }
@@ -99,4 +110,21 @@ export class ConsensusNode implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }
+}
+
+/** Lets the node finish its slot, and its last statements reach the peers, until the deadline. */
+async function drain({ worker, peers }: Consensus, log: NodeLog): Promise<void> {
+  const finished = new AbortController();
+  void worker
+    .drain()
+    .then(() => peers.sent())
+    .finally(() => finished.abort());
+  // A custom clock may be standing still, and a shutdown must not depend on it.
+  await pause(systemClock, DRAIN_MS, finished.signal);
+  const { slotIndex, phase, pendingValues } = worker.status;
+  if (phase !== "idle" || pendingValues > 0)
+    log.warn(
+      { slotIndex, phase, pendingValues },
+      "stopping with an open slot; the node will resume its votes",
+    );
 }

@@ -8,6 +8,8 @@ export type NodeErrorCode =
   | "TransactionRefused"
   /** The ledger could not be read or written. */
   | "Ledger"
+  /** The stored votes could not be read or written. */
+  | "Votes"
   /** The enclave failed for a reason unrelated to the transaction. */
   | "Enclave"
   /** A peer did not respond or sent an invalid response. */

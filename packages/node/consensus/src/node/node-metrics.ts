@@ -41,9 +41,12 @@ export type NodeCounter =
 
 export type NodeDuration = "well_formed_check_time" | "validate_tx_time";
 
-const STALL_CAUSES = ["pendingValues", "peersAhead"] as const;
+const STALL_CAUSES = ["pendingValues", "peersAhead", "storedVotes"] as const;
 
-/** The evidence of a stall: values stay pending, or the node cannot catch up with peers that its quorum needs. */
+/**
+ * The evidence of a stall: values stay pending, the node cannot catch up with peers that its quorum needs, or votes from
+ * before a restart hold it in a slot.
+ */
 export type StallCause = (typeof STALL_CAUSES)[number];
 
 /** The parts of a slot's state that dashboards display. */
@@ -68,6 +71,8 @@ export class NodeMetrics {
   readonly #rejectingPeers: Gauge<"peer">;
   readonly #stalled: Gauge<"cause">;
   readonly #stallPeers: Gauge<"peer">;
+  readonly #forked: Gauge;
+  readonly #conflictingPeers: Gauge<"peer">;
   #slot: SlotMetrics | undefined;
   /** The latest gauge values. The worker updates them on every iteration, whereas Prometheus rarely scrapes them. */
   readonly #gauges = new Map<NodeGauge, number>();
@@ -118,10 +123,20 @@ export class NodeMetrics {
     });
     this.#stallPeers = registry.gauge({
       name: "consensus_stalled_on_peer",
-      help: "1 for each quorum set member that is silent (pendingValues) or ahead (peersAhead) during a stall",
+      help: "1 for each quorum set member that is silent (pendingValues, storedVotes) or ahead (peersAhead) during a stall",
+      labels: ["peer"],
+    });
+    this.#forked = registry.gauge({
+      name: "consensus_forked",
+      help: "1 if the node has stopped voting because a blocking set of its peers has different blocks",
+    });
+    this.#conflictingPeers = registry.gauge({
+      name: "consensus_peer_block_conflict",
+      help: "1 for each quorum set member that has a different block at the same height",
       labels: ["peer"],
     });
     this.stalled(undefined, []);
+    this.forked(false, []);
   }
 
   gauge(op: NodeGauge, value: number): void {
@@ -150,6 +165,12 @@ export class NodeMetrics {
     for (const cause of STALL_CAUSES) this.#stalled.set({ cause }, Number(cause === current));
     this.#stallPeers.reset();
     for (const peer of peers) this.#stallPeers.set({ peer }, 1);
+  }
+
+  forked(isForked: boolean, conflictingPeers: readonly string[]): void {
+    this.#forked.set(Number(isForked));
+    this.#conflictingPeers.reset();
+    for (const peer of conflictingPeers) this.#conflictingPeers.set({ peer }, 1);
   }
 
   countRejection(result: string): void {

@@ -1,6 +1,6 @@
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { type Ballot, MAX_COUNTER } from "../ballot.ts";
-import type { Message } from "../message.ts";
+import { type Message, mentionedValues } from "../message.ts";
 import type { QuorumSet } from "../quorum-set.ts";
 import type { Topic } from "../topic.ts";
 import { valueSet } from "../value-set.ts";
@@ -55,7 +55,8 @@ export class Liar {
         quorumSet,
         topic: this.#topic(packet.message),
       };
-      this.#send(to, { kind: "statement", from: this.#index, message });
+      const fetchable = random.chance(0.8) ? mentionedValues(message) : [];
+      this.#send(to, { kind: "statement", from: this.#index, message, fetchable });
     } else if (packet.kind === "ask") {
       const values = [random.integer(1, 1000)];
       this.#send(packet.from, { kind: "tell", from: this.#index, slotIndex: packet.slotIndex, values });

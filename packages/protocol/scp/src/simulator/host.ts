@@ -1,17 +1,24 @@
 import type { NodeId } from "@mobilecoin-ts/wire";
-import type { Message } from "../message.ts";
-import { externalizing } from "../narrowing.ts";
-import { type NodeEffects, ScpNode, type ScpNodeConfig, type ScpNodeState } from "../node.ts";
-import { findBlockingSet } from "../quorum-search.ts";
+import { type Message, mentionedValues } from "../message.ts";
+import type { NodeEffects, ScpNode, ScpNodeConfig } from "../node.ts";
+import { isSatisfied } from "../quorum-search.ts";
 import { nodeKey } from "../quorum-set.ts";
 import type { TimerChange, TimerName } from "../slot/timers.ts";
+import { StoredVotes } from "../stored-votes.ts";
 import { compareTopics } from "../topic.ts";
+import type { MemoryDisk } from "./memory-disk.ts";
 import type { SeededRandom } from "./random.ts";
 import type { VirtualClock } from "./virtual-clock.ts";
 
 /** A packet between simulated nodes: an SCP statement, or a catch-up request or response for past slots. */
 export type Packet =
-  | { readonly kind: "statement"; readonly from: number; readonly message: Message<number> }
+  | {
+      readonly kind: "statement";
+      readonly from: number;
+      readonly message: Message<number>;
+      /** The message's values whose transactions can be fetched from the node that delivers it. */
+      readonly fetchable: readonly number[];
+    }
   | { readonly kind: "ask"; readonly from: number; readonly slotIndex: bigint }
   | {
       readonly kind: "tell";
@@ -25,6 +32,7 @@ export interface HostOptions {
   readonly config: ScpNodeConfig<number>;
   readonly clock: VirtualClock;
   readonly random: SeededRandom;
+  readonly disk: MemoryDisk;
   /** The indices of the peers to which the host sends statements. */
   readonly peers: readonly number[];
   /** The indices of the nodes whose ledgers the host can read. */
@@ -35,7 +43,20 @@ export interface HostOptions {
   send(to: number, packet: Packet): void;
   /** Returns the values to propose for a slot. */
   valuesFor(slotIndex: bigint): readonly number[];
+  /** Called after each block is appended. It may crash the host. */
   onExternalized(slotIndex: bigint, values: readonly number[]): void;
+  /** Called with each of the node's own statements that is sent to a peer. */
+  onSent(message: Message<number>): void;
+  /** Called before each write, and before each new statement is sent to each peer. It may crash the host. */
+  onStep(): void;
+}
+
+/** The parts of a host that a crash destroys. */
+interface Process {
+  node: ScpNode<number>;
+  readonly votes: StoredVotes<number, true>;
+  /** The values whose transactions the host has. */
+  readonly txs: Set<number>;
 }
 
 const FIRST_SLOT = 1n;
@@ -49,14 +70,13 @@ const MAX_RELAYED = 10_000;
 const MAX_EARLY = 200;
 
 /**
- * Simulates the server around an SCP node. It runs the timers, persists the state before sending, rebroadcasts its last
- * messages in case peers missed them, and catches up from peers when it falls behind.
+ * Simulates the server around an SCP node. It runs the timers, stores its votes and their blocks with the code that the
+ * real node uses, rebroadcasts its last messages in case peers missed them, and catches up from peers when it falls behind.
+ * A crash loses everything except the votes and the ledger, including all transactions.
  */
 export class Host {
   readonly #options: HostOptions;
-  #node: ScpNode<number>;
-  /** The persisted state, which survives crashes. */
-  #saved: ScpNodeState<number>;
+  #process: Process;
   /** The persisted values of every slot that was externalized or fetched. */
   readonly #ledger: (readonly number[])[] = [];
   #up = true;
@@ -65,8 +85,8 @@ export class Host {
   readonly #timers = new Map<TimerName, object>();
   #inbox: Message<number>[] = [];
   #highestSeen = 0n;
-  /** The peers' catch-up responses for the current slot, represented as statements. */
-  #catchUpResponses = new Map<string, Message<number>>();
+  /** The values that each peer reports for the next slot, by node key. */
+  readonly #catchUpResponses = new Map<string, string>();
   #early: Message<number>[] = [];
   readonly #relayed = new Set<string>();
   /** The latest statement from each other node for each retained slot. It is used only in networks that relay. */
@@ -74,8 +94,7 @@ export class Host {
 
   constructor(options: HostOptions) {
     this.#options = options;
-    this.#node = ScpNode.start(options.config, FIRST_SLOT);
-    this.#saved = this.#node.state;
+    this.#process = this.#boot();
     this.#start();
   }
 
@@ -88,12 +107,21 @@ export class Host {
     return this.#ledger.length;
   }
 
+  get #node(): ScpNode<number> {
+    return this.#process.node;
+  }
+
+  /** The slot that follows the ledger. The node is further ahead if it has externalized a block that it cannot form. */
+  get #nextSlot(): bigint {
+    return FIRST_SLOT + BigInt(this.#ledger.length);
+  }
+
   crash(): void {
     this.#up = false;
     this.#generation += 1;
     this.#timers.clear();
     this.#inbox = [];
-    this.#catchUpResponses = new Map();
+    this.#catchUpResponses.clear();
     this.#early = [];
     this.#relayed.clear();
     this.#received.clear();
@@ -102,8 +130,7 @@ export class Host {
   restart(): void {
     if (this.#up) return;
     this.#up = true;
-    this.#node = ScpNode.restore(this.#options.config, structuredClone(this.#saved));
-    this.#setTimers(this.#node.resumeTimers());
+    this.#process = this.#boot();
     this.#start();
   }
 
@@ -111,6 +138,7 @@ export class Host {
     if (!this.#up) return;
     switch (packet.kind) {
       case "statement":
+        for (const value of packet.fetchable) this.#process.txs.add(value);
         this.#receive(packet.from, packet.message);
         break;
       case "ask":
@@ -122,6 +150,21 @@ export class Host {
     }
   }
 
+  #boot(): Process {
+    const { config, disk } = this.#options;
+    const txs = new Set<number>();
+    const isValid = (value: number) => txs.has(value) && config.rules.isValid(value);
+    const votes = new StoredVotes({
+      config: { ...config, rules: { ...config.rules, isValid } },
+      disk,
+      isMissing: (value) => !txs.has(value),
+      findBasis: () => "",
+    });
+    const { node, effects } = votes.resume(this.#nextSlot);
+    this.#later(0, () => this.#applyEffects(effects));
+    return { node, votes, txs };
+  }
+
   #start(): void {
     this.#later(REPEAT_MS * this.#options.random.unit(), () => this.#repeat());
     this.#proposeSoon();
@@ -130,7 +173,7 @@ export class Host {
   #receive(from: number, message: Message<number>): void {
     const { slotIndex } = message;
     if (slotIndex > this.#highestSeen) this.#highestSeen = slotIndex;
-    if (slotIndex > this.#node.currentSlotIndex) {
+    if (slotIndex > this.#nextSlot) {
       if (this.#early.length < MAX_EARLY) this.#early.push(message);
       return;
     }
@@ -169,11 +212,10 @@ export class Host {
 
   /** Sends another node's statement to the peers that may not have it. */
   #offer(message: Message<number>, from: number | undefined): void {
-    const { peers, nodeIdOf, send, index } = this.#options;
+    const { peers, nodeIdOf } = this.#options;
     const issuer = nodeKey(message.sender);
     for (const peer of peers) {
-      if (peer !== from && nodeKey(nodeIdOf(peer)) !== issuer)
-        send(peer, { kind: "statement", from: index, message });
+      if (peer !== from && nodeKey(nodeIdOf(peer)) !== issuer) this.#send(peer, message);
     }
   }
 
@@ -184,37 +226,77 @@ export class Host {
   }
 
   #repeat(): void {
-    const { archives, index, send } = this.#options;
-    for (const message of this.#node.lastMessages) this.#broadcast(message);
+    const { archives, peers, index, send, onSent } = this.#options;
+    for (const message of this.#node.lastMessages) {
+      onSent(message);
+      for (const peer of peers) this.#send(peer, message);
+    }
     // Each statement is relayed only once, so this is the only way to recover one that was lost in transit.
     for (const message of this.#received.values()) this.#offer(message, undefined);
-    const slotIndex = this.#node.currentSlotIndex;
+    const slotIndex = this.#nextSlot;
     if (this.#highestSeen > slotIndex)
       for (const to of archives) send(to, { kind: "ask", from: index, slotIndex });
     this.#later(REPEAT_MS, () => this.#repeat());
   }
 
   #proposeSoon(): void {
-    const slotIndex = this.#node.currentSlotIndex;
+    const slotIndex = this.#nextSlot;
     const { random } = this.#options;
     this.#later((random.chance(0.1) ? SLOW_TO_PROPOSE_MS : SOON_MS) * random.unit(), () => {
       if (this.#node.currentSlotIndex !== slotIndex) return;
-      this.#applyEffects(this.#node.propose(this.#options.valuesFor(slotIndex)));
+      const values = this.#options.valuesFor(slotIndex);
+      for (const value of values) this.#process.txs.add(value);
+      this.#applyEffects(this.#node.propose(values));
     });
   }
 
-  #applyEffects(effects: NodeEffects<number>): void {
-    this.#saved = this.#node.state;
-    for (const { slotIndex, values } of effects.externalized) this.#append(slotIndex, values);
-    this.#setTimers(effects.timers);
-    for (const message of effects.messages) this.#broadcast(message);
-    if (effects.externalized.length > 0) this.#startSlot();
+  #applyEffects({ messages, timers, externalized }: NodeEffects<number>): void {
+    this.#setTimers(timers);
+    for (const message of messages) {
+      if (!this.#storeVotes(message)) return;
+      for (const peer of this.#options.peers) {
+        if (!this.#survivesStep()) return;
+        this.#options.onSent(message);
+        this.#send(peer, message);
+      }
+    }
+    for (const { slotIndex, values } of externalized) {
+      const hasBlock =
+        this.#process.votes.findBlock(slotIndex, values) !== undefined || this.#canForm(values);
+      if (hasBlock && this.#append(slotIndex, values)) this.#startSlot();
+    }
   }
 
-  #append(slotIndex: bigint, values: readonly number[]): void {
+  /** Stores the votes behind a message. Returns false if the host crashed first. */
+  #storeVotes(message: Message<number>): boolean {
+    const { node, votes } = this.#process;
+    const pending = votes.findPending(node, message);
+    if (pending === undefined) return true;
+    if (!this.#survivesStep()) return false;
+    const formed = pending.unformed.filter((values) => this.#canForm(values));
+    votes.store(
+      pending,
+      formed.map((values) => ({ values, block: true })),
+    );
+    return true;
+  }
+
+  #canForm(values: readonly number[]): boolean {
+    return values.every((value) => this.#process.txs.has(value));
+  }
+
+  #survivesStep(): boolean {
+    this.#options.onStep();
+    return this.#up;
+  }
+
+  /** Appends a block. Returns false if the host crashed just before or after that. */
+  #append(slotIndex: bigint, values: readonly number[]): boolean {
+    if (!this.#survivesStep()) return false;
     this.#ledger.push(values);
-    this.#catchUpResponses = new Map();
+    this.#catchUpResponses.clear();
     this.#options.onExternalized(slotIndex, values);
+    return this.#up;
   }
 
   #setTimers(changes: readonly TimerChange[]): void {
@@ -242,22 +324,23 @@ export class Host {
   }
 
   /**
-   * Accepts a past slot's values once every node in a blocking set reports the same values. This is safe because at
-   * least one node in a blocking set is honest.
+   * Accepts a past slot's values once the nodes that report them are a blocking set and satisfy the quorum set, as the real
+   * node does. This is safe because at least one node in a blocking set is honest.
    */
   #learn(from: number, slotIndex: bigint, values: readonly number[]): void {
-    const { quorumSet, rules } = this.#options.config;
-    if (slotIndex !== this.#node.currentSlotIndex) return;
-    const sender = this.#options.nodeIdOf(from);
-    const topic = { kind: "externalize", c: { counter: 1, values }, hn: 1 } as const;
-    this.#catchUpResponses.set(nodeKey(sender), { sender, slotIndex, quorumSet, topic });
-    const agrees = externalizing(values, rules.compare);
-    if (findBlockingSet(quorumSet, this.#catchUpResponses, agrees, true) === undefined) return;
-    this.#node.resetSlotIndex(slotIndex + 1n);
+    const { config, nodeIdOf } = this.#options;
+    if (slotIndex !== this.#nextSlot) return;
+    const text = values.join();
+    this.#catchUpResponses.set(nodeKey(nodeIdOf(from)), text);
+    const agrees = (key: string) => this.#catchUpResponses.get(key) === text;
+    if (isSatisfied(config.quorumSet, (key) => !agrees(key)) || !isSatisfied(config.quorumSet, agrees))
+      return;
+    if (!this.#append(slotIndex, values)) return;
     this.#timers.clear();
-    this.#saved = this.#node.state;
-    this.#append(slotIndex, values);
-    this.#startSlot();
+    const { node, effects } = this.#process.votes.resume(this.#nextSlot);
+    this.#process.node = node;
+    this.#applyEffects(effects);
+    if (this.#up) this.#startSlot();
   }
 
   #startSlot(): void {
@@ -270,9 +353,10 @@ export class Host {
     this.#proposeSoon();
   }
 
-  #broadcast(message: Message<number>): void {
-    const { index, peers, send } = this.#options;
-    for (const peer of peers) send(peer, { kind: "statement", from: index, message });
+  #send(peer: number, message: Message<number>): void {
+    const { index, send } = this.#options;
+    const fetchable = mentionedValues(message).filter((value) => this.#process.txs.has(value));
+    send(peer, { kind: "statement", from: index, message, fetchable });
   }
 
   #later(delayMs: number, run: () => void): void {

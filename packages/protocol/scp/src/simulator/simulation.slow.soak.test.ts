@@ -21,7 +21,9 @@ describe("simulated networks", () => {
   test("agree and make progress for every seed", { timeout: 0 }, () => {
     const results = SEEDS.map((seed) => simulate(seed));
     // On failure, this prints the full result, starting with the seed.
-    expect(results.filter(({ divergences, stalls }) => divergences + stalls > 0)).toEqual([]);
+    expect(
+      results.filter(({ divergences, contradictions, stalls }) => divergences + contradictions + stalls > 0),
+    ).toEqual([]);
     expect(results.every(({ slots, live }) => live === 0 || slots > 0)).toBe(true);
     expect(results.some(({ live }) => live === 0)).toBe(true);
     expect(new Set(results.map(({ topology }) => topology)).size).toBeGreaterThan(25);
@@ -39,6 +41,12 @@ describe("simulated networks", () => {
       combine: (values: readonly number[]) => values.map((value) => -value).sort((a, b) => a - b),
     };
     expect(simulate(2, { rules }).divergences).toBeGreaterThan(0);
+  });
+
+  test("fork if crashes lose the stored votes", () => {
+    const failing = { topology: "mesh 3, quorum 2", divergences: 1, contradictions: 1 };
+    expect(simulate(147, { losesVotes: true })).toMatchObject(failing);
+    expect(simulate(147)).toMatchObject({ divergences: 0, contradictions: 0, stalls: 0 });
   });
 
   test("detect a stall if no value is valid", () => {

@@ -2,10 +2,13 @@ import type { ScpNodeConfig } from "../node.ts";
 import type { ValueRules } from "../slot/config.ts";
 import { Liar } from "./byzantine-node.ts";
 import { Host, type Packet } from "./host.ts";
+import { MemoryDisk } from "./memory-disk.ts";
 import { Network } from "./network.ts";
+import { Outages } from "./outages.ts";
 import { SeededRandom } from "./random.ts";
 import { liveNodes, randomTopology } from "./topology.ts";
 import { VirtualClock } from "./virtual-clock.ts";
+import { VoteAudit } from "./vote-audit.ts";
 
 /** The result of simulating one seed. */
 export interface SimulationResult {
@@ -19,6 +22,8 @@ export interface SimulationResult {
   readonly messages: number;
   /** The number of slots for which honest nodes externalized different or invalid values. */
   readonly divergences: number;
+  /** The number of slots in which an honest node contradicted its own statements (see `VoteAudit`). */
+  readonly contradictions: number;
   /** The number of live nodes (see `liveNodes`) that did not reach the last slot in time. */
   readonly stalls: number;
   /** The virtual time at which the simulation ended, in milliseconds. */
@@ -28,6 +33,8 @@ export interface SimulationResult {
 export interface SimulationOptions {
   /** Replacement value rules, for testing that the simulator detects faults. */
   readonly rules?: ValueRules<number>;
+  /** Makes every crash lose the stored votes, for testing that the simulator detects the resulting forks. */
+  readonly losesVotes?: boolean;
 }
 
 /** The duration of fault injection. Afterwards, partitions heal, crashed nodes restart and no messages are lost. */
@@ -58,6 +65,18 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
   });
   const externalized = new Map<bigint, string>();
   const diverged = new Set<bigint>();
+  const audit = new VoteAudit(rules.compare);
+  const outages = new Outages(clock, random, FAULT_INJECTION_MS);
+  /** The values proposed for each slot. Wallets resubmit them, so a lost transaction can return. */
+  const proposed = new Map<bigint, readonly number[]>();
+  const valuesFor = (slotIndex: bigint): readonly number[] => {
+    const earlier = proposed.get(slotIndex) ?? [];
+    const values = Array.from({ length: random.integer(1, 3) }, () =>
+      earlier.length > 0 && random.chance(0.1) ? random.pick(earlier) : random.integer(1, 1_000_000),
+    );
+    proposed.set(slotIndex, [...earlier, ...values]);
+    return values;
+  };
 
   const configOf = (index: number): ScpNodeConfig<number> => {
     const [local, quorumSet] = [topology.nodes[index], topology.quorumSets[index]];
@@ -65,17 +84,22 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
     return { local, quorumSet, rules };
   };
   const makeHost = (index: number, peers: readonly number[], honest: boolean) => {
-    const host = new Host({
+    const host: Host = new Host({
       index,
       config: configOf(index),
       clock,
       random,
+      disk: new MemoryDisk(options.losesVotes),
       peers,
       archives: [...topology.nodes.keys()].filter((other) => other !== index),
       relays: topology.relays,
       nodeIdOf: (peer) => configOf(peer).local,
       send: (to, packet) => network.send(index, to, packet),
-      valuesFor: () => Array.from({ length: random.integer(1, 3) }, () => random.integer(1, 1000)),
+      valuesFor,
+      onSent: (message) => {
+        if (honest) audit.record(message);
+      },
+      onStep: () => outages.step(host),
       onExternalized: (slotIndex, values) => {
         if (!honest) return;
         const text = values.join();
@@ -83,6 +107,7 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
         if (known === undefined) externalized.set(slotIndex, text);
         const allowed = values.length > 0 && values.every((value) => value > 0);
         if (!allowed || (known !== undefined && known !== text)) diverged.add(slotIndex);
+        outages.appended(host);
       },
     });
     receivers[index]?.push((packet) => host.receive(packet));
@@ -128,16 +153,10 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
     clock.after(start, () => network.partition((node) => island[node] ?? 0));
     clock.after(random.integer(start, FAULT_INJECTION_MS), () => network.heal());
   }
-  for (let i = random.integer(0, 4); i > 0 && honest.length > 0; i--) {
-    const host = random.pick(honest);
-    const start = random.integer(0, FAULT_INJECTION_MS - 1);
-    clock.after(start, () => host.crash());
-    clock.after(random.integer(start, FAULT_INJECTION_MS), () => host.restart());
-  }
+  for (let i = random.integer(0, 6); i > 0 && honest.length > 0; i--) outages.plan(honest);
   clock.after(FAULT_INJECTION_MS, () => {
     network.heal();
     network.conditions = { maxDelayMs: 100, dropped: 0, duplicated: 0 };
-    for (const host of honest) host.restart();
   });
 
   // Slots completed during fault injection prove little about liveness, so require more slots after it ends.
@@ -158,6 +177,7 @@ export function simulate(seed: number, options: SimulationOptions = {}): Simulat
     slots: externalized.size,
     messages: network.delivered,
     divergences: diverged.size,
+    contradictions: audit.contradictions,
     stalls: owed.filter((host) => host.height < goal).length,
     virtualMs: Math.round(clock.now),
   };

@@ -19,7 +19,7 @@ const prepare = (b: Ballot<number>, rest: { p?: Ballot<number>; cn?: number; hn?
 function started(changes: Partial<BallotState<number>> = {}) {
   const heard = new HeardMessages(config);
   const timers = new SlotTimers(["nomination"]);
-  const nomination = { combined: () => [1] };
+  const nomination = { combined: () => [1], isConfirmed: true };
   const state = { ...initialSlotState(config), ...changes };
   const ballots = new BallotProtocol(config, heard, timers, nomination, state);
   ballots.begin();

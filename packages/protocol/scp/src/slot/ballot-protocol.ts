@@ -5,9 +5,10 @@ import {
   compatible,
   incremented,
   isZeroBallot,
+  MAX_COUNTER,
   movedOnto,
 } from "../ballot.ts";
-import { ballotCounter, type CounterRange } from "../message.ts";
+import { ballotCounter, type CounterRange, confirmsPrepared } from "../message.ts";
 import { type BallotRange, when } from "../narrowing.ts";
 import type { Topic } from "../topic.ts";
 import { type Compare, compareSequences } from "../value-set.ts";
@@ -15,7 +16,7 @@ import type { SlotConfig } from "./config.ts";
 import type { HeardMessages } from "./heard-messages.ts";
 import type { Nomination } from "./nomination.ts";
 import { ReferenceVotes } from "./reference-votes.ts";
-import type { BallotState, Phase } from "./state.ts";
+import type { BallotState, Phase, SlotState } from "./state.ts";
 import { updateAnnounced } from "./statement.ts";
 import { StrictVotes } from "./strict-votes.ts";
 import { BASE_INTERVAL_MS, type SlotTimers } from "./timers.ts";
@@ -29,7 +30,9 @@ export class BallotProtocol<V> {
   readonly #compare: Compare<V>;
   readonly #heard: HeardMessages<V>;
   readonly #timers: SlotTimers;
-  readonly #nomination: Pick<Nomination<V>, "combined">;
+  readonly #nomination: Pick<Nomination<V>, "combined" | "isConfirmed">;
+  readonly #canFormBlock: (values: readonly V[]) => boolean;
+  readonly #isResumed: boolean;
   readonly #referenceVotes: Votes<V>;
   readonly #strictVotes: Votes<V>;
   #phase: Phase;
@@ -41,17 +44,31 @@ export class BallotProtocol<V> {
   #ballotTimeouts: number;
   #announced: readonly Ballot<V>[];
 
+  /** @param canFormBlock Returns whether the host can produce the block for a list of values. */
   constructor(
     { rules: { compare } }: SlotConfig<V>,
     heard: HeardMessages<V>,
     timers: SlotTimers,
-    nomination: Pick<Nomination<V>, "combined">,
-    { phase, b, p, pp, h, c, ballotTimeouts, told }: BallotState<V>,
+    nomination: Pick<Nomination<V>, "combined" | "isConfirmed">,
+    {
+      phase,
+      b,
+      p,
+      pp,
+      h,
+      c,
+      ballotTimeouts,
+      told,
+      isResumed = false,
+    }: BallotState<V> & Pick<SlotState<V>, "isResumed">,
+    canFormBlock: (values: readonly V[]) => boolean = () => true,
   ) {
     this.#compare = compare;
     this.#heard = heard;
     this.#timers = timers;
     this.#nomination = nomination;
+    this.#canFormBlock = canFormBlock;
+    this.#isResumed = isResumed;
     this.#referenceVotes = new ReferenceVotes(heard, compare);
     this.#strictVotes = new StrictVotes(heard, compare);
     this.#phase = phase;
@@ -86,11 +103,28 @@ export class BallotProtocol<V> {
     return BASE_INTERVAL_MS * incremented(this.#b.counter);
   }
 
-  /** Starts the first ballot once nomination has produced values (04 section 2.4.4, step 5). */
-  begin(): void {
-    if (!isZeroBallot(this.#b)) return;
+  /**
+   * Whether votes are counted strictly. A resumed slot always counts strictly, because the reference's rules derive
+   * what a node has accepted from its peers' messages, which a restart loses.
+   */
+  get isStrict(): boolean {
+    return this.#isResumed || isWedged(this.#ballotTimeouts, this.#b.counter);
+  }
+
+  /** Whether the slot was resumed, and has confirmed neither a ballot nor new values for one. */
+  get isAwaitingValues(): boolean {
+    return this.#isResumed && this.#phase === "nominatePrepare" && !this.#nomination.isConfirmed;
+  }
+
+  /**
+   * Starts a ballot once nomination has produced values (04 section 2.4.4, step 5).
+   *
+   * @param wasAwaitingValues Whether the current ballot predates a restart, in which case the next one replaces it.
+   */
+  begin(wasAwaitingValues = false): void {
+    if (!isZeroBallot(this.#b) && (!wasAwaitingValues || this.#b.counter === MAX_COUNTER)) return;
     const values = this.#nomination.combined();
-    if (values !== undefined) this.#b = { counter: 1, values };
+    if (values !== undefined) this.#b = { counter: this.#b.counter + 1, values };
   }
 
   /** Handles a ballot timeout by moving to the next counter (04 section 2.4.2). */
@@ -103,6 +137,8 @@ export class BallotProtocol<V> {
   /** Arms the timer once a quorum has reached the local node's counter (04 section 2.4.2). */
   maybeArmTimer(): void {
     if (this.#phase === "externalize" || this.#timers.isArmed("ballot")) return;
+    // An idle network would otherwise raise its counters, and with them its timeouts, without limit.
+    if (this.isAwaitingValues) return;
     const { counter } = this.#b;
     const reached = when<V>((message) => ballotCounter(message) >= counter);
     if (this.#heard.quorum(reached, true) !== undefined) this.#timers.arm("ballot", this.timeoutMs);
@@ -146,13 +182,16 @@ export class BallotProtocol<V> {
     this.#announced = updateAnnounced(this.#announced, topic, this.#compare);
   }
 
-  /** Returns the ballots accepted as prepared, in ascending order (04 section 2.4.5). */
+  /**
+   * Returns the ballots accepted as prepared, in ascending order (04 section 2.4.5). The node accepts only ballots whose
+   * block it can produce, so a quorum has the block of every ballot that is confirmed.
+   */
   acceptedPrepared(): readonly Ballot<V>[] {
-    return this.#votes.acceptedPrepared(this.state);
+    return this.#votes.acceptedPrepared(this.state).filter(({ values }) => this.#canFormBlock(values));
   }
 
   get #votes(): Votes<V> {
-    return isWedged(this.#ballotTimeouts, this.#b.counter) ? this.#strictVotes : this.#referenceVotes;
+    return this.isStrict ? this.#strictVotes : this.#referenceVotes;
   }
 
   /**
@@ -283,11 +322,25 @@ export class BallotProtocol<V> {
   #nextValues(): readonly V[] | undefined {
     if (this.#phase === "commit") return this.#b.values;
     if (this.#phase === "externalize") return undefined;
+    // The peers' messages may no longer show that H is confirmed, but other values would abort the votes to commit it.
+    if (this.isStrict && this.#h !== undefined) return this.#h.values;
     const accepted = this.acceptedPrepared();
-    const confirmed = this.#votes.confirmedPrepared(accepted).at(-1);
+    const confirmed = this.#votes.confirmedPrepared(accepted).at(-1) ?? this.#findConfirmedByPeers(accepted);
     if (confirmed !== undefined) return confirmed.values;
     const values = this.#nomination.combined() ?? accepted.at(-1)?.values;
     return values ?? (isZeroBallot(this.#b) ? undefined : this.#b.values);
+  }
+
+  /**
+   * Returns the highest accepted ballot whose values a blocking set has confirmed. Those nodes cannot change their values,
+   * and the local node may be unable to confirm them if higher ballots that were lost hide its peers' acceptance.
+   */
+  #findConfirmedByPeers(accepted: readonly Ballot<V>[]): Ballot<V> | undefined {
+    if (!this.isStrict) return undefined;
+    return accepted.findLast(({ values }) => {
+      const confirms = when<V>((message) => confirmsPrepared(message, values, this.#compare));
+      return this.#heard.blocking(confirms, true) !== undefined;
+    });
   }
 
   /** Returns the highest ballot accepted as prepared that has the same values as B. */

@@ -18,10 +18,20 @@ export interface ValueRules<V> {
   combine(values: ValueSet<V>): readonly V[] | undefined;
 }
 
+/** The rules for values whose content, such as a transaction, can be lost in a restart. */
+export interface LostValueRules<V> {
+  /** Returns whether the host lacks a value's content, and therefore cannot know if the value is valid. */
+  isMissing(value: V): boolean;
+  /** Returns whether the host has stored the block for exactly these values. */
+  hasBlock(slotIndex: bigint, values: readonly V[]): boolean;
+}
+
 export interface SlotConfig<V> {
   readonly local: NodeId;
   /** The local quorum set. It does not list the local node, which implicitly agrees with itself (04 section 2.2). */
   readonly quorumSet: QuorumSet;
   readonly slotIndex: bigint;
   readonly rules: ValueRules<V>;
+  /** @internal By default, no content is ever lost. */
+  readonly lostValues?: LostValueRules<V>;
 }

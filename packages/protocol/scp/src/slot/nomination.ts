@@ -1,4 +1,4 @@
-import { acceptsNominated, votesOrAcceptsNominated } from "../message.ts";
+import { acceptsNominated, type Message, votesOrAcceptsNominated } from "../message.ts";
 import { valuesIn, when } from "../narrowing.ts";
 import { nodeKey } from "../quorum-set.ts";
 import { difference, groupByMembership, hasValue, union, type ValueSet } from "../value-set.ts";
@@ -87,21 +87,28 @@ export class Nomination<V> {
     this.#leaders = [...leaders.add(nextLeader(local, quorumSet, slotIndex, this.#round, leaders))];
   }
 
-  /** Runs steps 1 to 4. Step 5 is `BallotProtocol.begin`. */
-  step(): void {
+  /**
+   * Runs steps 1 to 4. Step 5 is `BallotProtocol.begin`.
+   *
+   * @param isWedged Whether the ballots fail to agree. A leader may have confirmed values that other nodes accepted and
+   * then forgot in a restart, so the node keeps voting for the values that its leaders accept.
+   */
+  step(isWedged = false): void {
+    const { compare } = this.#config.rules;
     if (!this.#timers.isArmed("nomination")) this.#timers.arm("nomination", this.timeoutMs);
-    if (!this.isConfirmed) this.#vote();
+    if (!this.isConfirmed) this.#vote(this.#w, (message) => votesOrAcceptsNominated(message, compare));
+    else if (isWedged) this.#vote([], acceptsNominated);
     this.#accept();
     this.#confirm();
   }
 
-  /** Step 2: votes for the values that the leaders vote for or accept. */
-  #vote(): void {
+  /** Step 2: votes for the values that the leaders state, and for `own` if the local node is a leader. */
+  #vote(own: ValueSet<V>, stated: (message: Message<V>) => ValueSet<V>): void {
     const { compare } = this.#config.rules;
-    let votes = this.#leaders.includes(this.#localKey) ? this.#w : [];
+    let votes = this.#leaders.includes(this.#localKey) ? own : [];
     for (const leader of this.#leaders) {
       const message = leader === this.#localKey ? undefined : this.#heard.from(leader);
-      if (message !== undefined) votes = union(votes, votesOrAcceptsNominated(message, compare), compare);
+      if (message !== undefined) votes = union(votes, stated(message), compare);
     }
     this.#x = union(this.#x, difference(votes, this.#y, compare), compare);
   }

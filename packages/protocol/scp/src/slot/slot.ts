@@ -1,6 +1,6 @@
 import type { Ballot } from "../ballot.ts";
 import { ScpError } from "../error.ts";
-import { isValidMessage, type Message, mentionedLists } from "../message.ts";
+import { ballotLists, isValidMessage, type Message, nominatedLists } from "../message.ts";
 import { isValidQuorumSet, nodeKey } from "../quorum-set.ts";
 import { compareTopics, type Topic, topicsEqual } from "../topic.ts";
 import { difference, union, type ValueSet, valueSet } from "../value-set.ts";
@@ -36,6 +36,9 @@ export class Slot<V> {
   /** The lists that consist of such values. */
   readonly #validLists = new WeakSet<readonly V[]>();
   readonly #lists: SharedLists<V>;
+  readonly #isResumed: boolean;
+  /** Whether a ballot has mentioned missing values. If they arrive later, a repeated message can advance the slot. */
+  #hasMissedValues: boolean;
 
   /**
    * @param state The state saved by an earlier run of the slot. Defaults to `initialSlotState`.
@@ -51,8 +54,11 @@ export class Slot<V> {
     this.#timers = new SlotTimers(state.armed);
     this.#lists = new SharedLists(config.rules.compare);
     this.#nomination = new Nomination(config, this.#heard, this.#timers, state, this.#lists);
-    this.#ballots = new BallotProtocol(config, this.#heard, this.#timers, this.#nomination, state);
+    this.#ballots = new BallotProtocol(config, this.#heard, this.#timers, this.#nomination, state, (values) =>
+      this.#canFormBlock(values),
+    );
     this.#lastSent = state.lastSent;
+    this.#isResumed = this.#hasMissedValues = state.isResumed === true;
   }
 
   get phase(): Phase {
@@ -69,7 +75,7 @@ export class Slot<V> {
     // List the fields explicitly. Spreading is several times slower, and hosts read the state after every input.
     const { w, x, y, z, leaders, round } = this.#nomination.state;
     const { phase, b, p, pp, h, c, ballotTimeouts, told } = this.#ballots.state;
-    return {
+    const state: SlotState<V> = {
       slotIndex: this.slotIndex,
       phase,
       messages: this.#heard.all,
@@ -89,6 +95,13 @@ export class Slot<V> {
       ballotTimeouts,
       told,
     };
+    return this.#isResumed ? { ...state, isResumed: true } : state;
+  }
+
+  /** @internal Returns the first effects of a slot that was rebuilt from stored votes, which include its statement. */
+  resume(): SlotEffects<V> {
+    this.#ballotStep();
+    return this.#effects();
   }
 
   /** Returns the timers that a restored slot had running, with their full delays. */
@@ -117,7 +130,8 @@ export class Slot<V> {
    * or refer to an invalid value are ignored.
    */
   handle(messages: readonly Message<V>[]): SlotEffects<V> {
-    if (!this.#receive(messages)) return { message: undefined, timers: [] };
+    const mayAdvance = this.#receive(messages) || (this.#hasMissedValues && messages.length > 0);
+    if (!mayAdvance) return { message: undefined, timers: [] };
     this.#nominationStep();
     this.#ballotStep();
     return this.#effects();
@@ -156,20 +170,37 @@ export class Slot<V> {
     let isAnyNew = false;
     for (const message of newestFirst) {
       if (!this.#heard.isNewer(message) || !isValidMessage(message, rules.compare)) continue;
-      if (this.phase !== "externalize" && !mentionedLists(message).every((list) => this.#isValid(list))) {
-        continue;
-      }
+      if (this.phase !== "externalize" && !this.#hasUsableValues(message)) continue;
       this.#heard.hear(message);
       isAnyNew = true;
     }
     return isAnyNew;
   }
 
+  /**
+   * Returns whether a message's values allow it to be counted. A ballot may have missing values, because its sender
+   * cannot retract it after a restart, and its other statements may be needed for a quorum.
+   */
+  #hasUsableValues(message: Message<V>): boolean {
+    if (!nominatedLists(message).every((list) => this.#isValid(list))) return false;
+    const { lostValues } = this.#config;
+    const unverified = ballotLists(message).filter((list) => !this.#isValid(list));
+    if (!unverified.every((list) => list.some((value) => lostValues?.isMissing(value)))) return false;
+    if (unverified.length > 0) this.#hasMissedValues = true;
+    return true;
+  }
+
+  #canFormBlock(values: readonly V[]): boolean {
+    if (!this.#hasMissedValues) return true;
+    return this.#config.lostValues?.hasBlock(this.slotIndex, values) === true || this.#isValid(values);
+  }
+
   /** Runs nomination, which selects the values for the first ballot (04 section 2.4.4). */
   #nominationStep(): void {
     if (this.phase !== "nominatePrepare") return;
-    this.#nomination.step();
-    this.#ballots.begin();
+    const { isAwaitingValues, isStrict } = this.#ballots;
+    this.#nomination.step(isStrict);
+    this.#ballots.begin(isAwaitingValues);
   }
 
   /** Runs the ballot protocol (04 sections 2.4.6 to 2.4.8). When a phase completes, the next one runs immediately. */

@@ -53,8 +53,8 @@ export interface BallotState<V> {
 }
 
 /**
- * A slot's complete state. A host should persist it before sending, so that the node cannot contradict itself after a
- * restart.
+ * A slot's complete state. A host must persist at least its ballot state before sending, so that the node cannot
+ * contradict itself after a restart.
  */
 export interface SlotState<V> extends NominationState<V>, BallotState<V> {
   readonly slotIndex: bigint;
@@ -62,6 +62,8 @@ export interface SlotState<V> extends NominationState<V>, BallotState<V> {
   readonly messages: readonly Message<V>[];
   readonly lastSent: Topic<V> | undefined;
   readonly armed: readonly TimerName[];
+  /** @internal Whether the slot was rebuilt from stored votes, without its nominations and the peers' messages. */
+  readonly isResumed?: boolean;
 }
 
 /** Returns the initial state of a slot, with the leader for round 1. */

@@ -2,6 +2,7 @@ import type { NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { ConsensusMessage } from "../../messages/index.ts";
 import type { NodeLog } from "../node-log.ts";
+import type { ForkCheck } from "./fork-check.ts";
 import type { Peer } from "./peer.ts";
 import type { QuorumCheck } from "./quorum-check.ts";
 
@@ -20,6 +21,9 @@ export interface PeerPollerOptions {
   readonly log: NodeLog;
   readonly quorum: Pick<QuorumCheck, "record">;
   readonly network: Pick<NetworkStateTracker, "observe">;
+  readonly forkCheck: Pick<ForkCheck, "poll">;
+  /** Called with the index of a peer's latest block. */
+  readonly onHeight: (peer: Peer, lastBlockIndex: bigint) => void;
   /** Called with a peer's latest message after it has been verified. */
   readonly onMessage: (message: ConsensusMessage, from: string) => void;
 }
@@ -36,7 +40,7 @@ interface PolledPeer {
 
 /**
  * Requests the latest message of each peer that is silent or unreachable (04 section 2.8). The responses reveal the
- * network's current slot, and whether a quorum is reachable.
+ * network's current slot, whether a quorum is reachable, and whether the peer is on this node's chain.
  */
 export class PeerPoller {
   readonly #options: PeerPollerOptions;
@@ -127,11 +131,15 @@ export class PeerPoller {
    * the last block, so a node could otherwise stay behind on an idle network.
    */
   async #observeHeight(peer: Peer, latest: ConsensusMessage | undefined): Promise<void> {
+    const { network, forkCheck, onHeight } = this.#options;
+    // The errors of both requests are safe to ignore, because the next poll repeats them.
     const index = await peer.lastBlockIndex().catch(() => undefined);
+    if (index === undefined) return;
     // Pass the key if it is known, so that a peer with an unexpected key is ignored, as its messages are.
     const publicKey = latest?.message.sender.publicKey ?? new Uint8Array(0);
-    if (index !== undefined)
-      this.#options.network.observe({ responderId: peer.responderId, publicKey }, index, true);
+    network.observe({ responderId: peer.responderId, publicKey }, index, true);
+    onHeight(peer, index);
+    await forkCheck.poll(peer.responderId, index, (common) => peer.fetchBlock(common).catch(() => undefined));
   }
 }
 

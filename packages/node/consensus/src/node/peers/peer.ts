@@ -1,4 +1,5 @@
 import { type Client, createClient, type Transport } from "@connectrpc/connect";
+import type { Block } from "@mobilecoin-ts/ledger";
 import { type BlockSource, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
 import { type Clock, LruMap } from "@mobilecoin-ts/runtime";
 import type { MessageStream } from "@mobilecoin-ts/service";
@@ -266,6 +267,18 @@ export class Peer {
   async lastBlockIndex(): Promise<bigint> {
     const options = { signal: this.#stopping.signal, timeoutMs: HEIGHT_TIMEOUT_MS };
     return (await this.blockchain.getLastBlockInfo({}, options)).index;
+  }
+
+  /** Fetches a block's header, or returns undefined if the peer does not have it. @throws gRPC errors */
+  async fetchBlock(index: bigint): Promise<Block | undefined> {
+    const signal = AbortSignal.any([this.#stopping.signal, AbortSignal.timeout(HEIGHT_TIMEOUT_MS)]);
+    return (await this.headers.fetchBlocks(index, 1, signal))[0];
+  }
+
+  /** Resolves when the queued messages have been sent or have failed. */
+  async sent(): Promise<void> {
+    await this.#sendingMessages;
+    await Promise.all(this.#largeCalls);
   }
 
   /** Establishes an attested connection if there is none. All peer calls require one, including unencrypted calls. */

@@ -1,6 +1,6 @@
 import { silentLogger } from "@mobilecoin-ts/service";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import type { ConsensusValue } from "../../messages/index.ts";
+import { type ConsensusValue, encodeConsensusMessage } from "../../messages/index.ts";
 import { TestClock } from "../testing/test-clock.ts";
 import { nomination, testNode } from "../testing/test-nodes.ts";
 import { TestPeer } from "../testing/test-peer.ts";
@@ -29,6 +29,7 @@ function connect(addresses: Readonly<Record<string, string>>): void {
     log: silentLogger,
     quorum: { record },
     network: { observe },
+    forkCheck: { poll: async () => {} },
     onMessage,
   });
 }
@@ -132,6 +133,19 @@ describe("a silent peer", () => {
     peers.start();
     const sender = { responderId: b.responderId, publicKey: new Uint8Array(0) };
     await until(() => expect(observe.mock.calls).toEqual([[sender, 9n, true]]));
+  });
+
+  test("receives the latest messages for the slots that it lacks again after each poll", async () => {
+    connect({ b: "" });
+    const [a, send] = [testNode("a"), vi.spyOn(remotes[0]!.peer, "send").mockReturnValue()];
+    const [old, own, relayed] = [nomination(a, 3n), nomination(a, 4n), nomination(c, 4n)];
+    for (const message of [old, own]) peers.broadcast(message, a.responderId);
+    for (const message of [relayed, nomination(b, 4n)]) peers.broadcast(message, b.responderId);
+    send.mockClear();
+    remotes[0]!.lastBlockIndex = 3n;
+    peers.start();
+    const resent = [own, relayed].map((message) => [expect.any(String), encodeConsensusMessage(message)]);
+    await until(() => expect(send.mock.calls).toEqual(resent));
   });
 
   test("is retried with a growing delay if it does not respond, even if its own messages arrive", async () => {

@@ -18,7 +18,7 @@ const REMEMBERED = 10_000;
 /** The number of issuers per slot whose last message is remembered. */
 const REMEMBERED_ISSUERS = 200;
 
-export interface PeersOptions extends PeerPollerOptions {
+export interface PeersOptions extends Omit<PeerPollerOptions, "onHeight"> {
   readonly localNode: NodeId;
 }
 
@@ -31,14 +31,16 @@ export class Peers implements PeerNetwork {
   readonly #peers: ReadonlyMap<string, Peer>;
   readonly #seenMessages = new LruSet(REMEMBERED);
   readonly #seenTxs = new LruSet(REMEMBERED);
-  /** The last topic relayed for each issuer in the latest two slots. Older slots would retain their lists of values. */
-  readonly #relayed = new Map<bigint, LruMap<ConsensusMessage["message"]["topic"]>>();
+  /** The last message relayed for each issuer in the latest two slots. Older slots would retain their lists of values. */
+  readonly #relayed = new Map<bigint, LruMap<ConsensusMessage>>();
+  /** This node's last message in each of its latest two slots. */
+  readonly #issued = new Map<bigint, ConsensusMessage>();
   readonly #poller: PeerPoller;
 
   constructor(options: PeersOptions) {
     this.#options = options;
     this.#peers = new Map(options.peers.map((peer) => [peer.address, peer]));
-    this.#poller = new PeerPoller(options);
+    this.#poller = new PeerPoller({ ...options, onHeight: (peer, index) => this.#resend(peer, index) });
   }
 
   /**
@@ -93,15 +95,18 @@ export class Peers implements PeerNetwork {
     const { sender, slotIndex, topic } = message.message;
     const isOwn = compareBytes(sender.publicKey, this.#options.localNode.publicKey) === 0;
     const issuer = nodeKey(sender);
-    const about = `${issuer} ${slotIndex}`;
-    if (!isOwn) {
+    const about = identifySubject(message);
+    if (isOwn) {
+      for (const slot of this.#issued.keys()) if (slot < slotIndex - 1n) this.#issued.delete(slot);
+      this.#issued.set(slotIndex, message);
+    } else {
       // A message that was delayed by missing transactions must not replace a later one in the peers' queues.
       for (const slot of this.#relayed.keys()) if (slot < slotIndex - 1n) this.#relayed.delete(slot);
       const relayed = this.#relayed.get(slotIndex) ?? new LruMap(REMEMBERED_ISSUERS);
       this.#relayed.set(slotIndex, relayed);
-      const last = relayed.get(issuer);
+      const last = relayed.get(issuer)?.message.topic;
       if (last !== undefined && compareTopics(topic, last, compareConsensusValues) <= 0) return;
-      relayed.set(issuer, topic);
+      relayed.set(issuer, message);
     }
     let encoded: Uint8Array | undefined;
     const payload = (): Uint8Array => {
@@ -116,6 +121,28 @@ export class Peers implements PeerNetwork {
       if (isOwn) peer.send(about, payload());
       else peer.relay(relay);
     }
+  }
+
+  /**
+   * Sends a peer the latest messages for the slots that its ledger lacks. Each message is broadcast only once, so a peer
+   * that has restarted could otherwise never finish its slot.
+   */
+  #resend(peer: Peer, lastBlockIndex: bigint): void {
+    if (!peer.getsBroadcasts) return;
+    const relayed = [...this.#relayed.values()].flatMap((slot) =>
+      slot.keys().flatMap((key) => slot.get(key) ?? []),
+    );
+    for (const message of [...this.#issued.values(), ...relayed]) {
+      const { sender, slotIndex } = message.message;
+      if (slotIndex > lastBlockIndex && sender.responderId !== peer.responderId)
+        peer.send(identifySubject(message), encodeConsensusMessage(message));
+    }
+  }
+
+  /** Resolves when the messages queued for the connected peers have been sent or have failed. */
+  async sent(): Promise<void> {
+    const connected = [...this.#peers.values()].filter(({ isConnected }) => isConnected);
+    await Promise.all(connected.map((peer) => peer.sent()));
   }
 
   /**
@@ -157,4 +184,9 @@ export class Peers implements PeerNetwork {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
   }
+}
+
+/** Returns a key for a message's issuer and slot. */
+function identifySubject({ message }: ConsensusMessage): string {
+  return `${nodeKey(message.sender)} ${message.slotIndex}`;
 }

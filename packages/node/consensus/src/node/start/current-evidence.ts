@@ -1,6 +1,6 @@
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
 
-type Evidence = Awaited<ReturnType<ConsensusEnclave["evidence"]>>;
+export type Evidence = Awaited<ReturnType<ConsensusEnclave["evidence"]>>;
 
 /**
  * A cache of the enclave's attestation evidence, which is included in every block's metadata. It is fetched again after

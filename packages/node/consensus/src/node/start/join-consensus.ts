@@ -10,9 +10,12 @@ import type { Peer } from "../peers/peer.ts";
 import { PeerBlockSource } from "../peers/peer-block-source.ts";
 import { Peers } from "../peers/peers.ts";
 import { ValueIntake } from "../value-intake.ts";
+import { identifyBlockRules } from "../votes/open-votes.ts";
+import type { VoteDatabase } from "../votes/vote-database.ts";
 import { WarmUp } from "../warm-up/warm-up.ts";
 import { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import { ScpLog } from "../worker/scp-log.ts";
+import type { Evidence } from "./current-evidence.ts";
 import type { NodeParts } from "./node-parts.ts";
 
 /** The components that participate in consensus. */
@@ -30,9 +33,11 @@ export interface Consensus {
 export function joinConsensus(
   parts: NodeParts,
   connections: readonly Peer[],
+  voteDisk: VoteDatabase,
   started: AsyncDisposableStack,
 ): Consensus {
   const { options, nodeId, clock, metrics, txManager, mintManager, network, signerCheck, quorum } = parts;
+  const { forkCheck, evidence } = parts;
   const { store, enclave, logger: log } = options;
   const responderIds = new Map(connections.map(({ address, responderId }) => [address, responderId]));
   const onMessage = (message: ConsensusMessage, from: string): void => {
@@ -41,7 +46,16 @@ export function joinConsensus(
     if (!worker.receive(message, from, length))
       log.warn({ from }, "dropped a consensus message: the queue is full");
   };
-  const peers = new Peers({ localNode: nodeId, peers: connections, clock, log, quorum, network, onMessage });
+  const peers = new Peers({
+    localNode: nodeId,
+    peers: connections,
+    clock,
+    log,
+    quorum,
+    network,
+    forkCheck,
+    onMessage,
+  });
   started.defer(() => peers.close());
 
   const metadataOf = metadataMaker(parts);
@@ -50,7 +64,7 @@ export function joinConsensus(
     network,
     peers: connections.map((peer) => new PeerBlockSource(peer)),
     archives: options.txSourceUrls,
-    metadataFor: metadataOf,
+    metadataFor: async (block) => metadataOf(block, await evidence.get()),
     isRepeated: true,
     log,
   });
@@ -61,11 +75,15 @@ export function joinConsensus(
     quorumSet: options.network.quorumSet,
     messageSigningSeed: options.messageSigningSeed,
     store,
+    voteDisk,
+    blockRules: identifyBlockRules(options),
     enclave,
+    evidence,
     txManager,
     mintManager,
     network,
     signerCheck,
+    forkCheck,
     quorum,
     ledgerSync,
     peers,
@@ -87,14 +105,10 @@ export function joinConsensus(
   return { worker, peers, intake, practice: warmUp };
 }
 
-/**
- * Returns a function that signs this node's metadata for a block, with its configured quorum set and current
- * attestation evidence.
- */
-function metadataMaker({ options, nodeId, evidence }: NodeParts) {
+/** Returns a function that signs this node's metadata for a block, with its configured quorum set. */
+function metadataMaker({ options, nodeId }: NodeParts) {
   const { network, messageSigningSeed } = options;
-  return async (block: Block): Promise<BlockMetadata> => {
-    const value = await evidence.get();
+  return (block: Block, value: Evidence): BlockMetadata => {
     return signBlockMetadata(
       {
         blockId: block.id,

@@ -115,7 +115,7 @@ export function listenForClients(
 
 export function listenForOperators(
   listen: ServiceUri,
-  { options, signerCheck, quorum }: NodeParts,
+  { options, signerCheck, forkCheck, quorum }: NodeParts,
   { worker }: Consensus,
 ): Promise<RunningServer> {
   const { store, network, metrics, logger } = options;
@@ -124,7 +124,7 @@ export function listenForOperators(
     id: options.peerResponderId,
     config: () => ({
       ...options.describeConfig?.(),
-      status: nodeStatus({ store, worker, signerCheck, quorum, network }),
+      status: nodeStatus({ store, worker, signerCheck, forkCheck, quorum, network }),
     }),
     metrics,
     logger,

@@ -6,6 +6,7 @@ import { clockOf } from "../clock.ts";
 import { MintManager } from "../mint-manager.ts";
 import { NodeMetrics } from "../node-metrics.ts";
 import type { ConsensusNodeOptions } from "../node-options.ts";
+import { ForkCheck } from "../peers/fork-check.ts";
 import { QuorumCheck } from "../peers/quorum-check.ts";
 import { TxManager } from "../tx-manager.ts";
 import { DEFAULT_BEHIND_GRACE_MS } from "../worker/catching-up.ts";
@@ -22,6 +23,7 @@ export interface NodeParts {
   readonly mintManager: MintManager;
   readonly network: NetworkStateTracker;
   readonly signerCheck: SignerCheck;
+  readonly forkCheck: ForkCheck;
   readonly quorum: QuorumCheck;
   readonly evidence: CurrentEvidence;
 }
@@ -43,6 +45,7 @@ export function createNodeParts(options: ConsensusNodeOptions): NodeParts {
     evidence: new CurrentEvidence(enclave),
     mintManager: new MintManager(store, config.governors, config.blockVersion),
     network,
+    forkCheck: new ForkCheck({ store, quorumSet, log: options.logger, metrics }),
     quorum: new QuorumCheck({
       localNode: nodeId,
       quorumSet,

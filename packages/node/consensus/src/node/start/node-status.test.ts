@@ -12,6 +12,7 @@ function statusOf(parts: Partial<NodeStatusParts> = {}) {
     store: { blockCount: () => 1n, latestBlock: () => block, blockSignature: () => undefined },
     worker: { status: { behind: false, highestPeerBlock: undefined } },
     signerCheck: { isIsolated: false, unknownKeyPeers: [] },
+    forkCheck: { isForked: false, conflicts: [] },
     quorum: { hasQuorum: true, unreachablePeers: [] },
     network: { broadcastPeers: [], knownPeers: [] },
     ...parts,
@@ -29,6 +30,7 @@ test("has the reference's fields and reports this program's version", () => {
     latest_block_hash: Buffer.from(block.id).toString("hex"),
     latest_block_timestamp: "",
     peers_with_unknown_keys: [],
+    block_conflicts: [],
     unreachable_peers: [],
   });
 });

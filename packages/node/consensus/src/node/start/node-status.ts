@@ -3,6 +3,7 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type Progress, toProgressJson } from "@mobilecoin-ts/runtime/internal";
 import { VERSION } from "@mobilecoin-ts/service";
 import type { ResolvedNetwork } from "../../config/network-config.ts";
+import type { ForkCheck } from "../peers/fork-check.ts";
 import type { QuorumCheck } from "../peers/quorum-check.ts";
 import type { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import type { SignerCheck } from "../worker/signer-check.ts";
@@ -11,16 +12,25 @@ export interface NodeStatusParts {
   readonly store: Pick<LedgerStore, "blockCount" | "latestBlock" | "blockSignature">;
   readonly worker: {
     readonly isStalled?: boolean;
+    readonly waitReason?: string | undefined;
     readonly catchUpProgress?: Progress | undefined;
     readonly status: Pick<ByzantineLedger["status"], "behind" | "highestPeerBlock">;
   };
   readonly signerCheck: Pick<SignerCheck, "isIsolated" | "unknownKeyPeers">;
+  readonly forkCheck: Pick<ForkCheck, "isForked" | "conflicts">;
   readonly quorum: Pick<QuorumCheck, "hasQuorum" | "unreachablePeers">;
   readonly network: Pick<ResolvedNetwork, "broadcastPeers" | "knownPeers">;
 }
 
 /** Returns the `status` object in the admin service's configuration output (04 section 2.9.4). */
-export function nodeStatus({ store, worker, signerCheck, quorum, network }: NodeStatusParts): object {
+export function nodeStatus({
+  store,
+  worker,
+  signerCheck,
+  forkCheck,
+  quorum,
+  network,
+}: NodeStatusParts): object {
   const { isIsolated, unknownKeyPeers } = signerCheck;
   const blockCount = store.blockCount();
   const latest = store.latestBlock();
@@ -31,12 +41,14 @@ export function nodeStatus({ store, worker, signerCheck, quorum, network }: Node
   ];
   const ahead = networkBlocks.map((index) => Number(index - blockCount));
   const idleStatus = quorum.hasQuorum ? (worker.isStalled ? "stalled" : "synced") : "no_quorum";
+  const syncStatus = behind ? "catchup" : isIsolated ? "unknown_keys" : idleStatus;
   return {
     block_height: Number(blockCount),
     version: VERSION,
     broadcast_peer_count: network.broadcastPeers.length,
     known_peer_count: network.knownPeers.length,
-    sync_status: behind ? "catchup" : isIsolated ? "unknown_keys" : idleStatus,
+    sync_status: forkCheck.isForked ? "forked" : syncStatus,
+    waiting_reason: worker.waitReason,
     blocks_behind: Math.max(0, ...ahead),
     sync_progress: toProgressJson(worker.catchUpProgress),
     latest_block_hash: bytesToHex(latest.id),
@@ -44,6 +56,12 @@ export function nodeStatus({ store, worker, signerCheck, quorum, network }: Node
       responder_id: configured.responderId,
       configured_key: bytesToHex(configured.publicKey),
       key: bytesToHex(signer.publicKey),
+    })),
+    block_conflicts: forkCheck.conflicts.map(({ peer, blockIndex, blockId, peerBlockId }) => ({
+      responder_id: peer,
+      block_index: Number(blockIndex),
+      block_id: blockId,
+      peer_block_id: peerBlockId,
     })),
     unreachable_peers: quorum.unreachablePeers,
     latest_block_timestamp: store.blockSignature(latest.index)?.signedAt.toString() ?? "",

@@ -1,4 +1,5 @@
-import { type BlockData, signBlock } from "@mobilecoin-ts/ledger";
+import { join } from "node:path";
+import { type BlockData, type DcapEvidence, dcapEvidenceCodec, signBlock } from "@mobilecoin-ts/ledger";
 import { NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { vi } from "vitest";
@@ -6,8 +7,10 @@ import { formBlock } from "../../form-block.ts";
 import type { ConsensusMessage } from "../../messages/index.ts";
 import { MintManager } from "../mint-manager.ts";
 import { NodeMetrics } from "../node-metrics.ts";
+import { ForkCheck } from "../peers/fork-check.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
 import { TxManager } from "../tx-manager.ts";
+import { VoteDatabase } from "../votes/vote-database.ts";
 import { ByzantineLedger, type ByzantineLedgerOptions } from "../worker/byzantine-ledger.ts";
 import { SignerCheck } from "../worker/signer-check.ts";
 import { TestClock } from "./test-clock.ts";
@@ -19,12 +22,23 @@ import { findAllWellFormed } from "./tx-context.ts";
 /** The size reported for every test message, in bytes. */
 const LENGTH = 300;
 
+export const TEST_EVIDENCE: DcapEvidence = dcapEvidenceCodec.decode(new Uint8Array(0));
+
+export interface TestWorkerOptions {
+  /** The directory of the votes. By default, it is a new one. */
+  readonly votes?: string;
+  readonly blockRules?: string;
+}
+
 /** The worker of node `a`, with its dependencies mocked. Its quorum set defaults to node `b`. */
 export class TestWorker implements AsyncDisposable {
   readonly clock = new TestClock();
   readonly ledger: TestStore;
   readonly txManager: TxManager;
   readonly signerCheck: SignerCheck;
+  readonly forkCheck: ForkCheck;
+  readonly votes: VoteDatabase;
+  readonly metrics = new MetricsRegistry();
   readonly worker: ByzantineLedger;
   readonly broadcast = vi.fn<PeerNetwork["broadcast"]>();
   /** A mock that never resolves, as if no peer responded. */
@@ -40,7 +54,11 @@ export class TestWorker implements AsyncDisposable {
     },
   );
 
-  constructor(blocks: readonly BlockData[], quorumSet = reliesOn(testNode("b"))) {
+  constructor(
+    blocks: readonly BlockData[],
+    quorumSet = reliesOn(testNode("b")),
+    options: TestWorkerOptions = {},
+  ) {
     this.ledger = new TestStore(blocks);
     const { store } = this.ledger;
     this.txManager = new TxManager(
@@ -52,7 +70,13 @@ export class TestWorker implements AsyncDisposable {
     );
     const localNode = testNode("a");
     const network = new NetworkStateTracker({ localNode, quorumSet });
-    const metrics = new NodeMetrics(new MetricsRegistry());
+    const metrics = new NodeMetrics(this.metrics);
+    this.forkCheck = new ForkCheck({ store, quorumSet, log: silentLogger, metrics });
+    this.votes = new VoteDatabase({
+      directory: options.votes ?? join(store.folder, "votes"),
+      originId: store.block(0n).id,
+      create: quorumSet.members.length > 0,
+    });
     this.signerCheck = new SignerCheck({
       dialled: new Set([testNode("b").responderId]),
       quorumSet,
@@ -66,7 +90,11 @@ export class TestWorker implements AsyncDisposable {
       quorumSet,
       messageSigningSeed: localNode.seed,
       store,
+      voteDisk: this.votes,
+      blockRules: options.blockRules ?? "",
       enclave: { formBlock: this.formBlock },
+      evidence: { get: async () => TEST_EVIDENCE },
+      forkCheck: this.forkCheck,
       txManager: this.txManager,
       mintManager: new MintManager(store, TEST_RULES.governors, TEST_RULES.blockVersion),
       network,
@@ -74,7 +102,7 @@ export class TestWorker implements AsyncDisposable {
       quorum: { hasQuorum: true, hasQuorumWithout: () => false },
       ledgerSync: { attempt: this.catchUp },
       peers: { broadcast: this.broadcast, fetchTxs: this.fetchTxs },
-      metadataOf: async () => blocks[0]!.metadata!,
+      metadataOf: () => blocks[0]!.metadata!,
       clock: this.clock,
       log: silentLogger,
       metrics,
@@ -105,6 +133,7 @@ export class TestWorker implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.worker.close();
+    this.votes[Symbol.dispose]();
     await this.ledger[Symbol.asyncDispose]();
   }
 }

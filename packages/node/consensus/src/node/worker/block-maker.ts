@@ -3,18 +3,23 @@ import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import { compareSequences } from "@mobilecoin-ts/scp";
+import type { FormedBlock } from "../../enclave-api/form-block-request.ts";
 import { type ConsensusValue, compareConsensusValues } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
 import { NodeError } from "../error.ts";
 import type { MintManager } from "../mint-manager.ts";
+import type { CurrentEvidence, Evidence } from "../start/current-evidence.ts";
 import type { TxManager } from "../tx-manager.ts";
 
 /** The maximum number of blocks that are formed early per slot, which limits the waste if ballots keep changing. */
 const MAX_EARLY_BLOCKS = 2;
 
-type FormedBlock = Awaited<ReturnType<ConsensusEnclave["formBlock"]>>;
+/** A signed block that has not been externalized, with the evidence of the enclave that signed it. */
+export interface CandidateBlock extends FormedBlock {
+  readonly evidence: Evidence;
+}
 
-/** A block that is formed before its values are externalized. */
+/** A block that is formed before it is needed. */
 interface EarlyBlock {
   /** The number of blocks in the ledger, which identifies the parent because the ledger is append-only. */
   readonly blockCount: bigint;
@@ -22,23 +27,24 @@ interface EarlyBlock {
   /** The number of early blocks for this parent, including this one. */
   readonly attempts: number;
   /** Resolves to undefined if the block could not be formed. */
-  readonly formed: Promise<FormedBlock | undefined>;
+  readonly formed: Promise<CandidateBlock | undefined>;
 }
 
 export interface BlockMakerOptions {
   readonly store: LedgerStore;
   readonly enclave: Pick<ConsensusEnclave, "formBlock">;
-  readonly txManager: Pick<TxManager, "provenTxs" | "settle">;
+  readonly txManager: Pick<TxManager, "missing" | "provenTxs" | "settle">;
   readonly mintManager: Pick<MintManager, "configured">;
+  readonly evidence: Pick<CurrentEvidence, "get">;
   /** Returns this node's signed metadata for a block. */
-  readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
+  readonly metadataOf: (block: Block, evidence: Evidence) => BlockMetadata;
   readonly clock: SteadyClock;
 }
 
 /**
- * Turns externalized values into blocks, which the enclave forms and signs, and appends them to the ledger (04 section
- * 2.11, "Complete slot"). A block depends only on its values and the ledger, so it can be formed early. An early block
- * leaves this class only if exactly its values are externalized on the same parent.
+ * Turns values into blocks, which the enclave forms and signs, and appends them to the ledger (04 section 2.11, "Complete
+ * slot"). A block depends only on its values and the ledger, so it can be formed before it is externalized. Its metadata,
+ * which proves that it was, is signed only when it is appended.
  */
 export class BlockMaker {
   readonly #options: BlockMakerOptions;
@@ -50,17 +56,17 @@ export class BlockMaker {
   }
 
   /**
-   * Starts forming a block from values that are likely to be externalized next. Does nothing while another early block
+   * Starts forming a block from values that are likely to be needed next. Does nothing while another early block
    * is being formed. It never throws.
    */
   formEarly(values: readonly ConsensusValue[]): void {
-    if (this.#isFormingEarly || this.#findEarly(values) !== undefined) return;
     const blockCount = this.#options.store.blockCount();
+    if (this.#isFormingEarly || this.#findEarly(blockCount, values) !== undefined) return;
     const attempts = this.#early?.blockCount === blockCount ? this.#early.attempts + 1 : 1;
     if (attempts > MAX_EARLY_BLOCKS) return;
     this.#isFormingEarly = true;
-    const formed = this.#form(values)
-      // The error is safe to ignore: if these values are externalized, `append` forms the block again.
+    const formed = this.#form(blockCount, values)
+      // The error is safe to ignore: if the block is needed, `form` forms the block again.
       .catch(() => undefined)
       .finally(() => {
         this.#isFormingEarly = false;
@@ -69,38 +75,35 @@ export class BlockMaker {
   }
 
   /**
-   * Forms a block from values in ballot order, appends it and returns it. Returns undefined if the values exceed what
-   * the enclave accepts for one block.
+   * Returns a slot's block for values in ballot order. Returns undefined if only other nodes can form it, because this node
+   * lacks its transactions or they exceed what the enclave accepts, or if the ledger has moved past the slot.
    *
-   * @throws NodeError `Ledger`, `NotInCache`, and any error from the enclave or the ledger. The node must stop if this
-   * throws.
+   * @throws NodeError `Ledger`, and any error from the enclave. The node must stop if this throws.
    */
-  async append(values: readonly ConsensusValue[]): Promise<Block | undefined> {
-    const { store, txManager, metadataOf, clock } = this.#options;
-    const early = this.#findEarly(values);
-    this.#early = undefined;
+  async form(slotIndex: bigint, values: readonly ConsensusValue[]): Promise<CandidateBlock | undefined> {
+    const form = () => this.#form(slotIndex, values);
     // A worker thread that exits is replaced, so a second attempt can succeed. It reports any lasting error.
-    const formed = (await early?.formed) ?? (await this.#form(values).catch(() => this.#form(values)));
-    if (formed === undefined) return undefined;
-    const { block, contents, signature } = formed;
-    // The enclave has no clock, so the host adds the timestamp, which the signature does not cover.
-    const signedAt = BigInt(Math.floor(clock.timestamp() / 1000));
-    const metadata = await metadataOf(block);
-    store.appendBlock({ block, contents, signature: { ...signature, signedAt }, metadata });
-    txManager.settle(contents);
-    return block;
+    return (await this.#findEarly(slotIndex, values)?.formed) ?? form().catch(form);
   }
 
-  #findEarly(values: readonly ConsensusValue[]): EarlyBlock | undefined {
+  /** Appends an externalized block. Errors from the ledger propagate, and the node must then stop. */
+  append({ block, contents, signature, evidence }: CandidateBlock): void {
+    const { store, txManager, metadataOf } = this.#options;
+    this.#early = undefined;
+    store.appendBlock({ block, contents, signature, metadata: metadataOf(block, evidence) });
+    txManager.settle(contents);
+  }
+
+  #findEarly(blockCount: bigint, values: readonly ConsensusValue[]): EarlyBlock | undefined {
     const early = this.#early;
-    if (early?.blockCount !== this.#options.store.blockCount()) return undefined;
+    if (early?.blockCount !== blockCount) return undefined;
     return compareSequences(early.values, values, compareConsensusValues) === 0 ? early : undefined;
   }
 
-  /** Returns undefined if the values are too large for the enclave. */
-  async #form(values: readonly ConsensusValue[]): Promise<FormedBlock | undefined> {
-    const { store, enclave, txManager, mintManager } = this.#options;
+  async #form(slotIndex: bigint, values: readonly ConsensusValue[]): Promise<CandidateBlock | undefined> {
+    const { store, enclave, txManager, mintManager, evidence, clock } = this.#options;
     const txHashes = values.flatMap((value) => (value.kind === "txHash" ? [value.hash] : []));
+    if (slotIndex !== store.blockCount() || txManager.missing(txHashes).length > 0) return undefined;
     const forming = enclave.formBlock({
       parent: store.latestBlock(),
       transactions: txManager.provenTxs(txHashes),
@@ -114,9 +117,13 @@ export class BlockMaker {
       }),
       rootElement: store.rootElement(),
     });
-    return forming.catch((error: unknown) => {
+    const formed = await forming.catch((error: unknown) => {
       if (error instanceof EnclaveError && error.code === "TooLarge") return undefined;
       throw error;
     });
+    if (formed === undefined) return undefined;
+    // The enclave has no clock, so the host adds the timestamp, which the signature does not cover.
+    const signedAt = BigInt(Math.floor(clock.timestamp() / 1000));
+    return { ...formed, signature: { ...formed.signature, signedAt }, evidence: await evidence.get() };
   }
 }

@@ -1,29 +1,26 @@
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
-import type { Block, BlockMetadata } from "@mobilecoin-ts/ledger";
+import type { Block } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import type { Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
-import { compareSequences, type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
+import { type Message, type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
+import { StoredVotes, type VoteDisk, type VoteWait } from "@mobilecoin-ts/scp/internal";
 import type { NodeId } from "@mobilecoin-ts/wire";
-import {
-  type ConsensusMessage,
-  type ConsensusValue,
-  compareConsensusValues,
-  consensusValueKey,
-} from "../../messages/index.ts";
+import { type ConsensusMessage, type ConsensusValue, consensusValueKey } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
 import { endOfTurn } from "../end-of-turn.ts";
 import { NodeError } from "../error.ts";
 import type { MintManager } from "../mint-manager.ts";
 import type { NodeLog } from "../node-log.ts";
-import type { NodeMetrics } from "../node-metrics.ts";
+import type { NodeMetrics, StallCause } from "../node-metrics.ts";
+import type { ForkCheck } from "../peers/fork-check.ts";
 import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { QuorumCheck } from "../peers/quorum-check.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { nodeValueRules } from "../value-rules.ts";
 import { BlockIds } from "./block-ids.ts";
-import { BlockMaker } from "./block-maker.ts";
+import { BlockMaker, type BlockMakerOptions, type CandidateBlock } from "./block-maker.ts";
 import { CatchingUp } from "./catching-up.ts";
 import { Gathering } from "./gathering.ts";
 import { Inbox } from "./inbox.ts";
@@ -43,22 +40,32 @@ const SCP_BATCH_SIZE = 5;
 /** The number of externalized slots retained in order to respond to late messages. */
 const MAX_EXTERNALIZED_SLOTS = 1n;
 
-export interface ByzantineLedgerOptions {
+/** The explanations for a node that cannot honor its stored votes. */
+const WAIT_REASONS: Readonly<Record<VoteWait["reason"], string>> = {
+  ledgerBehind:
+    "the ledger ends before the slots in which the node has voted, so the node waits until it has fetched those blocks",
+  otherBasis:
+    "the node voted on its next block with other tokens, block version, fee recipient or previous block, so it waits until its peers have decided that block; if they need this node, restart it with the earlier settings",
+};
+
+export interface ByzantineLedgerOptions extends Pick<BlockMakerOptions, "evidence" | "metadataOf"> {
   readonly localNode: NodeId;
   readonly quorumSet: QuorumSet;
   /** The Ed25519 seed (32 bytes) of the message-signing key. */
   readonly messageSigningSeed: Uint8Array;
   readonly store: LedgerStore;
+  readonly voteDisk: VoteDisk<ConsensusValue, CandidateBlock>;
+  /** Identifies the settings that determine which block a list of values produces. */
+  readonly blockRules: string;
   readonly enclave: Pick<ConsensusEnclave, "formBlock">;
   readonly txManager: TxManager;
   readonly mintManager: MintManager;
   readonly network: NetworkStateTracker;
   readonly signerCheck: Pick<SignerCheck, "look" | "overhear" | "isIsolated">;
+  readonly forkCheck: Pick<ForkCheck, "hear" | "isForked">;
   readonly quorum: Pick<QuorumCheck, "hasQuorum" | "hasQuorumWithout">;
   readonly ledgerSync: Pick<LedgerSync, "attempt"> & { readonly meter?: ProgressMeter };
   readonly peers: PeerNetwork;
-  /** Returns this node's signed metadata for a block. */
-  readonly metadataOf: (block: Block) => Promise<BlockMetadata>;
   readonly clock: SteadyClock;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
@@ -69,7 +76,7 @@ export interface ByzantineLedgerOptions {
   readonly onWork?: () => void;
   /** Called after each block that is appended. */
   readonly onBlock?: (block: Block) => void;
-  /** Called when the node cannot continue because an externalized block could not be formed or appended. */
+  /** Called when the node cannot continue because a block could not be formed or appended, or votes could not be stored. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -83,8 +90,8 @@ export interface ConsensusStatus {
   readonly pendingValues: number;
   readonly behind: boolean;
   /**
-   * False if the node is behind or stalled, cannot reach a quorum, or cannot follow the network because its peers sign with keys
-   * other than the configured ones.
+   * False if the node is behind, stalled, forked or shutting down, cannot reach a quorum, or cannot follow the network
+   * because its peers sign with keys other than the configured ones.
    */
   readonly serving: boolean;
   readonly highestPeerBlock: bigint | undefined;
@@ -108,7 +115,14 @@ export class ByzantineLedger {
   readonly #progress: ProgressCheck;
   readonly #blockMaker: BlockMaker;
   readonly #issued: IssuedMessages;
-  readonly #scp: ScpNode<ConsensusValue>;
+  readonly #votes: StoredVotes<ConsensusValue, CandidateBlock>;
+  /** The SCP node. It receives no input until `#enterSlot` has replaced it with one that knows the stored votes. */
+  #scp: ScpNode<ConsensusValue>;
+  #hasStarted = false;
+  #wait: VoteWait | undefined;
+  /** Set once the node is shutting down, and resolved when it has finished its work. */
+  #draining: PromiseWithResolvers<void> | undefined;
+  #isDrained = false;
   readonly #timers = new SlotTimers();
   readonly #loop: WorkLoop;
   #newValues: { readonly value: ConsensusValue; readonly receivedAt: number | undefined }[] = [];
@@ -143,11 +157,22 @@ export class ByzantineLedger {
       ...options,
       blockIds: this.#blockIds,
       hasUnprocessedMessages: () => this.#inbox.newCount > 0,
+      storeVotes: (message) => this.#storeVotes(message),
+      onFailure: (error) => this.#loop.fail(error),
     });
-    this.#scp = ScpNode.start(
-      { local: localNode, quorumSet, rules, maxExternalizedSlots: Number(MAX_EXTERNALIZED_SLOTS) },
-      options.store.blockCount(),
-    );
+    const config = {
+      local: localNode,
+      quorumSet,
+      rules,
+      maxExternalizedSlots: Number(MAX_EXTERNALIZED_SLOTS),
+    };
+    this.#votes = new StoredVotes({
+      config,
+      disk: options.voteDisk,
+      isMissing: (value) => value.kind === "txHash" && txManager.knownContext(value.hash) === undefined,
+      findBasis: (slotIndex) => `${bytesToHex(this.#blockIds.of(slotIndex - 1n))} ${options.blockRules}`,
+    });
+    this.#scp = ScpNode.start(config, options.store.blockCount());
     this.#loop = new WorkLoop({
       clock: options.clock,
       work: () => this.#tick(),
@@ -161,11 +186,24 @@ export class ByzantineLedger {
     this.#loop.start();
   }
 
+  /**
+   * Stops accepting transactions. Resolves when the pending values are in blocks and the slot is finished, or when the
+   * node cannot finish it. The node votes in no later slot. The caller must apply a deadline, and then call `close`.
+   */
+  async drain(): Promise<void> {
+    this.#draining ??= Promise.withResolvers();
+    // A catch-up can occupy the loop for a long time, and `close` interrupts it.
+    if (!this.#isVoting) return this.#finishDraining();
+    this.#loop.wake();
+    await Promise.race([this.#draining.promise, this.#loop.stopped()]);
+  }
+
   /** Finishes the current step and stops. */
   async close(): Promise<void> {
     this.#stopping.abort();
     await this.#loop.close();
-    await this.#issued.sent();
+    // The error is safe to ignore, because the statements whose votes were not stored are never sent.
+    await this.#issued.sent().catch(() => undefined);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -177,17 +215,22 @@ export class ByzantineLedger {
     return this.isBehind ? this.#options.ledgerSync.meter?.progress : undefined;
   }
 
+  /** The reason why the node cannot honor its stored votes yet, or undefined if it can. */
+  get waitReason(): string | undefined {
+    return this.#wait && WAIT_REASONS[this.#wait.reason];
+  }
+
   /** Whether the node is catching up instead of participating in consensus. */
   get isBehind(): boolean {
     return this.#catchingUp.isBehind;
   }
 
   /**
-   * Whether the node accepts transactions, which requires that it is synced and recognizes its peers' keys. Without a
-   * quorum, they stay pending until the quorum returns.
+   * Whether the node accepts transactions, which requires that it is synced, on its peers' chain and not shutting down,
+   * and that it recognizes their keys. Without a quorum, they stay pending until the quorum returns.
    */
   get acceptsTransactions(): boolean {
-    return !this.isBehind && !this.#options.signerCheck.isIsolated;
+    return this.#isVoting && this.#draining === undefined && !this.#options.signerCheck.isIsolated;
   }
 
   /** Whether the node should have appended a block but has not. */
@@ -225,6 +268,8 @@ export class ByzantineLedger {
 
   /** Submits values for consensus. Pass `receivedAt` (milliseconds) only for values from this node's own clients. */
   submit(values: readonly ConsensusValue[], receivedAt?: number): void {
+    // Other nodes propose their clients' values, which would otherwise delay a shutdown for as long as they arrive.
+    if (this.#draining !== undefined && receivedAt === undefined) return;
     this.#options.onWork?.();
     for (const value of values) this.#newValues.push({ value, receivedAt });
     this.#loop.wake();
@@ -236,6 +281,7 @@ export class ByzantineLedger {
    */
   receive(message: ConsensusMessage, from: string, length: number): boolean {
     if (!this.#inbox.put({ message, from, length })) return false;
+    this.#options.forkCheck.hear(message);
     this.#progress.hear(message.message.sender, message.message.slotIndex);
     if (message.message.slotIndex >= this.#scp.currentSlotIndex) this.#options.onWork?.();
     this.#loop.wake();
@@ -249,7 +295,12 @@ export class ByzantineLedger {
     this.#mentionedTxs.deliveredAgain({ message, from, length });
   }
 
+  get #isVoting(): boolean {
+    return !this.isBehind && !this.#isDrained && !this.#options.forkCheck.isForked;
+  }
+
   #deadlines(): readonly number[] {
+    if (this.#isDrained || this.#options.forkCheck.isForked) return [];
     // A node that is behind does not nominate or process slot timers.
     const { nextAttemptAt } = this.#catchingUp;
     if (nextAttemptAt !== undefined) return [nextAttemptAt];
@@ -260,13 +311,18 @@ export class ByzantineLedger {
 
   /** Runs one iteration, following the steps in 04 section 2.11. */
   async #tick(): Promise<void> {
+    if (!this.#hasStarted) {
+      this.#hasStarted = true;
+      await this.#enterSlot();
+    }
     this.#takeNewValues();
     const received = this.#inbox.take(this.#store.blockCount());
-    if (!(await this.#keepUp())) return;
-    if (this.#needNominate && !this.#isGathering()) await this.#nominate();
-    await this.#process(received);
-    await this.#processTimers();
-    if (this.#findLikelyValues() !== undefined) void this.#formEarly();
+    await this.#keepUp();
+    if (this.#isVoting && this.#needNominate && !this.#isGathering()) await this.#nominate();
+    if (this.#isVoting) await this.#process(received);
+    if (this.#isVoting) await this.#processTimers();
+    if (this.#isVoting && this.#findLikelyValues() !== undefined) void this.#formEarly();
+    if (this.#draining !== undefined && !this.#canFinishWork()) this.#finishDraining();
     this.#publish();
   }
 
@@ -281,26 +337,70 @@ export class ByzantineLedger {
     }
   }
 
-  /** Step 2: catches up if necessary. Returns true if the node can participate in consensus. */
-  async #keepUp(): Promise<boolean> {
-    const { clock, signerCheck } = this.#options;
+  /** Step 2: catches up if necessary. */
+  async #keepUp(): Promise<void> {
+    const { clock, signerCheck, forkCheck } = this.#options;
     const blockCount = this.#store.blockCount();
     signerCheck.look(blockCount - 1n, clock.now());
-    this.#progress.update(blockCount, this.#pending.size > 0, clock.now());
+    this.#progress.update(blockCount, this.#findOpenWork(), clock.now());
     this.#metrics.gauge("is_serving", Number(this.isServing));
-    const participation = await this.#catchingUp.step();
-    if (participation === "rejoins") this.#rejoin();
-    return participation !== "behind";
+    if (forkCheck.isForked || this.#draining !== undefined) return;
+    if ((await this.#catchingUp.step()) === "rejoins") await this.#enterSlot();
   }
 
-  /** Rejoins consensus at the slot after the fetched blocks. */
-  #rejoin(): void {
-    if (this.#store.blockCount() > this.#scp.currentSlotIndex) {
-      this.#timers.cancelAll();
-      this.#scp.resetSlotIndex(this.#store.blockCount());
-      this.#options.txManager.settleByLedger();
+  /** Returns the reason why the node expects to append a block, or undefined if it expects none. */
+  #findOpenWork(): Exclude<StallCause, "peersAhead"> | undefined {
+    const { isResumed, h } = this.#scp.currentState;
+    const isHeld = this.#wait !== undefined || (isResumed === true && h !== undefined);
+    if (isHeld && !this.#options.network.isBehind(this.#store.blockCount() - 1n)) return "storedVotes";
+    return this.#pending.size > 0 ? "pendingValues" : undefined;
+  }
+
+  /** Enters the slot that follows the ledger with any stored votes for it, or waits if the node cannot honor them. */
+  async #enterSlot(): Promise<void> {
+    await this.#issued.sent();
+    const slotIndex = this.#store.blockCount();
+    this.#timers.cancelAll();
+    this.#wait = this.#votes.findWait(slotIndex);
+    if (this.#wait !== undefined) {
+      const details = { blockCount: slotIndex, neededBlockCount: this.#wait.until, reason: this.waitReason };
+      this.#log.warn(details, "the node cannot honor its stored votes yet, so it does not vote");
+      this.#catchingUp.requireBlocks(this.#wait.until);
+      return;
     }
+    const { node, effects } = this.#votes.resume(slotIndex);
+    this.#scp = node;
+    if (this.#votes.has(slotIndex))
+      this.#log.info({ slotIndex, phase: effects.messages.at(-1)?.topic.kind }, "resumed the stored votes");
+    this.#options.txManager.settleByLedger();
     this.#startSlot();
+    await this.#applyEffects(effects);
+  }
+
+  /** Makes the votes behind a statement durable, with the blocks that can replace their transactions after a restart. */
+  async #storeVotes(message: Message<ConsensusValue>): Promise<void> {
+    const pending = this.#votes.findPending(this.#scp, message);
+    if (pending === undefined) return;
+    const formed = await Promise.all(
+      pending.unformed.map(async (values) => {
+        const block = await this.#blockMaker.form(pending.slotIndex, values);
+        return block === undefined ? [] : [{ values, block }];
+      }),
+    );
+    this.#votes.store(pending, formed.flat());
+  }
+
+  /** Returns whether the node has accepted values or has voted in its slot, and could still complete that work. */
+  #canFinishWork(): boolean {
+    const { x, y, h } = this.#scp.currentState;
+    const values = this.#pending.size + this.#newValues.length + this.#options.txManager.checking;
+    const hasWork = values + x.length + y.length > 0 || h !== undefined;
+    return hasWork && this.#isVoting && this.#options.quorum.hasQuorum;
+  }
+
+  #finishDraining(): void {
+    this.#isDrained = true;
+    this.#draining?.resolve();
   }
 
   #startSlot(): void {
@@ -337,7 +437,7 @@ export class ByzantineLedger {
   async #process(messages: readonly ReceivedMessage[]): Promise<void> {
     for (const received of messages) if (this.#isRelevant(received)) this.#mentionedTxs.resolve(received);
     const resolved = this.#mentionedTxs.take(this.#store.blockCount() - MAX_EXTERNALIZED_SLOTS);
-    for (let at = 0; at < resolved.length; at += SCP_BATCH_SIZE) {
+    for (let at = 0; at < resolved.length && this.#isVoting; at += SCP_BATCH_SIZE) {
       // The previous batch may have completed a slot.
       const batch = resolved.slice(at, at + SCP_BATCH_SIZE).filter((received) => this.#isRelevant(received));
       for (const { message, from } of batch) {
@@ -371,19 +471,17 @@ export class ByzantineLedger {
     await this.#applyEffects(this.#scp.timeout(fired));
   }
 
-  /**
-   * Returns the values of the current ballot if they are accepted as prepared. Before that, the ballot often changes,
-   * because nodes confirm different nominations.
-   */
+  /** Returns the values of a ballot that the node votes to prepare. It needs their block before it can accept the ballot. */
   #findLikelyValues(): readonly ConsensusValue[] | undefined {
-    const { slotIndex, b, p } = this.#scp.currentState;
-    if (p === undefined || slotIndex !== this.#store.blockCount()) return undefined;
-    return compareSequences(b.values, p.values, compareConsensusValues) === 0 ? b.values : undefined;
+    const { slotIndex, b, p, z } = this.#scp.currentState;
+    const isOpen = z.length > 0 && b.counter > 0 && p === undefined;
+    return isOpen && slotIndex === this.#store.blockCount() ? b.values : undefined;
   }
 
-  /** Starts forming the likely block while the remaining votes are exchanged. */
+  /** Starts forming the likely block while the node waits for its peers' votes. */
   async #formEarly(): Promise<void> {
-    await this.#flushStatements();
+    // The error is safe to ignore, because it also stops the loop.
+    await this.#flushStatements().catch(() => undefined);
     const values = this.#stopping.signal.aborted ? undefined : this.#findLikelyValues();
     if (values !== undefined) this.#blockMaker.formEarly(values);
   }
@@ -415,21 +513,26 @@ export class ByzantineLedger {
       this.#metrics.observePendingTime((clock.now() - receivedAt) / 1000);
     }
     if (this.#options.quorumSet.members.length > 0) await this.#flushStatements();
-    const block = await this.#blockMaker.append(values);
-    if (block === undefined) {
+    const candidate =
+      this.#votes.findBlock(slotIndex, values) ?? (await this.#blockMaker.form(slotIndex, values));
+    if (candidate === undefined) {
       this.#log.warn(
         { slotIndex, values: values.length },
-        "the block is too large for the enclave; fetching it from peers",
+        "the block's transactions are unavailable or too large for the enclave; fetching it from peers",
       );
-      this.#catchingUp.requireNextBlock();
+      this.#catchingUp.requireBlocks(count + 1n);
       return;
     }
+    this.#blockMaker.append(candidate);
     txManager.removeExpired(count + 1n - MAX_EXTERNALIZED_SLOTS);
     this.#startSlot();
     this.#catchingUp.markSynced();
     this.#lastExternalizedSlot = slotIndex;
-    this.#publishBlock(block, values);
-    onBlock?.(block);
+    this.#publishBlock(candidate.block, values);
+    onBlock?.(candidate.block);
+    if (this.#draining !== undefined && this.#pending.size + this.#newValues.length === 0)
+      this.#finishDraining();
+    else if (this.#votes.has(count + 1n)) await this.#enterSlot();
     // Messages for the new slot may already be queued.
     this.#loop.wake();
   }

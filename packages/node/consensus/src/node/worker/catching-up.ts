@@ -86,9 +86,9 @@ export class CatchingUp {
     this.#state = { kind: "inSync" };
   }
 
-  /** Leaves consensus until the next block, which the node has externalized but cannot form, has been fetched. */
-  requireNextBlock(): void {
-    this.#requiredCount = this.#options.store.blockCount() + 1n;
+  /** Leaves consensus until the ledger has this many blocks, which must be fetched from peers. */
+  requireBlocks(blockCount: bigint): void {
+    this.#requiredCount = blockCount;
     this.#options.metrics.count("catchup_initiated");
     this.#state = afterSyncAttempt(0, false, this.#options.clock.now());
   }

@@ -14,7 +14,8 @@ const VOTE = { kind: "nominate", x: values, y: [] } as const;
 const ACCEPT = { kind: "nominate", x: [], y: values } as const;
 const outcome = (hn: number) => ({ kind: "externalize", c: ballot, hn }) as const;
 
-function issuing(hasUnprocessedMessages = () => false) {
+function issuing(hasUnprocessedMessages = () => false, storeVotes = async () => {}) {
+  const onFailure = vi.fn<(error: unknown) => void>();
   const broadcast = vi.fn<PeerNetwork["broadcast"]>();
   const node = testNode("a");
   const issued = new IssuedMessages({
@@ -23,12 +24,15 @@ function issuing(hasUnprocessedMessages = () => false) {
     blockIds: new BlockIds({ block: () => ({ id: new Uint8Array(32) }) as never }),
     peers: { broadcast },
     hasUnprocessedMessages,
+    storeVotes,
+    onFailure,
     log: silentLogger,
   });
   const sender = { responderId: node.responderId, publicKey: node.publicKey };
   const quorumSet = reliesOn(testNode("b"));
   return {
     issued,
+    onFailure,
     say: (slotIndex: bigint, topic: Topic<ConsensusValue>) =>
       issued.issue({ sender, slotIndex, quorumSet, topic }),
     sent: () => broadcast.mock.calls.map(([{ message }]) => [message.slotIndex, message.topic]),
@@ -57,6 +61,7 @@ test("sends a statement at the end of the event loop turn if no messages have ar
   const { say, sent } = issuing();
   say(3n, VOTE);
   await endOfTurn();
+  await Promise.resolve();
   expect(sent()).toEqual([[3n, VOTE]]);
 });
 
@@ -75,5 +80,29 @@ test("still sends statements if messages arrive continuously", async () => {
   const { say, sent } = issuing(() => true);
   say(3n, VOTE);
   for (let turn = 0; turn < 4; turn++) await endOfTurn();
+  await Promise.resolve();
   expect(sent()).toEqual([[3n, VOTE]]);
+});
+
+test("neither broadcasts a statement nor returns it on request before its votes are stored", async () => {
+  const storing = Promise.withResolvers<void>();
+  const { issued, say, sent } = issuing(undefined, () => storing.promise);
+  say(3n, outcome(1));
+  say(3n, outcome(0xffffffff));
+  for (let turn = 0; turn < 5; turn++) await endOfTurn();
+  expect([sent(), issued.highest]).toEqual([[], undefined]);
+  storing.resolve();
+  await issued.sent();
+  expect(sent()).toEqual([[3n, outcome(1)]]);
+});
+
+test("sends nothing more once its votes could not be stored", async () => {
+  const failure = new Error("the disk is full");
+  const storeVotes = vi.fn(async () => {}).mockRejectedValueOnce(failure);
+  const { issued, say, sent, onFailure } = issuing(undefined, storeVotes);
+  say(3n, outcome(1));
+  await expect(issued.sent()).rejects.toBe(failure);
+  say(4n, VOTE);
+  await endOfTurn();
+  expect([sent(), issued.highest, onFailure.mock.calls]).toEqual([[], undefined, [[failure]]]);
 });

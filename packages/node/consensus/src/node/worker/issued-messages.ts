@@ -26,6 +26,10 @@ export interface IssuedMessagesOptions {
   readonly peers: Pick<PeerNetwork, "broadcast">;
   /** Returns whether there are messages that the worker has not processed yet. */
   readonly hasUnprocessedMessages: () => boolean;
+  /** Resolves when the votes behind a statement are durable. */
+  readonly storeVotes: (message: Message<ConsensusValue>) => Promise<void>;
+  /** Called if `storeVotes` fails, after which no statement is sent. */
+  readonly onFailure: (error: unknown) => void;
   readonly log: NodeLog;
   readonly scpLog?: ScpLog;
 }
@@ -34,19 +38,22 @@ export interface IssuedMessagesOptions {
 interface Statement {
   readonly message: Message<ConsensusValue>;
   readonly signed: () => ConsensusMessage;
+  /** Whether the statement is available only on request. */
+  readonly isRepeat: boolean;
 }
 
 /**
- * Signs this node's statements and broadcasts them (04 section 2.11, "Issue a message"). A statement is held until the
- * messages already received have been processed, since they often lead to a higher statement. Peers store only a node's
- * highest statement per slot, so a superseded statement never needs to be signed, sent or verified. The node does not
- * wait for messages that have not arrived yet.
+ * Signs this node's statements and broadcasts them (04 section 2.11, "Issue a message"). This is the only way in which a
+ * statement leaves the node, and none does before its votes are stored.
+ *
+ * A statement is held until the messages already received have been processed, since they often lead to a higher
+ * statement. Peers store only a node's highest statement per slot, so a superseded statement never needs to be stored,
+ * signed, sent or verified. The node does not wait for messages that have not arrived yet.
  */
 export class IssuedMessages {
   readonly #options: IssuedMessagesOptions;
   #highest: Statement | undefined;
-  /** The latest unsent statement for each slot. */
-  readonly #unsent = new Map<bigint, Statement>();
+  #unsent: Statement[] = [];
   #sending: Promise<void> | undefined;
   /** The last slot for which an externalize message was broadcast, or 0 if there is none. */
   #lastBroadcastSlot = 0n;
@@ -66,6 +73,7 @@ export class IssuedMessages {
     let signed: ConsensusMessage | undefined;
     const statement: Statement = {
       message,
+      isRepeat: this.#isAlreadyExternalized(message),
       signed: () => {
         signed ??= signConsensusMessage(message, previousBlockId, messageSigningSeed);
         return signed;
@@ -73,11 +81,33 @@ export class IssuedMessages {
     };
     log.debug({ slotIndex: message.slotIndex, topic: message.topic.kind }, "message issued");
     scpLog?.write(message.slotIndex, { kind: "issued", message: statement.signed() });
-    if (!this.#isAlreadyExternalized(message)) {
-      this.#unsent.set(message.slotIndex, statement);
-      this.#sending ??= this.#send();
+    if (!statement.isRepeat)
+      this.#unsent = this.#unsent.filter((unsent) => unsent.message.slotIndex !== message.slotIndex);
+    this.#unsent.push(statement);
+    if (this.#sending !== undefined) return;
+    this.#sending = this.#send();
+    this.#sending.catch(this.#options.onFailure);
+  }
+
+  /** Resolves when all issued messages have been stored and queued for the peers. Rejects if `storeVotes` has failed. */
+  async sent(): Promise<void> {
+    await this.#sending;
+  }
+
+  async #send(): Promise<void> {
+    const { peers, localNode, hasUnprocessedMessages, storeVotes } = this.#options;
+    await endOfTurn();
+    for (let turn = 1; turn < MAX_HELD_TURNS && hasUnprocessedMessages(); turn++) await endOfTurn();
+    for (let next = this.#unsent.shift(); next !== undefined; next = this.#unsent.shift()) {
+      await storeVotes(next.message);
+      this.#raiseHighest(next);
+      if (!next.isRepeat) peers.broadcast(next.signed(), localNode.responderId);
     }
-    const highest = this.#highest?.message;
+    this.#sending = undefined;
+  }
+
+  #raiseHighest(statement: Statement): void {
+    const [{ message }, highest] = [statement, this.#highest?.message];
     // The "or" is deliberate: a higher topic wins even if its slot is lower (04 section 4, item 18).
     if (
       highest === undefined ||
@@ -86,20 +116,6 @@ export class IssuedMessages {
     ) {
       this.#highest = statement;
     }
-  }
-
-  /** Resolves when all issued messages have been queued for the peers. */
-  async sent(): Promise<void> {
-    await this.#sending;
-  }
-
-  async #send(): Promise<void> {
-    const { peers, localNode, hasUnprocessedMessages } = this.#options;
-    await endOfTurn();
-    for (let turn = 1; turn < MAX_HELD_TURNS && hasUnprocessedMessages(); turn++) await endOfTurn();
-    for (const { signed } of this.#unsent.values()) peers.broadcast(signed(), localNode.responderId);
-    this.#unsent.clear();
-    this.#sending = undefined;
   }
 
   /**

@@ -166,7 +166,7 @@ describe("transactions that a message mentions", () => {
     expect(queriedPeers()).toBe("bcd");
   });
 
-  test("are requested from a later deliverer if no peer had them, but never again from a peer that lacked them", async () => {
+  test("are requested from a later deliverer if no peer had them, but not immediately from a peer that lacked them", async () => {
     node.fetchTxs.mockRejectedValueOnce(unknown(2));
     node.receive(message, "b");
     await inTime(until(() => expect(queriedPeers()).toBe("b")));

@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type Clock, LruSet, pause } from "@mobilecoin-ts/runtime";
+import { type Clock, LruMap, pause } from "@mobilecoin-ts/runtime";
 import { mentionedLists } from "@mobilecoin-ts/scp";
+import { nominatedLists } from "@mobilecoin-ts/scp/internal";
 import type { TxContext } from "../../enclave-api/index.ts";
 import type { ConsensusMessage, ConsensusValue } from "../../messages/index.ts";
 import { NodeError } from "../error.ts";
@@ -14,6 +15,9 @@ const MAX_OTHER_DELIVERERS = 16;
 
 /** The maximum number of transactions remembered as unavailable from a peer. */
 const MAX_UNAVAILABLE = 100_000;
+
+/** The time after which a peer is asked again for transactions that it did not have, in milliseconds. */
+const UNAVAILABLE_MS = 10_000;
 
 /** The time to wait for a message's transactions to arrive by broadcast, in milliseconds. */
 const BROADCAST_MS = 100;
@@ -56,7 +60,8 @@ interface AwaitedMessage {
 /**
  * Holds each message until the node has the transactions that it refers to (04 section 2.11, "Resolve"). Unlike in the
  * reference, transactions are fetched concurrently with the worker loop, so an unresponsive peer cannot block messages
- * from others.
+ * from others. If only a ballot's transactions cannot be obtained, the message is processed without them, because they
+ * may have been lost in a restart (ADR 0017).
  */
 export class MentionedTxs {
   readonly #options: MentionedTxsOptions;
@@ -64,10 +69,10 @@ export class MentionedTxs {
   #resolved: ReceivedMessage[] = [];
   /** The other peers that delivered each message and have not been queried for its transactions yet. */
   readonly #otherDeliverers = new WeakMap<ConsensusMessage, readonly string[]>();
-  /** The messages that were dropped because none of the peers that delivered them had their transactions. */
+  /** The messages for which none of the peers that delivered them had all transactions. */
   readonly #unresolvable = new WeakSet<ConsensusMessage>();
-  /** The transactions that a peer did not have during this slot, keyed by peer and hash (`from hash`). */
-  #unavailable = new LruSet(MAX_UNAVAILABLE);
+  /** The transactions that a peer did not have during this slot, keyed by peer and hash (`from hash`), and when. */
+  #unavailable = new LruMap<number>(MAX_UNAVAILABLE);
   /** The lists of values whose transactions were all cached during this slot. Messages share their lists. */
   #complete = new WeakSet<readonly ConsensusValue[]>();
   /** The hashes (hex) of each fetch in progress. */
@@ -81,13 +86,21 @@ export class MentionedTxs {
   resolve(received: ReceivedMessage): void {
     const { message, from } = received;
     const { shares, signal } = this.#options;
-    const missing = this.#findMissing(message);
-    if (missing.length === 0) {
+    const incomplete = this.#findMissing(mentionedLists(message.message));
+    if (incomplete.length === 0) {
       this.#resolved.push(received);
       return;
     }
-    const isKnownUnavailable = missing.some((hash) => this.#unavailable.has(unavailableKey(from, hash)));
-    if (isKnownUnavailable || !shares.take(received)) {
+    const lacks = (hashes: readonly Uint8Array[]) => hashes.some((hash) => this.#isUnavailable(from, hash));
+    const isUseless = this.#findMissing(nominatedLists(message.message)).some(lacks);
+    // A peer rejects a whole request if it lacks one transaction, so leave out the lists that it cannot complete.
+    const wanted = isUseless ? [] : incomplete.filter((hashes) => !lacks(hashes)).flat();
+    const missing = [...new Map(wanted.map((hash) => [bytesToHex(hash), hash])).values()];
+    if (missing.length === 0) {
+      this.#tryNextDeliverer(received);
+      return;
+    }
+    if (!shares.take(received)) {
       this.#unresolvable.add(message);
       return;
     }
@@ -96,12 +109,13 @@ export class MentionedTxs {
     this.#fetch(missing, from, AbortSignal.any([fetching.signal, signal])).then(
       () => {
         if (!this.#endWaiting(received)) return;
-        this.#resolved.push(received);
+        if (incomplete.some(lacks)) this.#tryNextDeliverer(received);
+        else this.#resolved.push(received);
         this.#options.onProgress();
       },
       (error: unknown) => {
         if (!this.#endWaiting(received)) return;
-        this.#giveUp(error, received);
+        this.#handleFailure(error, received, missing);
         this.#options.onProgress();
       },
     );
@@ -139,21 +153,27 @@ export class MentionedTxs {
 
   /** Starts a new slot, allowing peers to be queried again for transactions that they did not have. */
   beginSlot(): void {
-    this.#unavailable = new LruSet(MAX_UNAVAILABLE);
+    this.#unavailable = new LruMap(MAX_UNAVAILABLE);
     this.#complete = new WeakSet();
   }
 
-  /** Returns the hashes of a message's transactions that are unknown, without duplicates. */
-  #findMissing({ message }: ConsensusMessage): readonly Uint8Array[] {
-    const missing = new Map<string, Uint8Array>();
-    for (const list of new Set(mentionedLists(message))) {
+  /** Returns the hashes of the unknown transactions in each list that has any. */
+  #findMissing(lists: readonly (readonly ConsensusValue[])[]): (readonly Uint8Array[])[] {
+    const incomplete: Uint8Array[][] = [];
+    for (const list of new Set(lists)) {
       if (this.#complete.has(list)) continue;
       const hashes = list.filter((value) => value.kind === "txHash").map(({ hash }) => hash);
       const absent = this.#options.txManager.listUnknown(hashes);
       if (absent.length === 0) this.#complete.add(list);
-      for (const hash of absent) missing.set(bytesToHex(hash), hash);
+      else incomplete.push(absent);
     }
-    return [...missing.values()];
+    return incomplete;
+  }
+
+  #isUnavailable(from: string, hash: Uint8Array): boolean {
+    const since =
+      this.#unavailable.size === 0 ? undefined : this.#unavailable.get(unavailableKey(from, hash));
+    return since !== undefined && this.#options.clock.now() - since < UNAVAILABLE_MS;
   }
 
   /** Stops waiting for a message's transactions. Returns false if the wait had already ended. */
@@ -167,19 +187,28 @@ export class MentionedTxs {
     return true;
   }
 
-  /** Tries the next peer that delivered the message, if there is one. */
-  #giveUp(error: unknown, { message, from, length }: ReceivedMessage): void {
+  /** Requests the lists that the peer may still have, or else continues with the next peer. */
+  #handleFailure(error: unknown, received: ReceivedMessage, requested: readonly Uint8Array[]): void {
+    const { clock, log } = this.#options;
+    const { message, from } = received;
+    log.warn(
+      { err: error, from, slotIndex: message.message.slotIndex },
+      "could not fetch a consensus message's transactions from the peer that delivered it",
+    );
+    const lacked = error instanceof NodeError && error.code === "NotInCache" ? error.txHashes : [];
+    for (const hash of lacked) this.#unavailable.set(unavailableKey(from, hash), clock.now());
+    if (requested.some((hash) => this.#isUnavailable(from, hash))) this.resolve(received);
+    else this.#tryNextDeliverer(received);
+  }
+
+  /** Tries the next peer that delivered the message. If there is none, a message with all its nominations is processed. */
+  #tryNextDeliverer(received: ReceivedMessage): void {
+    const { message, length } = received;
     const [next, ...others] = this.#otherDeliverers.get(message) ?? [];
     this.#otherDeliverers.set(message, others);
-    if (next === undefined || !this.#options.receive({ message, from: next, length }))
-      this.#unresolvable.add(message);
-    if (error instanceof NodeError && error.code === "NotInCache") {
-      for (const hash of error.txHashes) this.#unavailable.add(unavailableKey(from, hash));
-    }
-    this.#options.log.warn(
-      { err: error, from, slotIndex: message.message.slotIndex },
-      "dropped a consensus message: could not fetch its transactions from the peer that delivered it",
-    );
+    if (next !== undefined && this.#options.receive({ message, from: next, length })) return;
+    this.#unresolvable.add(message);
+    if (this.#findMissing(nominatedLists(message.message)).length === 0) this.#resolved.push(received);
   }
 
   /** Waits for the transactions to arrive by broadcast, and returns those that still need to be fetched. */

@@ -46,15 +46,19 @@ export class ProgressCheck {
       this.#heardSlots.set(key, slotIndex);
   }
 
-  /** Updates the result, and reports any change in the log and the metrics. */
-  update(slotIndex: bigint, hasPendingValues: boolean, now: number): void {
+  /**
+   * Updates the result, and reports any change in the log and the metrics.
+   *
+   * @param work The reason why the node expects a block, or undefined if it expects none.
+   */
+  update(slotIndex: bigint, work: Exclude<StallCause, "peersAhead"> | undefined, now: number): void {
     const { network, quorum } = this.#options;
     if (slotIndex !== this.#slotIndex) this.#pendingSince = this.#overtakenSince = undefined;
     this.#slotIndex = slotIndex;
     const ahead = [...this.#members.values()].filter(
       ({ responderId }) => (network.highestBlockIndexByPeer.get(responderId) ?? -1n) >= slotIndex,
     );
-    this.#pendingSince = hasPendingValues ? (this.#pendingSince ?? now) : undefined;
+    this.#pendingSince = work === undefined ? undefined : (this.#pendingSince ?? now);
     this.#overtakenSince = ahead.length > 0 ? (this.#overtakenSince ?? now) : undefined;
     const isOverdue = (since = now) => now - since > STALL_MS;
     if (isOverdue(this.#overtakenSince) && !quorum.hasQuorumWithout(ahead)) {
@@ -62,7 +66,7 @@ export class ProgressCheck {
     } else if (isOverdue(this.#pendingSince)) {
       const silent = [...this.#members].filter(([key]) => (this.#heardSlots.get(key) ?? 0n) < slotIndex);
       this.#report(
-        "pendingValues",
+        work,
         silent.map(([, member]) => member),
       );
     } else if (this.isStalled) this.#report(undefined, []);

@@ -22,6 +22,7 @@ export interface WorkLoopOptions {
 export class WorkLoop {
   readonly #options: WorkLoopOptions;
   #isStopped = false;
+  #failure: { readonly error: unknown } | undefined;
   #isWoken = false;
   #endPause: () => void = () => undefined;
   /**
@@ -45,6 +46,17 @@ export class WorkLoop {
     this.#endPause();
   }
 
+  /** Stops the loop as if `work` had thrown this error. */
+  fail(error: unknown): void {
+    this.#failure ??= { error };
+    this.wake();
+  }
+
+  /** Resolves when the loop is not running. */
+  async stopped(): Promise<void> {
+    await this.#finished;
+  }
+
   /** Finishes the current iteration and stops. */
   async close(): Promise<void> {
     this.#isStopped = true;
@@ -56,6 +68,7 @@ export class WorkLoop {
     try {
       while (!this.#isStopped) {
         this.#isWoken = false;
+        if (this.#failure !== undefined) throw this.#failure.error;
         await this.#options.work();
         await this.#pause();
       }

@@ -62,7 +62,8 @@ export function messageIntake({
     }
     // Anyone can use a member's responder id with a different key, so query the peer directly to learn its real key.
     if (signerCheck.hasUnknownKey(message.message.sender)) peers.pollSoon(from);
-    else peers.heardFrom(from);
+    // A repeated message must not postpone the poll, because two nodes resend their messages after they poll each other.
+    else if (!wasKnown) peers.heardFrom(from);
     return { issuer: message.message.sender, wasKnown };
   };
 }

@@ -24,7 +24,7 @@ describe("a consensus message", () => {
     const received = worker.receive.mock.calls[0]![0];
     expect(worker.receiveAgain.mock.calls).toEqual([[received, c.responderId, payload.length]]);
     expect(worker.receiveAgain.mock.calls[0]![0]).toBe(received);
-    expect(heardFrom.mock.calls).toEqual([[b.responderId], [c.responderId]]);
+    expect(heardFrom.mock.calls).toEqual([[b.responderId]]);
   });
 
   test("with thousands of values is also marked as a duplicate when it is repeated", async () => {
