@@ -1,6 +1,5 @@
 export { nominatedLists } from "./message.ts";
 export {
-  type PendingVotes,
   type SlotVotes,
   type StoredBlock,
   StoredVotes,

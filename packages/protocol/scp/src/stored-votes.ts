@@ -31,7 +31,7 @@ export interface SlotVotes<V, Block> {
 }
 
 /** The votes that must be stored before a statement is sent. */
-export interface PendingVotes<V> {
+interface PendingVotes<V> {
   readonly slotIndex: bigint;
   readonly ballots: Ballots<V>;
   /** The lists of values for which the host must form blocks. */

@@ -4,8 +4,8 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import type { Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
-import { type Message, type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
-import { StoredVotes, type VoteDisk, type VoteWait } from "@mobilecoin-ts/scp/internal";
+import { type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
+import type { VoteWait } from "@mobilecoin-ts/scp/internal";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { type ConsensusMessage, type ConsensusValue, consensusValueKey } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
@@ -19,8 +19,9 @@ import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { QuorumCheck } from "../peers/quorum-check.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { nodeValueRules } from "../value-rules.ts";
+import { NodeVotes, type NodeVotesOptions, WAIT_REASONS } from "../votes/node-votes.ts";
 import { BlockIds } from "./block-ids.ts";
-import { BlockMaker, type BlockMakerOptions, type CandidateBlock } from "./block-maker.ts";
+import { BlockMaker, type BlockMakerOptions } from "./block-maker.ts";
 import { CatchingUp } from "./catching-up.ts";
 import { Gathering } from "./gathering.ts";
 import { Inbox } from "./inbox.ts";
@@ -40,23 +41,14 @@ const SCP_BATCH_SIZE = 5;
 /** The number of externalized slots retained in order to respond to late messages. */
 const MAX_EXTERNALIZED_SLOTS = 1n;
 
-/** The explanations for a node that cannot honor its stored votes. */
-const WAIT_REASONS: Readonly<Record<VoteWait["reason"], string>> = {
-  ledgerBehind:
-    "the ledger ends before the slots in which the node has voted, so the node waits until it has fetched those blocks",
-  otherBasis:
-    "the node voted on its next block with other tokens, block version, fee recipient or previous block, so it waits until its peers have decided that block; if they need this node, restart it with the earlier settings",
-};
-
-export interface ByzantineLedgerOptions extends Pick<BlockMakerOptions, "evidence" | "metadataOf"> {
+export interface ByzantineLedgerOptions
+  extends Pick<BlockMakerOptions, "evidence" | "metadataOf">,
+    Pick<NodeVotesOptions, "voteDisk" | "blockRules"> {
   readonly localNode: NodeId;
   readonly quorumSet: QuorumSet;
   /** The Ed25519 seed (32 bytes) of the message-signing key. */
   readonly messageSigningSeed: Uint8Array;
   readonly store: LedgerStore;
-  readonly voteDisk: VoteDisk<ConsensusValue, CandidateBlock>;
-  /** Identifies the settings that determine which block a list of values produces. */
-  readonly blockRules: string;
   readonly enclave: Pick<ConsensusEnclave, "formBlock">;
   readonly txManager: TxManager;
   readonly mintManager: MintManager;
@@ -115,7 +107,7 @@ export class ByzantineLedger {
   readonly #progress: ProgressCheck;
   readonly #blockMaker: BlockMaker;
   readonly #issued: IssuedMessages;
-  readonly #votes: StoredVotes<ConsensusValue, CandidateBlock>;
+  readonly #votes: NodeVotes;
   /** The SCP node. It receives no input until `#enterSlot` has replaced it with one that knows the stored votes. */
   #scp: ScpNode<ConsensusValue>;
   #hasStarted = false;
@@ -157,7 +149,7 @@ export class ByzantineLedger {
       ...options,
       blockIds: this.#blockIds,
       hasUnprocessedMessages: () => this.#inbox.newCount > 0,
-      storeVotes: (message) => this.#storeVotes(message),
+      storeVotes: (message) => this.#votes.persist(this.#scp, message),
       onFailure: (error) => this.#loop.fail(error),
     });
     const config = {
@@ -166,11 +158,11 @@ export class ByzantineLedger {
       rules,
       maxExternalizedSlots: Number(MAX_EXTERNALIZED_SLOTS),
     };
-    this.#votes = new StoredVotes({
+    this.#votes = new NodeVotes({
+      ...options,
       config,
-      disk: options.voteDisk,
-      isMissing: (value) => value.kind === "txHash" && txManager.knownContext(value.hash) === undefined,
-      findBasis: (slotIndex) => `${bytesToHex(this.#blockIds.of(slotIndex - 1n))} ${options.blockRules}`,
+      blockIds: this.#blockIds,
+      blockMaker: this.#blockMaker,
     });
     this.#scp = ScpNode.start(config, options.store.blockCount());
     this.#loop = new WorkLoop({
@@ -375,19 +367,6 @@ export class ByzantineLedger {
     this.#options.txManager.settleByLedger();
     this.#startSlot();
     await this.#applyEffects(effects);
-  }
-
-  /** Makes the votes behind a statement durable, with the blocks that can replace their transactions after a restart. */
-  async #storeVotes(message: Message<ConsensusValue>): Promise<void> {
-    const pending = this.#votes.findPending(this.#scp, message);
-    if (pending === undefined) return;
-    const formed = await Promise.all(
-      pending.unformed.map(async (values) => {
-        const block = await this.#blockMaker.form(pending.slotIndex, values);
-        return block === undefined ? [] : [{ values, block }];
-      }),
-    );
-    this.#votes.store(pending, formed.flat());
   }
 
   /** Returns whether the node has accepted values or has voted in its slot, and could still complete that work. */

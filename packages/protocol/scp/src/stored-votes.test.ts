@@ -1,0 +1,124 @@
+import { describe, expect, test } from "vitest";
+import type { Message } from "./message.ts";
+import type { NodeEffects, ScpNode } from "./node.ts";
+import { MemoryDisk } from "./simulator/memory-disk.ts";
+import { StoredVotes } from "./stored-votes.ts";
+import { idOf, numberRules, say, setOf } from "./testing/test-nodes.ts";
+import type { Topic } from "./topic.ts";
+
+const NO_BALLOTS = { p: undefined, pp: undefined, cn: 0, hn: 0 };
+const ballot = (counter: number, ...values: number[]) => ({ counter, values });
+const accepting = (...y: number[]) => ({ kind: "nominate", x: [], y }) as const;
+
+/** Node 0 of five, which needs three of the others. Any two of them are a blocking set. */
+class TestHost {
+  readonly disk = new MemoryDisk();
+  /** The values whose transactions the node has. */
+  txs = new Set<number>();
+  votes!: StoredVotes<number, true>;
+  node!: ScpNode<number>;
+  sent: Topic<number> | undefined;
+
+  constructor(...txs: number[]) {
+    this.restart(...txs);
+  }
+
+  restart(...txs: number[]): void {
+    this.txs = new Set(txs);
+    const rules = { ...numberRules, isValid: (value: number) => this.txs.has(value) };
+    this.votes = new StoredVotes({
+      config: { local: idOf(0), quorumSet: setOf(3, 1, 2, 3, 4), rules },
+      disk: this.disk,
+      isMissing: (value) => !this.txs.has(value),
+      findBasis: () => "",
+    });
+    const { node, effects } = this.votes.resume(1n);
+    this.node = node;
+    this.sent = undefined;
+    this.apply(effects);
+  }
+
+  hear(peers: readonly number[], topic: Topic<number>): void {
+    const quorumSetOf = (peer: number) => setOf(3, ...[0, 1, 2, 3, 4].filter((other) => other !== peer));
+    this.apply(this.node.handle(peers.map((peer): Message<number> => say(peer, quorumSetOf(peer), topic))));
+  }
+
+  apply({ messages }: NodeEffects<number>): void {
+    for (const message of messages) {
+      const pending = this.votes.findPending(this.node, message);
+      const formed = pending?.unformed.map((values) => ({ values, block: true as const })) ?? [];
+      if (pending !== undefined) this.votes.store(pending, formed);
+      this.sent = message.topic;
+    }
+  }
+}
+
+test("nominations are not stored, and a vote to prepare is stored without a block", () => {
+  const host = new TestHost(7);
+  host.hear([1, 2], accepting(7));
+  expect([host.sent?.kind, host.disk.read()]).toEqual(["nominate", []]);
+  host.hear([3], accepting(7));
+  expect(host.disk.read()).toMatchObject([{ ballots: { b: ballot(1, 7) }, blocks: [] }]);
+  host.hear([1, 2, 3], { kind: "nominatePrepare", x: [], y: [7], b: ballot(1, 7), ...NO_BALLOTS });
+  expect(host.disk.read()).toMatchObject([{ ballots: { p: ballot(1, 7) }, blocks: [{ values: [7] }] }]);
+});
+
+describe("a node that has lost its ballot's transactions", () => {
+  const lostVote = { kind: "nominatePrepare", x: [], y: [], b: ballot(2, 7), ...NO_BALLOTS } as const;
+
+  function restartAfterVote(): TestHost {
+    const host = new TestHost(7);
+    host.hear([1, 2, 3], accepting(7));
+    host.restart(5);
+    return host;
+  }
+
+  test("repeats the ballot with a higher counter, but neither accepts it nor runs its timer", () => {
+    const host = restartAfterVote();
+    host.hear([1, 2, 3, 4], { ...lostVote, p: ballot(1, 7) });
+    expect(host.sent).toEqual(lostVote);
+    expect(host.node.currentState.armed).not.toContain("ballot");
+  });
+
+  test("moves to a higher ballot as soon as it confirms new values, although its peers mention the lost ones", () => {
+    const host = restartAfterVote();
+    host.hear([1, 2, 3], { ...lostVote, y: [5], p: ballot(1, 7) });
+    expect(host.sent).toMatchObject({ b: ballot(3, 5), p: undefined });
+  });
+
+  test("ignores a message that nominates them", () => {
+    const host = restartAfterVote();
+    host.hear([1, 2, 3], { ...lostVote, y: [5, 7] });
+    expect(host.sent).toEqual(lostVote);
+  });
+
+  test("votes for what a leader accepts even after it has confirmed other values", () => {
+    const host = restartAfterVote();
+    host.hear([1, 2, 3], accepting(5));
+    for (let round = 0; round < 5; round++) host.apply(host.node.timeout(new Set(["nomination"])));
+    host.txs.add(7);
+    host.hear([4], accepting(5, 7));
+    expect(host.sent).toMatchObject({ x: [7], y: [5] });
+  });
+});
+
+test("a resumed node keeps the values that it voted to commit, even if its peers accept only a lower ballot", () => {
+  const host = new TestHost(7);
+  host.hear([1, 2, 3], accepting(7));
+  host.hear([1, 2, 3], { kind: "prepare", b: ballot(2, 7), ...NO_BALLOTS, p: ballot(2, 7) });
+  expect(host.sent).toMatchObject({ cn: 1, hn: 2 });
+  host.restart(5);
+  host.hear([1, 2, 3], { kind: "prepare", b: ballot(2, 5), ...NO_BALLOTS, p: ballot(1, 5) });
+  host.apply(host.node.timeout(new Set(["ballot"])));
+  expect(host.sent).toMatchObject({ b: ballot(3, 7), cn: 1, hn: 2 });
+});
+
+test("a resumed node follows a blocking set to the block that it has confirmed", () => {
+  const host = new TestHost(7, 9);
+  const vote = { kind: "nominatePrepare", x: [], y: [], ...NO_BALLOTS } as const;
+  host.hear([1, 2], { ...vote, b: ballot(1, 7), p: ballot(1, 7) });
+  host.hear([3, 4], { ...vote, b: ballot(2, 9), p: ballot(2, 9) });
+  host.restart();
+  host.hear([1, 2], { kind: "prepare", b: ballot(9, 7), ...NO_BALLOTS, p: ballot(1, 7), hn: 1 });
+  expect(host.sent).toMatchObject({ b: ballot(9, 7) });
+});
