@@ -65,6 +65,7 @@ export const SECTIONS: readonly Section[] = [
         title: "Servers",
         entries: [
           "docs/operators/consensus.md",
+          "docs/operators/restarts.md",
           "docs/operators/archives.md",
           "docs/operators/fog.md",
           "docs/operators/gateway.md",

@@ -77,8 +77,32 @@ groups:
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#collateralexpiryimminent"
   - name: mobilecoin-consensus
     rules:
+      - alert: ChainHasForked
+        expr: consensus_forked == 1
+        for: 0m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The chain has forked: {{ $labels.instance }} has different blocks from its peers. Do not restart it"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#chainhasforked"
+      - alert: PeerHasDifferentBlock
+        expr: consensus_peer_block_conflict == 1 unless on (network, instance) consensus_forked == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.peer }} has a different block from {{ $labels.instance }} at the same height"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#peerhasdifferentblock"
+      - alert: NodeIsHeldByStoredVotes
+        expr: consensus_stalled{cause="storedVotes"} == 1 unless on (network, instance) consensus_forked == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} is waiting because of its votes from before a restart"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisheldbystoredvotes"
       - alert: NoNewBlocks
-        expr: consensus_scp_gauge{op="cur_num_pending_values"} > 0 and on (network, instance) changes(consensus_scp_gauge{op="cur_slot_num"}[5m]) == 0
+        expr: consensus_scp_gauge{op="cur_num_pending_values"} > 0 and on (network, instance) changes(consensus_scp_gauge{op="cur_slot_num"}[5m]) == 0 unless on (network, instance) consensus_forked == 1
         for: 2m
         labels:
           severity: critical
@@ -94,7 +118,7 @@ groups:
           summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodehasnoquorum"
       - alert: NodeIsBehind
-        expr: max by (network) (consensus_scp_gauge{op="cur_slot_num"}) - on (network) group_right () consensus_scp_gauge{op="cur_slot_num"} > 5
+        expr: max by (network) (consensus_scp_gauge{op="cur_slot_num"}) - on (network) group_right () consensus_scp_gauge{op="cur_slot_num"} > 5 unless on (network, instance) consensus_forked == 1
         for: 5m
         labels:
           severity: warning
@@ -102,7 +126,7 @@ groups:
           summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisbehind"
       - alert: NodeRefusesPayments
-        expr: consensus_scp_gauge{op="is_serving"} == 0 unless on (network, instance) consensus_scp_gauge{op="has_quorum"} == 0
+        expr: consensus_scp_gauge{op="is_serving"} == 0 unless on (network, instance) consensus_scp_gauge{op="has_quorum"} == 0 unless on (network, instance) consensus_forked == 1
         for: 5m
         labels:
           severity: critical

@@ -2,20 +2,72 @@ import type { AlertGroup } from "./alert.ts";
 
 const gauge = (op: string, labels = "") => `consensus_scp_gauge{op="${op}"${labels}}`;
 
+/** Excludes forked nodes, so that on-call staff get the fork runbook instead of advice that cannot help. */
+const UNLESS_FORKED = "unless on (network, instance) consensus_forked == 1";
+
 export const consensusAlerts: AlertGroup = {
   name: "consensus",
   title: "Consensus nodes",
   alerts: [
     {
+      name: "ChainHasForked",
+      when: "consensus_forked == 1",
+      lasting: "0m",
+      severity: "critical",
+      summary:
+        "The chain has forked: {{ $labels.instance }} has different blocks from its peers. Do not restart it",
+      todo: "The node has stopped voting and rejects transactions, because it cannot form a quorum without the peers that differ. A restart does not help, and confirmed payments on one branch will be undone. Keep its ledger and votes, contact the other operators, and follow [Recover from a fork](restarts.md#recover-from-a-fork).",
+      example: { 'consensus_forked{instance="a"}': "0x10 1x20" },
+      counterexample: {
+        'consensus_forked{instance="a"}': "0x40",
+        'consensus_peer_block_conflict{instance="a",peer="b:443"}': "1x40",
+      },
+    },
+    {
+      name: "PeerHasDifferentBlock",
+      when: `consensus_peer_block_conflict == 1 ${UNLESS_FORKED}`,
+      lasting: "1m",
+      severity: "warning",
+      summary: "{{ $labels.peer }} has a different block from {{ $labels.instance }} at the same height",
+      todo: "The peer is on another branch or has another network's ledger. This node keeps voting, but tolerates fewer outages. `block_conflicts` in its [status](monitoring.md#consensus-node-status) shows both ids. Contact the peer's operator now, and follow [Recover from a fork](restarts.md#recover-from-a-fork) together. Restarting either node does not help.",
+      example: {
+        'consensus_forked{instance="a"}': "0x30",
+        'consensus_peer_block_conflict{instance="a",peer="b:443"}': "1x30",
+      },
+      exampleLabels: ['instance="a",peer="b:443"'],
+      counterexample: {
+        'consensus_forked{instance="a"}': "1x40",
+        'consensus_peer_block_conflict{instance="a",peer="b:443"}': "1x40",
+      },
+    },
+    {
+      name: "NodeIsHeldByStoredVotes",
+      when: `consensus_stalled{cause="storedVotes"} == 1 ${UNLESS_FORKED}`,
+      lasting: "2m",
+      severity: "critical",
+      summary: "{{ $labels.instance }} is waiting because of its votes from before a restart",
+      todo: "The node needs peers that are down, blocks that it cannot fetch, or its earlier settings. Start every validator, read `waiting_reason` in the node's [status](monitoring.md#consensus-node-status), and see [A node waits](restarts.md#a-node-waits). Another restart with the same settings does not help. **Do not delete the votes**, because that can fork the chain.",
+      example: { 'consensus_stalled{instance="a",cause="storedVotes"}': "1x30" },
+      counterexample: {
+        'consensus_stalled{instance="a",cause="storedVotes"}': "0x40",
+        'consensus_stalled{instance="a",cause="pendingValues"}': "1x40",
+      },
+    },
+    {
       name: "NoNewBlocks",
-      when: `${gauge("cur_num_pending_values")} > 0 and on (network, instance) changes(${gauge("cur_slot_num")}[5m]) == 0`,
+      when: `${gauge("cur_num_pending_values")} > 0 and on (network, instance) changes(${gauge("cur_slot_num")}[5m]) == 0 ${UNLESS_FORKED}`,
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} has pending transactions, but no new block for five minutes",
-      todo: "The nodes cannot reach a quorum. Find out which nodes are down or behind (`ServerIsDown`, `NodeIsBehind`), and check whether `PeersHaveUnknownKeys` is firing. The network resumes automatically once a quorum of nodes can communicate.",
+      todo: "The nodes cannot reach a quorum. Find out which nodes are down or behind (`ServerIsDown`, `NodeIsBehind`), and check whether `PeersHaveUnknownKeys`, `PeerHasDifferentBlock` or `NodeIsHeldByStoredVotes` is firing. The network resumes automatically once a quorum of nodes can communicate.",
       example: {
         [gauge("cur_num_pending_values", ',instance="a"')]: "3x30",
         [gauge("cur_slot_num", ',instance="a"')]: "9x30",
+      },
+      counterexample: {
+        [gauge("cur_num_pending_values", ',instance="a"')]: "3x40",
+        [gauge("cur_slot_num", ',instance="a"')]: "9x40",
+        'consensus_forked{instance="a"}': "1x40",
       },
     },
     {
@@ -29,7 +81,7 @@ export const consensusAlerts: AlertGroup = {
     },
     {
       name: "NodeIsBehind",
-      when: `max by (network) (${gauge("cur_slot_num")}) - on (network) group_right () ${gauge("cur_slot_num")} > 5`,
+      when: `max by (network) (${gauge("cur_slot_num")}) - on (network) group_right () ${gauge("cur_slot_num")} > 5 ${UNLESS_FORKED}`,
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network",
@@ -38,15 +90,24 @@ export const consensusAlerts: AlertGroup = {
         [gauge("cur_slot_num", ',instance="a"')]: "100+1x30",
         [gauge("cur_slot_num", ',instance="b"')]: "90x30",
       },
+      counterexample: {
+        [gauge("cur_slot_num", ',instance="a"')]: "100+1x40",
+        [gauge("cur_slot_num", ',instance="b"')]: "90x40",
+        'consensus_forked{instance="b"}': "1x40",
+      },
     },
     {
       name: "NodeRefusesPayments",
-      when: `${gauge("is_serving")} == 0 unless on (network, instance) ${gauge("has_quorum")} == 0`,
+      when: `${gauge("is_serving")} == 0 unless on (network, instance) ${gauge("has_quorum")} == 0 ${UNLESS_FORKED}`,
       lasting: "5m",
       severity: "critical",
       summary: "{{ $labels.instance }} is not accepting transactions",
-      todo: "The node is behind the network, consensus is stalled, or the network is advancing under keys that the node does not know. Remove it from the load balancer, unless health checks have already done so, and run `mobilecoin doctor` with its admin URI.",
-      example: { [gauge("is_serving", ',instance="a"')]: "0x30" },
+      todo: "The node is behind the network, consensus is stalled, or the network is advancing under keys that the node does not know. Remove it from the load balancer, unless health checks have already done so, and run `mobilecoin doctor` with its admin URI. If it has just restarted, it may be [waiting because of its stored votes](restarts.md#a-node-waits).",
+      example: { [gauge("is_serving", ',instance="a"')]: "0x30", 'consensus_forked{instance="a"}': "0x30" },
+      counterexample: {
+        [gauge("is_serving", ',instance="a"')]: "0x40",
+        'consensus_forked{instance="a"}': "1x40",
+      },
     },
     {
       name: "PeersHaveUnknownKeys",
