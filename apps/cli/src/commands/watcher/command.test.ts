@@ -52,6 +52,24 @@ test("rejects a block that was not stored and explains how to store it", async (
   await expect(block("9")).rejects.toMatchObject({ advice: expect.stringContaining("--store-block-data") });
 });
 
+test.for([[[]], [["--json"]]] as const)("report %j exits with 3 only after a violation", async ([flags]) => {
+  await run("report", "--watcher-db", directory, ...flags);
+  expect(process.exitCode ?? 0).toBe(0);
+  const forked = join(directory, `forked${flags.length}`);
+  {
+    const recipients = [AccountKey.random().defaultSubaddress];
+    const chains = [chain, [...sampleLedger({ recipients, outputsPerRecipient: 6, blockCount: 3 })]];
+    const sources = chains.map(
+      (blocks, i): ContentsSource => ({ name: `${i}/`, fetchBlock: async (index) => blocks[Number(index)] }),
+    );
+    await using db = new WatcherDb(forked, ["0/", "1/"]);
+    await new Watcher({ db, sources }).syncOnce();
+  }
+  expect(await run("report", "--watcher-db", forked, ...flags)).toContain("BlockMismatch");
+  expect(process.exitCode).toBe(3);
+  process.exitCode = 0;
+});
+
 test("exits with a distinct status if an archive cannot be read completely", async () => {
   const config = join(directory, "watcher.toml");
   writeFileSync(config, '[[sources]]\ntx_source_url = "./nowhere"\n');

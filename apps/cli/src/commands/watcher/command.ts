@@ -118,7 +118,9 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
     .action((options: Parameters<typeof serve>[0]) => serve(options, terminal));
 
   addJsonOption(add("report"))
-    .description("print the sync progress of each archive and all rule violations")
+    .description(
+      `print the sync progress of each archive and all rule violations; the exit status is ${VIOLATIONS_FOUND} if a violation is recorded`,
+    )
     .requiredOption("--watcher-db <folder>", "watcher database; a watcher may be writing to it")
     .addHelpText("after", examples("mobilecoin watcher report --watcher-db ./watcher --json"))
     .action((options: { readonly watcherDb: string; readonly json?: boolean }) => report(options, terminal));
@@ -285,6 +287,7 @@ async function report(
 ): Promise<void> {
   await using db = new WatcherDb(options.watcherDb);
   const violations = [...db.violations()];
+  if (violations.length > 0) process.exitCode = VIOLATIONS_FOUND;
   if (options.json) return printJson(terminal, { sources: sourcesOf(db), violations });
   printSources(terminal, db);
   printViolations(terminal, violations, "No rule violations are recorded.");
