@@ -1,4 +1,5 @@
 export { nominatedLists } from "./message.ts";
+export { analyzeQuorumOverlap, type QuorumOverlap } from "./quorum-overlap.ts";
 export {
   type SlotVotes,
   type StoredBlock,

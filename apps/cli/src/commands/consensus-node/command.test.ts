@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
-import { encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
+import { bytesToHex, ed25519PublicKey, encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
 import { Command } from "commander";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { describeFailure } from "../../core/describe-failure.ts";
@@ -116,4 +116,22 @@ test("warns about unknown keys in its configuration files and continues", async 
     /^warning: .*tokens\.json, line 1, column 31: .*minimum_fees .* did you mean minimum_fee\?$/m,
   );
   expect(stderr).toMatch(/does not exist/);
+});
+
+test("warns about a quorum set that allows disjoint quorums and continues", async () => {
+  const names = ["b:1", "c:1", "d:1"];
+  const network = join(directory, "split.json");
+  const peers = names.map(
+    (name, i) =>
+      `mcp://${name}/?consensus-msg-key=${bytesToHex(ed25519PublicKey(new Uint8Array(32).fill(i + 1)))}`,
+  );
+  const quorumSet = { threshold: 1, members: names.map((args) => ({ type: "Node", args })) };
+  writeFileSync(
+    network,
+    JSON.stringify({ broadcast_peers: [], known_peers: peers, tx_source_urls: [], quorum_set: quorumSet }),
+  );
+  const stderr = await errorOutputOf({ network, "origin-block-path": "/nowhere" });
+  expect(stderr).toMatch(/^warning: .*\{localhost:1, b:1\} and \{c:1, d:1\}/m);
+  expect(stderr).toMatch(/does not exist/);
+  expect(await errorOutputOf({ "origin-block-path": "/nowhere" })).not.toContain("disjoint");
 });

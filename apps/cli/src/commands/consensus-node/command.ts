@@ -4,6 +4,7 @@ import {
   networkFileFormat,
   parseNetworkConfig,
   parseTokensConfig,
+  resolveNetworkConfig,
 } from "@mobilecoin-ts/consensus";
 import { compileEarly, SealedKeyFile, startValidator } from "@mobilecoin-ts/consensus/node";
 import {
@@ -26,6 +27,7 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
+import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
@@ -215,6 +217,15 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   });
   const networkFormat = networkFileFormat(options.network);
   const network = parseNetworkConfig(readTextFile(options.network), networkFormat, reading(options.network));
+  const publicKey = ed25519PublicKey(messageSigningSeed);
+  const split = findQuorumSplit(resolveNetworkConfig(network, peerResponderId), {
+    responderId: peerResponderId,
+    publicKey,
+  });
+  if (split !== undefined) {
+    logger.warn({ reason: split.what, advice: split.advice }, "the quorum set allows two disjoint quorums");
+    print(`warning: ${options.network}: ${split.what}; ${split.advice}`);
+  }
   const tokens =
     options.tokens === undefined
       ? DEFAULT_TOKENS_CONFIG
@@ -257,7 +268,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
         signal: stop,
         logger,
         metrics,
-        describeConfig: () => describeConfig(options, ed25519PublicKey(messageSigningSeed), network),
+        describeConfig: () => describeConfig(options, publicKey, network),
         onFatal,
       }),
     );

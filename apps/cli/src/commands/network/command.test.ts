@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
-import { ed25519PublicKey, encodeEd25519PrivateDer, encodePem } from "@mobilecoin-ts/crypto";
+import { bytesToHex, ed25519PublicKey, encodeEd25519PrivateDer, encodePem } from "@mobilecoin-ts/crypto";
 import { mainnet, parseNetwork, updatedNetwork } from "@mobilecoin-ts/sdk";
 import { Command } from "commander";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -51,4 +51,35 @@ it("replaces an app's network with one that was shown, edited and signed", async
 
   writeFileSync(input!, out.replace('"fog_view"', '"fog_veiw"'));
   await expect(run(...sign, "--expires", "2099-12-31")).rejects.toThrow("is fog_veiw a misspelling of it?");
+});
+
+function describeNode(name: string, seed: number, address = `${name}.example:1`): string {
+  const key = bytesToHex(ed25519PublicKey(new Uint8Array(32).fill(seed)));
+  return `[[nodes]]\nname = "${name}"\npeer_uri = "mcp://${address}/"\npublic_key = "${key}"\narchive = "${name}"\n`;
+}
+
+function configure(output: string, ...parts: string[]) {
+  const file = join(directory, "description.toml");
+  writeFileSync(file, parts.join(""));
+  return run("configure", file, "--output", join(directory, output));
+}
+
+it.for([
+  [1, "", /^The network has a single node/],
+  [3, "", /^A quorum is 2 of the 3 .*\n1 node may stop .*\nNo node may be dishonest/],
+  [7, "", /^A quorum is 5 of the 7 .*\n2 nodes may stop .*\n2 nodes may be dishonest/],
+  [4, "threshold = 1\n", /^warning: .* \{a, b\} and \{c, d\} .*\n.* at least 2;/],
+  [3, "threshold = 0\n", /^warning: .* \{a\} and \{b\} /],
+] as const)("states the fault tolerance of %i nodes with %j", async ([count, threshold, expected]) => {
+  const nodes = [..."abcdefg"].slice(0, count).map((name, i) => describeNode(name, i));
+  expect((await configure("tolerance", threshold, ...nodes)).err).toMatch(expected);
+});
+
+it.for([
+  ["name", describeNode("A", 2, "other:1")],
+  ["public_key", describeNode("b", 1)],
+  ["peer_uri address", describeNode("b", 2, "A.example:1")],
+] as const)("rejects a repeated %s before it writes a file", async ([field, second]) => {
+  await expect(configure("repeated", describeNode("a", 1), second)).rejects.toThrow(`have the same ${field}`);
+  expect(existsSync(join(directory, "repeated"))).toBe(false);
 });

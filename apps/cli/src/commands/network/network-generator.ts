@@ -31,6 +31,8 @@ import { createSecretFile, writeOutput } from "../../files/output-file.ts";
 import { userPath } from "../../options/user-path.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { type DescribedNode, type NetworkDescription, readDescription } from "./description.ts";
+import { requireDistinctNodes } from "./distinct-nodes.ts";
+import { describeFaultTolerance } from "./fault-tolerance.ts";
 
 export interface ConfigureOptions {
   readonly output: string;
@@ -83,9 +85,10 @@ export class NetworkGenerator {
     printLine(this.#terminal, `Its id is ${bytesToHex(origin.block.id)}`);
   }
 
-  /** Writes each node's `network.toml` and the shared `tokens.json`. */
+  /** Writes each node's `network.toml` and the shared `tokens.json`, and prints how many nodes may fail. */
   configure(file: string, { output, overwrite }: ConfigureOptions): void {
     const description = readDescription(file);
+    requireDistinctNodes(file, description.nodes);
     const networks = description.nodes.map((node) => {
       const config = networkOf(node, description);
       // Before writing any files, check that a node would accept this configuration.
@@ -108,6 +111,7 @@ export class NetworkGenerator {
       isOwn: (old) => parseTokensConfig(decodeText(old)) !== undefined,
     });
     printLine(this.#terminal, tokensFile);
+    for (const line of describeFaultTolerance(description)) this.#terminal.err.write(`${line}\n`);
     if (tokens.governors.size === 0 || tokens.governorsSignature !== undefined) return;
     this.#terminal.err.write(
       `Next, sign the governors with the minting trust root: mobilecoin mint-client sign-governors --tokens ${tokensFile} --signing-key KEY --output-json ${tokensFile}\n`,
