@@ -1,41 +1,72 @@
 import { createClient, type Transport } from "@connectrpc/connect";
+import { parseNetworkConfig, resolveNetworkConfig } from "@mobilecoin-ts/consensus";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
-import { z } from "zod";
+import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { checkMetrics } from "./check-metrics.ts";
 import { MAX_BEHIND } from "./compare-heights.ts";
+import { findPeerUri, type NodeInfo, parseNodeInfo } from "./node-info.ts";
+import { createReportedChain } from "./remote-chain.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
-/** The part of a consensus node's configuration that describes its state. Other servers have none. */
-const NodeStatus = z.object({
-  status: z.object({
-    blocks_behind: z.coerce.number().default(0),
-    peers_with_unknown_keys: z.array(z.object({ responder_id: z.string(), key: z.string() })).default([]),
-  }),
-});
-
 /** Checks the status and the metrics that a server reports on its admin port. */
-export async function checkAdminApi(check: ServerCheck, transport: Transport): Promise<ServerState> {
-  const { findings, about } = check;
+export async function checkAdminApi(
+  check: ServerCheck,
+  transport: Transport,
+  uri: ServiceUri,
+): Promise<ServerState> {
   const admin = createClient(AdminAPI, transport);
-  const [{ configJson }, { metrics }] = await Promise.all([
+  const [{ id, configJson }, { metrics }] = await Promise.all([
     admin.getInfo({}),
     admin.getPrometheusMetrics({}),
   ]);
-  const status = NodeStatus.safeParse(JSON.parse(configJson === "" ? "{}" : configJson)).data?.status;
-  for (const { responder_id: peer, key } of status?.peers_with_unknown_keys ?? []) {
+  const info = parseNodeInfo(id, configJson);
+  return info === undefined ? checkMetrics(check, metrics) : checkNodeInfo(check, info, metrics, uri.host);
+}
+
+/** Checks the admin information and the metrics of the consensus node on `host`. */
+export function checkNodeInfo(
+  check: ServerCheck,
+  info: NodeInfo,
+  metrics: string,
+  host: string,
+): ServerState {
+  const { findings, about } = check;
+  const { status } = info;
+  for (const { responder_id: peer, key } of status.peers_with_unknown_keys) {
     findings.problem(
       about,
       `${peer} signs with the key ${key}, which does not match the network file`,
       "confirm the key with its operator, and correct consensus-msg-key in network.toml",
     );
   }
-  const state = checkMetrics(check, metrics);
-  const behind = status?.blocks_behind ?? 0;
-  if (behind <= MAX_BEHIND) return state;
+  checkQuorumSet(check, info);
+  const state = checkMetrics(check, metrics, { status });
+  const { block_height: blockCount, latest_block_hash: lastId, blocks_behind: behind } = status;
+  const chain =
+    blockCount === undefined || lastId === undefined
+      ? undefined
+      : createReportedChain(BigInt(blockCount - 1), lastId, findPeerUri(info, host));
+  if (chain === undefined)
+    findings.skip(`the block ids of ${about}, because it does not report its latest block`);
+  if (behind <= MAX_BEHIND) return { ...state, chain, isUnready: status.waiting_reason !== undefined };
   findings.problem(
     about,
     `the node is ${behind} blocks behind the network`,
     "if the node has just started, wait for it to catch up; otherwise check that it can reach the archives in tx_source_urls",
   );
-  return { isUnready: true };
+  return { chain, isUnready: true };
+}
+
+function checkQuorumSet({ findings, about }: ServerCheck, { id, config, network }: NodeInfo): void {
+  if (network === undefined) return;
+  try {
+    const resolved = resolveNetworkConfig(parseNetworkConfig(JSON.stringify(network), "json"), id);
+    const publicKey = config?.public_key && Uint8Array.from(config.public_key);
+    const split = findQuorumSplit(resolved, { responderId: id, publicKey });
+    if (split !== undefined) findings.problem(about, split.what, split.advice);
+  } catch {
+    // The error is omitted, because it may quote a peer URI with credentials.
+    findings.skip(`the quorum set of ${about}, because its format is not supported`);
+  }
 }

@@ -1,4 +1,4 @@
-import { Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
+import { createClient, type Transport } from "@connectrpc/connect";
 import { parseQuote } from "@mobilecoin-ts/attestation";
 import { AttestedConnection, lastBlockInfoOf } from "@mobilecoin-ts/connection";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
@@ -8,7 +8,8 @@ import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb"
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { verifierFor } from "./enclave-trust.ts";
 import type { Findings } from "./findings.ts";
-import { findHttpStatus, isBlockedStatus, isOtherChain, reportFailure } from "./report-failure.ts";
+import { createServedChain } from "./remote-chain.ts";
+import { isOtherChain, isWithheld, reportFailure } from "./report-failure.ts";
 import type { Height, ServerCheck, ServerState } from "./server-check.ts";
 
 export const REJECTED_HANDSHAKE_ADVICE =
@@ -37,6 +38,7 @@ export async function queryNode(
   const tokens = Object.entries(config?.tokenConfigMap ?? {}).sort(([a], [b]) => Number(a) - Number(b));
   return {
     height: heightAt(lastBlock.index),
+    chain: createServedChain(uri, lastBlock.index, check.protocol),
     lastBlock,
     rules: {
       "minimum fees": feesOf(lastBlock.minimumFees),
@@ -64,13 +66,6 @@ async function fetchConfig(check: ServerCheck, transport: Transport, uri: Servic
   }
 }
 
-function isWithheld(error: unknown): boolean {
-  const { code } = ConnectError.from(error);
-  return (
-    code === Code.Unauthenticated || code === Code.Unimplemented || isBlockedStatus(findHttpStatus(error))
-  );
-}
-
 /** Queries a node through its peer API. */
 export async function queryPeer(
   check: ServerCheck,
@@ -84,6 +79,7 @@ export async function queryPeer(
   const { index, minimumFees } = lastBlockInfoOf(last);
   return {
     height: heightAt(index),
+    chain: createServedChain(uri, index),
     rules: { "minimum fees": feesOf(minimumFees), "block version": `${last.networkBlockVersion}` },
   };
 }

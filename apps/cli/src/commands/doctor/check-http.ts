@@ -1,7 +1,9 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { z } from "zod";
+import { checkNodeInfo } from "./check-admin.ts";
 import { checkMetrics } from "./check-metrics.ts";
 import { checkTls, checkUnexpectedTls, type TlsEndpoint } from "./check-tls.ts";
+import { fetchNodeInfo } from "./node-info.ts";
 import {
   BLOCKED_ADVICE,
   isBlockedStatus,
@@ -59,7 +61,7 @@ export async function checkHttpServer(check: ServerCheck, url: URL): Promise<Ser
       findings.skip(`${about}${path}, because access is denied (HTTP status ${status})`);
     else if (status === 200 && isHtml) findings.skip(`${about}${path}, because the response is a web page`);
   }
-  const state = isServed(metrics) ? checkMetrics(check, metrics.text, reason) : {};
+  const state = isServed(metrics) ? await checkServedMetrics(check, url, metrics.text, reason) : {};
   if (findings.isHealthy && reason !== undefined) {
     findings.problem(
       about,
@@ -82,6 +84,21 @@ export async function checkHttpServer(check: ServerCheck, url: URL): Promise<Ser
     );
   }
   return state;
+}
+
+/** Checks a server's metrics, together with its admin information if it is a consensus node. */
+async function checkServedMetrics(
+  check: ServerCheck,
+  url: URL,
+  metrics: string,
+  stallReason: string | undefined,
+): Promise<ServerState> {
+  if (/^consensus_/m.test(metrics)) {
+    const info = await fetchNodeInfo(url, check.timeoutMs);
+    if (info !== undefined) return checkNodeInfo(check, info, metrics, url.hostname);
+    check.findings.skip(`the block ids of ${check.about}, because it serves only metrics`);
+  }
+  return checkMetrics(check, metrics, { stallReason });
 }
 
 function isServed({ status, isHtml }: Page): boolean {

@@ -1,14 +1,18 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { isLedgerInUse, LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { checkDirectory } from "./check-files.ts";
 import type { Findings } from "./findings.ts";
+import type { Chain } from "./server-check.ts";
 
 /** The ledger properties that other checks compare against. */
 export interface LedgerState {
   readonly blockCount: bigint;
   readonly blockVersion: number;
   readonly originId: Uint8Array;
+  readonly directory: string;
+  readonly chain: Chain;
 }
 
 /**
@@ -41,8 +45,19 @@ export async function checkLedger(
   try {
     const blockCount = store.blockCount();
     if (blockCount === 0n) return undefined;
-    return { blockCount, blockVersion: store.latestBlock().version, originId: store.block(0n).id };
+    return {
+      blockCount,
+      blockVersion: store.latestBlock().version,
+      originId: store.block(0n).id,
+      directory,
+      chain: { lastIndex: blockCount - 1n, readIds: (indexes) => readBlockIds(directory, indexes) },
+    };
   } finally {
     await store.close();
   }
+}
+
+async function readBlockIds(directory: string, indexes: readonly bigint[]): Promise<Map<bigint, string>> {
+  await using store = LedgerStore.open(directory, { readOnly: true });
+  return new Map(indexes.map((index) => [index, bytesToHex(store.block(index).id)]));
 }

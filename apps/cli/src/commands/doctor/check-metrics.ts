@@ -1,6 +1,8 @@
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import { checkDiskSpace, checkExpiry } from "./check-files.ts";
 import { reportMissingKey } from "./check-ingest.ts";
+import { FORK_ADVICE, FORK_RUNBOOK } from "./compare-chains.ts";
+import type { NodeStatus } from "./node-info.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
 /** The share of the open-file limit that a healthy server stays below. */
@@ -8,6 +10,8 @@ const MAX_OPEN_FILES_SHARE = 0.8;
 /** The share of a disk that must be free for its space not to be checked. */
 const MIN_FREE_DISK_SHARE = 0.1;
 const RESTORE_PEERS = "restore those peers before another one fails";
+const STORED_VOTES_ADVICE =
+  "start every quorum set member with the settings that it had before the restart; do not delete the stored votes, because that can fork the chain";
 
 /** A server's metrics, parsed from the Prometheus text format. */
 class Metrics {
@@ -43,15 +47,24 @@ class Metrics {
   }
 }
 
-/**
- * Reports the failures that a server's metrics show, and returns the height of its ledger if it has one.
- *
- * @param stallReason The server's own explanation of a stalled ledger sync, which is more specific than its metrics.
- */
-export function checkMetrics(check: ServerCheck, text: string, stallReason?: string): ServerState {
+/** A server's own explanations, which are more specific than its metrics. */
+interface Explanations {
+  /** The reason for a stalled ledger sync. */
+  readonly stallReason?: string | undefined;
+  readonly status?: NodeStatus;
+}
+
+/** Reports the failures that a server's metrics show, and returns the height of its ledger if it has one. */
+export function checkMetrics(
+  check: ServerCheck,
+  text: string,
+  { stallReason, status }: Explanations = {},
+): ServerState {
   const metrics = new Metrics(text);
   checkResources(check, metrics);
-  checkQuorum(check, metrics);
+  const isForked = checkFork(check, metrics, status);
+  const isWaiting = checkStoredVotes(check, status);
+  checkQuorum(check, metrics, isForked || isWaiting);
   checkLedgerSync(check, metrics, stallReason);
   checkFog(check, metrics);
   checkCertificates(check, metrics);
@@ -95,7 +108,44 @@ function checkCertificates({ findings, about }: ServerCheck, metrics: Metrics): 
   }
 }
 
-function checkQuorum(check: ServerCheck, metrics: Metrics): void {
+/** Reports the peers that a node has found to be on another chain, and returns whether it has stopped voting. */
+function checkFork({ findings, about }: ServerCheck, metrics: Metrics, status?: NodeStatus): boolean {
+  const conflicts = new Map(
+    metrics
+      .where("consensus_peer_block_conflict", "peer", 1)
+      .map((peer) => [peer, `${peer} has a different block at the same height`]),
+  );
+  for (const { responder_id: peer, block_index, block_id, peer_block_id } of status?.block_conflicts ?? [])
+    conflicts.set(peer, `block ${block_index} is ${block_id} on this node, but ${peer_block_id} on ${peer}`);
+  const isForked = metrics.value("consensus_forked") === 1 || status?.sync_status === "forked";
+  if (isForked) {
+    const what = "the chain has forked, so the node has stopped voting and rejects transactions";
+    findings.problem(about, [what, ...conflicts.values()].join("; "), FORK_ADVICE);
+    return true;
+  }
+  for (const conflict of conflicts.values()) {
+    findings.warning(
+      about,
+      `a peer is on another chain: ${conflict}`,
+      `contact that peer's operator, compare all nodes with mobilecoin doctor, and see ${FORK_RUNBOOK}`,
+    );
+  }
+  return false;
+}
+
+/** Reports a node that cannot honor its stored votes, and returns whether it is waiting for that reason. */
+function checkStoredVotes({ findings, about }: ServerCheck, status?: NodeStatus): boolean {
+  if (status?.waiting_reason === undefined) return false;
+  findings.problem(
+    about,
+    `the node cannot honor its stored votes yet, so it does not vote: ${status.waiting_reason}`,
+    STORED_VOTES_ADVICE,
+  );
+  return true;
+}
+
+/** @param isStallExplained Whether the cause of a stall has already been reported. */
+function checkQuorum(check: ServerCheck, metrics: Metrics, isStallExplained: boolean): void {
   const { findings, about } = check;
   const rejected = metrics.where("consensus_peer_handshake_rejected", "peer", 1);
   const unreachable = metrics
@@ -111,7 +161,7 @@ function checkQuorum(check: ServerCheck, metrics: Metrics): void {
     );
   }
   if (hasQuorum) {
-    checkProgress(check, metrics);
+    if (!isStallExplained) checkProgress(check, metrics);
     if (unreachable !== "")
       findings.warning(about, `the node has a quorum but cannot reach ${unreachable}`, RESTORE_PEERS);
   } else if (unreachable !== "" || rejected.length === 0) {
@@ -131,6 +181,12 @@ function checkProgress({ findings, about }: ServerCheck, metrics: Metrics): void
       about,
       `consensus is stalled: the node is behind ${peers} and cannot catch up`,
       "start the quorum set members that are down, because the node fetches blocks only if enough members confirm them, and check the archives in tx_source_urls",
+    );
+  } else if (cause === "storedVotes") {
+    findings.problem(
+      about,
+      `consensus is stalled: the node is bound by its stored votes from before a restart${peers === "" ? "" : `, and there is no vote from ${peers}`}`,
+      STORED_VOTES_ADVICE,
     );
   } else if (cause !== undefined) {
     findings.problem(

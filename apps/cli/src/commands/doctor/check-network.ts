@@ -11,6 +11,7 @@ import { checkArchives } from "./check-archives.ts";
 import { checkQuorum } from "./check-quorum.ts";
 import { checkServersWith } from "./check-servers.ts";
 import { checkService } from "./check-service.ts";
+import { compareChains } from "./compare-chains.ts";
 import { Findings } from "./findings.ts";
 import { type CheckedServer, type NetworkCheck, runStep } from "./network-step.ts";
 import type { Protocol } from "./observations.ts";
@@ -52,6 +53,7 @@ export async function checkNetwork(findings: Findings, check: NetworkCheck): Pro
   }
   await Promise.all([
     checkQuorum(findings, check, servers).then((headers) => checkArchives(findings, check, headers)),
+    compareChains(findings, servers, check),
     checkAccount(findings, check, servers),
   ]);
   if (network.signerTrust === undefined)
@@ -126,7 +128,13 @@ async function checkListedServer(check: NetworkCheck, server: ListedServer): Pro
     server: uri,
     about,
     findings,
-    state: { ...grpc, ...working?.state, ...(rules && { rules }), isUnready: grpc?.isUnready === true },
+    state: {
+      ...grpc,
+      ...working?.state,
+      ...(rules && { rules }),
+      chain: grpc?.chain ?? working?.state?.chain,
+      isUnready: grpc?.isUnready === true,
+    },
     transports: attempts
       .filter(({ own, state }) => state !== undefined || !own.isHealthy)
       .map(({ protocol, own }) => ({ protocol, ok: own.isHealthy })),

@@ -14,11 +14,13 @@ import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { type NodeOptions, parseSignerKey } from "../consensus-node/command.ts";
 import { compareRules, feesOf } from "./check-consensus.ts";
 import { checkHandshakes } from "./check-handshakes.ts";
 import { checkLedger, type LedgerState } from "./check-ledger.ts";
 import { checkService } from "./check-service.ts";
+import { compareChains } from "./compare-chains.ts";
 import { Findings } from "./findings.ts";
 import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
 
@@ -53,21 +55,26 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
     },
   };
   const responding: ServiceUri[] = [];
-  await Promise.all([
-    ...network.resolved.broadcastPeers.map(async ({ uri }) => {
-      const check = {
-        findings: new Findings(),
-        about: `${uri}`,
-        chainId: options.chainId,
-        timeoutMs: TIME_LIMIT_MS,
-      };
-      const state = await checkService(check, uri);
-      if (state.rules !== undefined) responding.push(uri);
-      findings.include(check.about, check.findings);
-      compareRules(findings, [localState, { about: check.about, state }]);
-    }),
+  const [peers] = await Promise.all([
+    Promise.all(
+      network.resolved.broadcastPeers.map(async ({ uri }) => {
+        const check = {
+          findings: new Findings(),
+          about: `${uri}`,
+          chainId: options.chainId,
+          timeoutMs: TIME_LIMIT_MS,
+        };
+        const state = await checkService(check, uri);
+        if (state.rules !== undefined) responding.push(uri);
+        findings.include(check.about, check.findings);
+        compareRules(findings, [localState, { about: check.about, state }]);
+        return { about: check.about, state };
+      }),
+    ),
     ...network.archives.map((url) => checkArchive(findings, url, ledger)),
   ]);
+  const own = ledger === undefined ? [] : [{ about: `the ledger in ${ledger.directory}`, state: ledger }];
+  await compareChains(findings, [...own, ...peers], { chainId: options.chainId, timeoutMs: TIME_LIMIT_MS });
   if (tokens !== undefined) await checkHandshakes(findings, options, tokens, responding);
 }
 
@@ -125,14 +132,8 @@ function checkNetwork(
   );
   if (found === undefined) return undefined;
   const { config, resolved } = found;
-  const { threshold, members } = resolved.quorumSet;
-  if (threshold === 0 && resolved.broadcastPeers.length > 0) {
-    findings.problem(
-      "--network",
-      "the quorum set has a threshold of 0, so the node would not wait for any peer and would fork from the network",
-      `set the threshold to a majority of its ${members.length} members`,
-    );
-  }
+  const split = findQuorumSplit(resolved, { responderId: peerResponderId, publicKey });
+  if (split !== undefined) findings.problem("--network", split.what, split.advice);
   for (const { uri, nodeId } of [...resolved.broadcastPeers, ...resolved.knownPeers]) {
     if (publicKey === undefined || !equalBytes(nodeId.publicKey, publicKey)) continue;
     findings.problem(

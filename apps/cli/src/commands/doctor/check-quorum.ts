@@ -4,6 +4,7 @@ import { defaultQuorumSize, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
 import { agreedHeaders, findHeaderError } from "@mobilecoin-ts/ledger-sync/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { peersOf, trackQuorum } from "../../network/block-sources.ts";
+import { FORK_ADVICE } from "./compare-chains.ts";
 import { MAX_BEHIND } from "./compare-heights.ts";
 import type { Findings } from "./findings.ts";
 import { type CheckedServer, type NetworkCheck, runStep, skipStep } from "./network-step.ts";
@@ -68,7 +69,7 @@ export async function checkQuorum(
     const headers = responses.get(server.responderId) ?? [];
     const different = headers.find((header, i) => !blocksEqual(header, agreed[i]!));
     if (different !== undefined)
-      findings.problem(about, `its block ${different.index} differs from the quorum's`, CHECK_NODES);
+      findings.problem(about, `its block ${different.index} differs from the quorum's`, FORK_ADVICE);
     else if (headers.length === agreed.length) agreeing.push(about);
   }
   findings.checked(NAME);

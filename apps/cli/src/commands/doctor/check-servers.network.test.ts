@@ -239,6 +239,12 @@ describe("a wallet service", () => {
 });
 
 test.each<[string[], RegExp]>([
+  [
+    ["consensus_forked 1", 'consensus_peer_block_conflict{peer="b:1"} 1'],
+    /^problem: the chain has forked.* b:1/,
+  ],
+  [["consensus_forked 0", 'consensus_peer_block_conflict{peer="b:1"} 1'], /^warning: .* another chain: b:1/],
+  [['consensus_stalled{cause="storedVotes"} 1'], /^problem: consensus is stalled: .* stored votes/],
   [["fog_recovery_db_reachable 0"], /^problem: the server cannot reach the recovery database$/],
   [["fog_recovery_db_replication_unsafe 1"], /^warning: .* replication is unsafe/],
   [["fog_recovery_db_replication_wait_seconds 30"], /^problem: .* standby for 30 s/],

@@ -4,6 +4,7 @@ import { compareRules } from "./check-consensus.ts";
 import { checkHttpServer } from "./check-http.ts";
 import { compareIngestServers } from "./check-ingest.ts";
 import { checkService } from "./check-service.ts";
+import { compareChains } from "./compare-chains.ts";
 import { CATCH_UP_MS, checkHeight, isBehind, networkBlockCount } from "./compare-heights.ts";
 import { Findings } from "./findings.ts";
 import type { CheckSettings, Server, ServerResult } from "./server-check.ts";
@@ -24,7 +25,7 @@ export async function checkServers(
   settings: CheckSettings,
 ): Promise<void> {
   const checks = servers.map((server) => () => checkServer(server, settings));
-  await checkServersWith(findings, checks, settings);
+  await compareChains(findings, await checkServersWith(findings, checks, settings), settings);
 }
 
 /** Runs one check per server, repeats those of lagging servers, and returns the results after comparing them. */

@@ -46,7 +46,7 @@ export function addDoctorCommand(program: Command, context: CommandContext, buil
         "mobilecoin doctor insecure-mca://localhost:9090/ --json",
       )}
 The doctor starts nothing and spends nothing. It reads the same environment variables as the server.
-It queries running servers as a wallet does, and compares their block heights, consensus rules and enclaves.
+It queries running servers as a wallet does, and compares their block heights, block ids, consensus rules and enclaves.
 
 Options for running servers:
   --network <name>      verify enclaves against this network description; without URIs, also check its

@@ -54,6 +54,14 @@ export function findHttpStatus(error: unknown): number | undefined {
   return status === undefined ? undefined : Number(status);
 }
 
+/** Returns whether a server or its proxy does not offer a method to this client. */
+export function isWithheld(error: unknown): boolean {
+  const { code } = ConnectError.from(error);
+  return (
+    code === Code.Unauthenticated || code === Code.Unimplemented || isBlockedStatus(findHttpStatus(error))
+  );
+}
+
 export function isBlockedStatus(status: number | undefined): boolean {
   return status === 403 || status === 451;
 }

@@ -46,6 +46,7 @@ export interface ServerResult {
 /** The properties of a server that are compared with those of other servers. */
 export interface ServerState {
   readonly height?: Height;
+  readonly chain?: Chain | undefined;
   readonly lastBlock?: LastBlockInfo;
   /** Whether no call to the service succeeded. */
   readonly isSilent?: boolean;
@@ -62,6 +63,15 @@ export interface ServerState {
   readonly walletRole?: "active" | "standby";
   /** Whether the server reported that it is not ready, which a healthy server may do briefly. */
   readonly isUnready?: boolean;
+}
+
+/** A consensus node's blocks. Ids are in hex. */
+export interface Chain {
+  readonly lastIndex: bigint;
+  /** The id of the last block, if the node reports it on a port that serves no other blocks. */
+  readonly lastId?: string;
+  /** Returns the available ids of the given blocks, by index. The indexes include `lastIndex`. */
+  readIds(indexes: readonly bigint[], settings: CheckSettings): Promise<ReadonlyMap<bigint, string>>;
 }
 
 /** A server's progress through the blockchain. */
