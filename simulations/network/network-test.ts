@@ -8,6 +8,7 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { SdkError, Wallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
+import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
 
 const CLIENTS = 8;
 
@@ -23,8 +24,19 @@ const PHASE_MS = 3_000;
 /** The time allowed for the nodes to converge after the load stops, in milliseconds. */
 const SETTLE_MS = 60_000;
 
+/** The number of times that all nodes are killed together. */
+const POWER_CUTS = 3;
+
+/** The maximum delay before a power cut, and between two node starts after it, in milliseconds. */
+const JITTER_MS = 400;
+
+/** The time allowed for a new payment to be confirmed once all nodes are running again, in milliseconds. */
+const RECOVERY_MS = 60_000;
+
 export interface NetworkTestOptions {
   readonly topology: string;
+  /** Chooses the nodes that are killed, their start order and the delays. The processes' timing still varies. */
+  readonly seed: number;
   /** The delay between steps, in milliseconds. */
   readonly phaseMs?: number;
   readonly log: (line: string) => void;
@@ -47,7 +59,8 @@ type Accepted = Map<string, "accepted" | "confirmed">;
 
 /**
  * Runs clients against a multi-process network. During the run, two nodes are killed and restarted, and a third node is
- * partitioned and reconnected. Then checks for forks, lost payments and nodes that did not catch up.
+ * partitioned and reconnected. Then all nodes are killed together several times, and a random subset once. Checks for
+ * halts, forks, lost payments and nodes that did not catch up.
  */
 export async function networkTest(options: NetworkTestOptions): Promise<NetworkTestResult> {
   const directory = mkdtempSync(join(tmpdir(), "network-test-"));
@@ -62,7 +75,7 @@ export async function networkTest(options: NetworkTestOptions): Promise<NetworkT
 
 async function injectFaultsUnderLoad(
   directory: string,
-  { topology, phaseMs = PHASE_MS, log, signal }: NetworkTestOptions,
+  { topology, seed, phaseMs = PHASE_MS, log, signal }: NetworkTestOptions,
 ): Promise<Omit<NetworkTestResult, "seconds">> {
   const failures: string[] = [];
   await using devnet = await Devnet.start(directory, {
@@ -82,6 +95,7 @@ async function injectFaultsUnderLoad(
     await fund(devnet, clients);
     const accepted: Accepted = new Map();
     const stopping = new AbortController();
+    const abandoning = new AbortController();
     const paying = clients.map(({ account, ledger }, i) =>
       payContinuously(
         new Wallet({ account, ledger, tombstoneDistance: 1000n }),
@@ -90,6 +104,7 @@ async function injectFaultsUnderLoad(
           accepted,
           failures,
           until: AbortSignal.any([stopping.signal, signal]),
+          abandon: AbortSignal.any([abandoning.signal, signal]),
         },
       ),
     );
@@ -110,8 +125,26 @@ async function injectFaultsUnderLoad(
     await devnet.heal();
     log(`${cut.name}: reconnected, after ${accepted.size} payments`);
     await pausePhase();
+    const random = new SeededRandom(seed);
+    const names = nodes.map(({ name }) => name);
+    const subset = random.shuffled(names).slice(0, random.integer(2, Math.max(2, names.length - 1)));
+    for (const victims of random.shuffled([subset, ...Array.from({ length: POWER_CUTS }, () => names)])) {
+      if (signal.aborted) break;
+      await cutPower(devnet, victims, { random, lateMs: phaseMs, log, signal });
+      const restartedAt = performance.now();
+      if (await waitForNewPayment(devnet, accepted, signal)) {
+        log(
+          `all nodes have a new payment ${Math.round(performance.now() - restartedAt)} ms after the last start`,
+        );
+        continue;
+      }
+      failures.push(`the network did not continue after ${victims.join(", ")} were killed together`);
+      abandoning.abort();
+      break;
+    }
     stopping.abort();
-    await Promise.all(paying);
+    const deadline = setTimeout(() => abandoning.abort(), SETTLE_MS);
+    await Promise.all(paying).finally(() => clearTimeout(deadline));
     await settle(devnet, failures, log, signal);
     const before = await devnet.status();
     if (new Set(before.map(({ lastBlockId }) => lastBlockId)).size > 1)
@@ -121,6 +154,49 @@ async function injectFaultsUnderLoad(
   } finally {
     await Promise.all(clients.map(({ ledger }) => ledger.close()));
   }
+}
+
+interface PowerCut extends Pick<NetworkTestOptions, "log" | "signal"> {
+  readonly random: SeededRandom;
+  /** The time for which the other nodes run without the last one, in milliseconds. */
+  readonly lateMs: number;
+}
+
+/** Kills the nodes at the same instant, and restarts them in a random order, the last one late. */
+async function cutPower(
+  devnet: Devnet,
+  victims: readonly string[],
+  { random, lateMs, log, signal }: PowerCut,
+): Promise<void> {
+  const early = random.shuffled(victims);
+  const late = early.pop()!;
+  await pause(systemClock, random.integer(0, JITTER_MS), signal);
+  await Promise.all(victims.map((name) => devnet.killNode(name)));
+  const heights = devnet.ledger.stores.map((store) => store.blockCount()).join(", ");
+  log(`SIGKILL together, with ${heights} blocks; starting ${early.join(", ")}, and later ${late}`);
+  let delayMs = 0;
+  await Promise.all(
+    early.map(async (name) => {
+      delayMs += random.integer(0, JITTER_MS);
+      await pause(systemClock, delayMs, signal);
+      await devnet.startNode(name);
+    }),
+  );
+  await pause(systemClock, lateMs, signal);
+  await devnet.startNode(late);
+}
+
+/** Returns whether a payment that is accepted after this call reaches every ledger within `RECOVERY_MS`. */
+async function waitForNewPayment(devnet: Devnet, accepted: Accepted, signal: AbortSignal): Promise<boolean> {
+  const earlier = accepted.size;
+  const deadline = performance.now() + RECOVERY_MS;
+  const isInAllLedgers = (key: string): boolean =>
+    devnet.ledger.stores.every((store) => store.containsTxOutPublicKey(Buffer.from(key, "hex")));
+  while (![...accepted.keys()].slice(earlier).some(isInAllLedgers)) {
+    if (performance.now() > deadline || signal.aborted) return false;
+    await pause(systemClock, 50, signal);
+  }
+  return true;
 }
 
 interface Client {
@@ -148,23 +224,33 @@ async function fund(devnet: Devnet, clients: readonly Client[]): Promise<void> {
 interface Load {
   readonly accepted: Accepted;
   readonly failures: string[];
+  /** Stops new payments. */
   readonly until: AbortSignal;
+  /** Stops waiting for a pending payment, which a halted network would never confirm. */
+  readonly abandon: AbortSignal;
 }
 
 /** Sends payments until aborted, waiting for each to be confirmed before sending the next. */
 async function payContinuously(
   wallet: Wallet,
   to: AccountKey,
-  { accepted, failures, until }: Load,
+  { accepted, failures, until, abandon }: Load,
 ): Promise<void> {
   while (!until.aborted) {
     try {
-      const payment = await wallet.send({ to: to.defaultSubaddress, amount: UNITS_PER_MOB });
+      const payment = await wallet.send(
+        { to: to.defaultSubaddress, amount: UNITS_PER_MOB },
+        { signal: abandon },
+      );
       const key = bytesToHex(payment.outputPublicKey);
       accepted.set(key, "accepted");
-      await payment.confirmed();
+      await payment.confirmed({ signal: abandon });
       accepted.set(key, "confirmed");
     } catch (error) {
+      if (abandon.aborted) {
+        failures.push("a client gave up on a pending payment");
+        return;
+      }
       if (error instanceof SdkError && (error.retryable || error.code === "InsufficientFunds")) {
         await pause(systemClock, 100, until);
         await wallet.sync();
