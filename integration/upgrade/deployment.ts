@@ -24,6 +24,9 @@ const SYSTEMCTL = `systemctl() {
   done
 }`;
 
+/** A replacement for `journalctl --unit UNIT --since TIME`. It prints the whole log of the unit's latest run. */
+const JOURNALCTL = "journalctl() { cat units/$2.log; }";
+
 /** The instance names that the manual uses. `#` is the server's number. */
 const INSTANCES: Readonly<Record<string, string>> = {
   "consensus-node": "node#",
@@ -50,7 +53,7 @@ export class Deployment implements Disposable {
     const ports = await freePorts(MANUAL_PORTS.count);
     const terminal = new Terminal(directory, { ...env, PATH: installCommand(directory, release) });
     const deployment = new Deployment(directory, terminal, ports);
-    await deployment.shell(SYSTEMCTL);
+    await deployment.shell(`${SYSTEMCTL}\n${JOURNALCTL}`);
     return deployment;
   }
 

@@ -15,6 +15,7 @@ import {
   installCommand,
   listFirstHour,
   type Release,
+  type Step,
   stepsOf,
   UPGRADE_PAGES,
 } from "../../testkit/cli/terminal.ts";
@@ -58,7 +59,8 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   for (const page of UPGRADE_PAGES) {
     for (const [index, step] of stepsOf(join(root, "docs/operators", page)).entries()) {
       await deployment.run(step);
-      if (!step.isServer) await checkProgress(`${page}, code block ${index + 1}`);
+      if (!step.isServer && !leavesNodesStopped(step))
+        await checkProgress(`${page}, code block ${index + 1}`);
     }
   }
   await deployment.shell(
@@ -85,6 +87,13 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   );
   expect(JSON.parse(readFileSync(join(directory, "missed.json"), "utf8"))).toEqual([]);
 });
+
+function leavesNodesStopped({ commands }: Step): boolean {
+  return (
+    commands.includes("systemctl stop mobilecoin-consensus-node") &&
+    !commands.includes("systemctl start mobilecoin-consensus-node")
+  );
+}
 
 function hasOtherIngestEnclave(release: string): boolean {
   const lock = readFileSync(join(root, "integration/releases", release, "enclaves.lock.json"), "utf8");
