@@ -122,7 +122,7 @@ async function drain({ worker, peers }: Consensus, log: NodeLog): Promise<void> 
   // A custom clock may be standing still, and a shutdown must not depend on it.
   await pause(systemClock, DRAIN_MS, finished.signal);
   const { slotIndex, phase, pendingValues } = worker.status;
-  if (phase !== "idle" || pendingValues > 0)
+  if (phase !== "idle" || pendingValues > 0 || worker.waitReason !== undefined)
     log.warn(
       { slotIndex, phase, pendingValues },
       "stopping with an open slot; the node will resume its votes",
