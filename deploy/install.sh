@@ -27,6 +27,8 @@ tar -xzf - --no-same-owner -C "$staging" <"$1"
 [ -f "$staging/package/dependencies.lock.json" ] ||
   fail "$1 has no lockfile: pass the full package, mobilecoin-ts-VERSION.tgz, of release 0.7 or later"
 (
+  # A shell runs a trap only after its current command has exited, so npm cannot write to a removed directory.
+  trap 'exit 1' HUP INT TERM
   cd "$staging/package"
   cp dependencies.lock.json package-lock.json
   # Native code comes in optional packages, so no install script is needed.
