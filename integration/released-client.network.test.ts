@@ -30,7 +30,7 @@ describeReleases(
   (directory) => definePrograms(() => load(directory)),
   PACKED_CLIENT_FILE,
 );
-describe("the current typed client", () => definePrograms(async () => createServiceClient));
+describe("the current typed client", () => definePrograms(async () => createServiceClient, true));
 
 async function load(release: string): Promise<Connect> {
   using scratch = mkdtempDisposableSync(join(tmpdir(), "released-"));
@@ -54,7 +54,44 @@ async function fetchWithNewFields(url: URL, init: RequestInit): Promise<Response
   });
 }
 
-function definePrograms(loadClient: () => Promise<Connect>): void {
+/** Returns the responses of release 0.6, whose cancellations accept no unknown name and only one identifier. */
+async function fetchFromRelease6(url: URL, init: RequestInit): Promise<Response> {
+  const { method, params } = JSON.parse(String(init.body));
+  if (method === "version") return Response.json({ result: { string: "0.6.0" } });
+  const own = /^(account_id|idempotency_key|transaction_log_id|final|dry_run|max_fee_value)$/;
+  const isValid =
+    Object.keys(params).every((name) => own.test(name)) &&
+    !(params.transaction_log_id && params.idempotency_key);
+  // The current service rejects a cancellation without an identifier with the same code.
+  const rejected = JSON.stringify({
+    jsonrpc: "2.0",
+    id: "1",
+    method,
+    params: { account_id: params.account_id },
+  });
+  return fetch(url, method !== "cancel_transaction" || isValid ? init : { ...init, body: rejected });
+}
+
+/** The columns of an exchange's own table that cannot restrict a cancellation or a lookup. */
+const COLUMNS = Object.fromEntries(
+  `currency fee asset token network_fee withdrawal_fee to value account account_no expires_at retry_after max_attempts
+  block balance_after min_confirmations from_address`
+    .split(/\s+/)
+    .map((name) => [name, "7"]),
+);
+
+const RESTRICTIONS = [
+  { dryRun: true },
+  { dry_rnu: true },
+  { simulate: true },
+  { submit: false },
+  { maxFeeValue: "1" },
+  { fee_cap: "1" },
+  { is_final: true },
+  { options: { dry_run: true } },
+];
+
+function definePrograms(loadClient: () => Promise<Connect>, isCurrent = false): void {
   let shop: TestShop;
   let service: ServiceClient;
 
@@ -142,6 +179,106 @@ function definePrograms(loadClient: () => Promise<Connect>): void {
         .toMatchObject({ outcome: "unpaid" });
     },
   );
+
+  async function expectCancelsByRow({ withdrawals }: ServiceClient) {
+    const request = createRequest();
+    const { account_id, idempotency_key, amount, recipient_public_address: address } = request;
+    const log = await withdrawals.create(request);
+    const event = await waitForEvent(idempotency_key);
+    for (const row of [
+      { ...request, ...COLUMNS },
+      { account_id, idempotency_key, amount, address },
+      { ...log, spend_subaddress: address, fee_token_id: "0" },
+      { ...request, transaction_log_id: log.id },
+      event,
+    ]) {
+      expect(await withdrawals.cancel(row)).toMatchObject({ transaction_log: { id: log.id } });
+      expect(await withdrawals.get(row)).toMatchObject({ id: log.id });
+      for (const option of RESTRICTIONS)
+        await expect(withdrawals.cancel({ ...row, ...option })).rejects.toMatchObject({
+          code: "InvalidParams",
+        });
+    }
+    await expect(
+      withdrawals.cancel({ ...createRequest(), transaction_log_id: log.id }),
+    ).rejects.toMatchObject({ code: "InvalidParams" });
+  }
+
+  test("cancels and finds a withdrawal by a database row, but rejects a restriction in it", () =>
+    expectCancelsByRow(service));
+
+  test("pays a row with bookkeeping columns, but not one that could restrict the payment", async () => {
+    const request = createRequest();
+    for (const name of ["currency", "token_id", "fee_amount", "account", "to", "expires_at", "send_after"])
+      await expect(service.withdrawals.create({ ...request, [name]: "7" })).rejects.toMatchObject({
+        code: "InvalidParams",
+      });
+    const columns = {
+      retry_after: 1,
+      max_attempts: 3,
+      block: 9,
+      balance_after: 1,
+      account_no: 7,
+      to: request.recipient_public_address,
+    };
+    expect(await service.withdrawals.create({ ...request, ...columns })).toHaveProperty("id");
+  });
+
+  if (isCurrent) {
+    test("cancels by a database row on a 0.6 service", () =>
+      expectCancelsByRow(
+        createServiceClient({ url: shop.served.url, apiKey: API_KEY, fetch: fetchFromRelease6 }),
+      ));
+
+    test("settles a database row", async () => {
+      const { settle } = service.withdrawals;
+      const row = { ...createRequest(), id: 3, status: "open" };
+      for (const option of [...RESTRICTIONS, { dry_run: true }, { cancel: true }])
+        await expect(settle({ ...row, ...option }, { cancel: true })).rejects.toThrow(TypeError);
+      expect(await settle({ ...row, ...COLUMNS }, { cancel: true, pollInterval: 20 })).toMatchObject({
+        status: "cancelled",
+      });
+      const other = { ...row, ...createRequest() };
+      expect(await settle(other, { pollInterval: 20 })).toMatchObject({ status: "paid" });
+    });
+
+    test("continues to settle after a rejected cancellation", async () => {
+      const request = createRequest();
+      const settling = service.withdrawals.settle(request, { pollInterval: 20 });
+      await Promise.all(
+        RESTRICTIONS.map((option) =>
+          expect(service.withdrawals.cancel({ ...request, ...option })).rejects.toThrow(),
+        ),
+      );
+      expect(await settling).toMatchObject({ status: "paid" });
+    });
+
+    test("plain JSON-RPC reads accept whole objects, but no unsupported filter", async () => {
+      const request = createRequest();
+      const log = await service.withdrawals.create(request);
+      const event = await waitForEvent(request.idempotency_key);
+      const address = await service.addresses.assign({ account_id: shop.accountId, subaddress_index: 7 });
+      const deposit = await readFirst(service.deposits.list());
+      const invoice = await service.invoices.create(shop.terms("order-7"));
+      const findError = async (method: string, params: object) =>
+        (await shop.call("/wallet/v2", { jsonrpc: "2.0", id: 1, method, params })).body.error?.data.code;
+      const stored = { ...request, amount: { value: "1", token_id: "0" } };
+      for (const [method, objects] of Object.entries({
+        get_account_status: [stored, log, event, address, deposit, invoice],
+        get_txo: [deposit],
+        get_confirmations: [event],
+        get_address: [address],
+        get_txos: [stored, address, deposit],
+      }))
+        for (const whole of objects) expect.soft(await findError(method, whole), method).toBeUndefined();
+      const { metadata: _, ...filter } = address;
+      for (const params of [filter, { ...stored, subaddress_index: "7" }, { ...deposit, unspent: true }])
+        expect(await findError("get_txos", params)).toBe("InvalidParams");
+      expect(await findError("get_account_status", { account_id: shop.accountId, token_id: "1" })).toBe(
+        "InvalidParams",
+      );
+    });
+  }
 
   test("passes addresses, deposits and invoices back whole", async () => {
     const { addresses, deposits, invoices, withdrawals } = service;

@@ -4,12 +4,21 @@ export { SdkError } from "./error.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
 export { createIdempotencyKey } from "./payments/random-key.ts";
 export {
-  COMMON_RESTRICTIONS,
+  describesPayment,
+  findIntended,
+  isIdempotencyKeyName,
+  isPaymentColumn,
+  isRestriction,
+  isUnset,
   LIST_FILTERS,
   MISPLACED_PARAMETER,
+  normalize,
+  PARAMETER_GROUP,
+  PAYMENT_MARKERS,
+  PAYMENT_OPTIONS,
   PROGRESS_COLUMNS,
-  RESTRICTING_WORDS,
-  RESTRICTION_SYNONYMS,
   ROUTE_SELECTORS,
+  resemblesIdempotencyKey,
+  restrictsIdentifiedCall,
 } from "./service-restrictions.ts";
 export { findToken, findUnit, getDefaultUnit, type TokenSource } from "./tokens.ts";

@@ -4,8 +4,10 @@
  * `paid` comes only from a repeat of the whole request, which compares its terms, and `cancelled` only from `is_cancelled`.
  */
 import { CodedError } from "@mobilecoin-ts/runtime";
+import { isUnset } from "@mobilecoin-ts/sdk/internal/values";
 import type { TransactionLog } from "./api-types.ts";
 import { requireKey, toAmountJson } from "./arguments.ts";
+import { findCancelRestriction } from "./cancel.ts";
 import type { ServiceClient, Settlement, SettleOptions, WithdrawalRequest } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { isTransient, waitToPoll } from "./polling.ts";
@@ -26,6 +28,9 @@ const BLOCKED = [
 ];
 
 const CONFLICTS = ["IdempotencyKeyContested", "IdempotencyKeyReused"];
+
+/** The options of `withdrawals.cancel` that `settle` cannot apply. */
+const CANCEL_OPTIONS = ["dry_run", "final", "max_fee_value"];
 
 const REQUESTED = "a cancellation was requested";
 
@@ -160,11 +165,21 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
       throw new TypeError(`expected ${name} to be a string: pass the withdrawal's whole stored request`);
   if (!namesToken(request.amount))
     throw new TypeError('expected amount to be a string such as "12.5 MOB", or a value with its token');
-  rejectOptions(
-    request,
-    /^(?!(account_id|idempotency_key|recipient_public_address|amount|comment|payment_request_id|spend_subaddress|sender_memo_credential_subaddress_index)$)/,
-    "remove it from the request, because settle chooses the fee, inputs and expiry of each attempt",
-  );
+  rejectOptions(request, /^(cancel|signal|onRetry|pollInterval)$/, "pass it in the second argument");
+  if (!options.cancel)
+    rejectOptions(
+      request,
+      /^(addresses_and_amounts|fee_value|fee_token_id|input_txo_ids|max_spendable_value|tombstone_block|block_version)$/,
+      "remove it from the request, because settle chooses the fee, inputs and expiry of each attempt",
+    );
+  // The service checks the other names of a payment, but does not receive them with a cancellation.
+  const restriction =
+    findCancelRestriction(request) ??
+    Object.entries(request).find(
+      ([name, value]) => CANCEL_OPTIONS.includes(name) && !isUnset(name, value),
+    )?.[0];
+  if (restriction !== undefined)
+    throw new TypeError(`this call does not support the option ${restriction}: remove it from the request`);
   rejectOptions(
     options,
     /^(?!cancel$).*(cancel|final|fee)/i,

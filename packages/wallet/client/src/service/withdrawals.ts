@@ -1,5 +1,7 @@
+import { isUnset, MISPLACED_PARAMETER } from "@mobilecoin-ts/sdk/internal/values";
 import type { TransactionLog } from "./api-types.ts";
 import { addPage, requireKey, toAmountJson } from "./arguments.ts";
+import { findCancelRestriction, sendCancellation } from "./cancel.ts";
 import type { ServiceClient, SweepDryRun, SweepParams } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { listFeed } from "./feeds.ts";
@@ -35,12 +37,14 @@ export function bindWithdrawals(api: Transport, running: RunningCalls): ServiceC
     get: async (params, call) => (await api.method("get_transaction_log", params, LOG, call))[LOG],
     async cancel(params, call) {
       const stop = (idempotency_key: string | undefined) => {
-        if (idempotency_key && !isDryRun(params, call))
+        if (idempotency_key && isUnset("dry_run", params.dry_run))
           running.stop({ account_id: params.account_id, idempotency_key });
       };
-      stop(params.idempotency_key);
-      const result = await api.method("cancel_transaction", params, "outcome", call);
-      if (!params.idempotency_key) stop(result[LOG]?.idempotency_key);
+      const stopsFirst = params.idempotency_key && !willBeRejected(params, call);
+      if (stopsFirst) stop(params.idempotency_key);
+      const result = await sendCancellation(api, params, call);
+      // Release 0.5 accepts the names that later releases reject.
+      if (!stopsFirst) stop(params.idempotency_key || result[LOG]?.idempotency_key);
       return result;
     },
     async *list(params = {}, call) {
@@ -56,9 +60,12 @@ export function bindWithdrawals(api: Transport, running: RunningCalls): ServiceC
   return withdrawals;
 }
 
-/** Returns whether the caller wants a dry run, even if the call is rejected for the option's spelling or position. */
-function isDryRun(params: object, call: RequestOptions | undefined): boolean {
-  return Object.entries({ ...params, ...call }).some(([name, value]) => /^dry.?run$/i.test(name) && value);
+/** Returns whether a cancellation has a misspelled or misplaced option, so that it must have no effect. */
+function willBeRejected(params: object, call: RequestOptions | undefined): boolean {
+  const isMisplaced = Object.entries(call ?? {}).some(
+    ([name, value]) => value !== undefined && MISPLACED_PARAMETER.test(name),
+  );
+  return isMisplaced || findCancelRestriction(params) !== undefined;
 }
 
 /** Checks that the service supports a sweep's dry run. @throws ServiceClientError if it would really sweep. */

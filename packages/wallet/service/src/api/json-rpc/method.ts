@@ -1,10 +1,19 @@
-import { PROGRESS_COLUMNS } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  isPaymentColumn,
+  PROGRESS_COLUMNS,
+  restrictsIdentifiedCall,
+} from "@mobilecoin-ts/sdk/internal/values";
 import type { Logger } from "@mobilecoin-ts/service";
 import { z } from "zod";
 import type { Scope } from "../../guard/api-key.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 import { isIdempotencyKeyName } from "../shared/parameter-names.ts";
-import { createRequestCheck, type Members, membersOf } from "../shared/request-check.ts";
+import {
+  createRequestCheck,
+  type Members,
+  membersOf,
+  type RestrictionTest,
+} from "../shared/request-check.ts";
 import { type Json, type JsonText, jsonName } from "../shared/values/json.ts";
 import type { Results, WrittenBy } from "../shared/values/results.ts";
 import * as results from "../shared/values/results.ts";
@@ -58,6 +67,8 @@ export interface Declaration<Fields extends Parameters> {
   readonly ignores?: readonly string[];
   /** The objects that a caller may send whole. Their fields are ignored, unless they are parameters of the method. */
   readonly accepts?: readonly WholeObject[];
+  /** Whether the method cancels or reads one identified item, so that most restrictions have no meaning for it. */
+  readonly isByIdentifier?: boolean;
   /** Returns the JSON names that a caller could mistake for filters of the list that the method returns. */
   readonly listFilters?: () => readonly string[];
 }
@@ -155,6 +166,15 @@ export function defineMethod<Fields extends Parameters>(
     return key === undefined ? others : others.set(IDEMPOTENCY_KEY, key);
   }
 
+  /** Returns the rule for a request's unknown names, if fewer names can restrict this method than others. */
+  function selectTest(sent: ReadonlyMap<string, unknown>, isWhole: boolean): RestrictionTest | undefined {
+    if (isStrict) return undefined;
+    if (options.isByIdentifier || (isWhole && scope === "read" && listFilters === undefined))
+      return (name, value) => restrictsIdentifiedCall(name, value, names, sent);
+    if (spends === "order") return (name, value) => (isPaymentColumn(name, value, sent) ? false : undefined);
+    return undefined;
+  }
+
   return {
     name,
     scope,
@@ -165,10 +185,11 @@ export function defineMethod<Fields extends Parameters>(
     params,
     result,
     async call(context, rawParams, outside = []) {
-      const sent = membersOf(rawParams ?? {});
-      const members = sent && omitFields(withIdempotencyKey(sent));
+      const raw = membersOf(rawParams ?? {});
+      const sent = raw && withIdempotencyKey(raw);
+      const members = sent && omitFields(sent);
       const values = parameters.parseParams(schema, members ?? rawParams);
-      const rejection = findRejected(members, outside);
+      const rejection = findRejected(members, outside, sent && selectTest(sent, members !== sent));
       if (rejection !== undefined) throw new RpcError("InvalidParams", rejection);
       unknownParameters.report(context.logger, members?.keys() ?? []);
       // A method may wait for the network before it reaches the account.

@@ -46,7 +46,12 @@ test("a restriction that would be ignored is rejected, wherever it is in the req
     ["cancel_transaction", { ...payment, dryRun: true }, "mean dry_run", "unknown"],
     ["cancel_transaction", { ...payment, is_final: true }, "mean final", "unknown"],
     ["cancel_transaction", { ...payment, feeTokenId: "1" }, "mean fee_token_id", "unknown"],
-    ["cancel_transaction", { account_id, idempotency_key: "key", amount }, "amount", "unknown"],
+    [
+      "cancel_transaction",
+      { account_id, idempotency_key: "key", max_fee: "1" },
+      "mean max_fee_value",
+      "unknown",
+    ],
     [
       "cancel_transaction",
       { account_id, idempotency_key: "key", fee_token_id: "1" },

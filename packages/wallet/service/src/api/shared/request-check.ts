@@ -1,5 +1,6 @@
 /** Applies the rule of `findRejectedParameter` to every part of a JSON request. */
 import type { IncomingMessage } from "node:http";
+import { PARAMETER_GROUP } from "@mobilecoin-ts/sdk/internal/values";
 import type { z } from "zod";
 import * as names from "./parameter-names.ts";
 import { jsonSchemaOf } from "./values/json-schema.ts";
@@ -14,9 +15,6 @@ interface Layout {
   readonly anyOf?: readonly Layout[];
 }
 
-/** The names under which callers group parameters. Other unknown objects, such as `metadata`, are not inspected. */
-const GROUP = /^(options?|opts|params?|parameters|args|arguments|config|settings|flags|query)$/i;
-
 /** The largest number of members in an object of parameters. No call has more than a few dozen. */
 const MAX_PARAMETERS = 1_000;
 
@@ -27,11 +25,14 @@ interface RequestRule extends Omit<names.ParameterRule, "known"> {
   readonly listFilters?: (() => readonly string[]) | undefined;
 }
 
+/** Returns whether an unknown parameter restricts a call, or undefined to apply the rule for all calls. */
+export type RestrictionTest = (name: string, value: unknown) => boolean | undefined;
+
 /** Returns a function that returns a message about the first name that a request must not have, or undefined. */
 export function createRequestCheck(
   { call, isStrict, ignored = [], listFilters }: RequestRule,
   schema: z.ZodType,
-): (body: unknown, outside: Members) => string | undefined {
+): (body: unknown, outside: Members, restricts?: RestrictionTest) => string | undefined {
   let root: Layout | undefined;
   let known: readonly string[] = [];
   let filters: ReadonlySet<string> | undefined;
@@ -56,7 +57,7 @@ export function createRequestCheck(
       if (known.includes(name))
         yield `${call} does not read ${name} ${place}; send it with the other parameters`;
       yield names.findRejectedParameter({ call, known, isStrict: false }, [name]);
-      if (GROUP.test(name)) yield* listMisplaced([...(membersOf(value) ?? [])], `inside ${name}`);
+      if (PARAMETER_GROUP.test(name)) yield* listMisplaced([...(membersOf(value) ?? [])], `inside ${name}`);
     }
   }
 
@@ -64,6 +65,7 @@ export function createRequestCheck(
     value: unknown,
     layout: Layout | undefined,
     path: string[],
+    restricts?: RestrictionTest,
   ): Generator<string | undefined> {
     if (typeof value !== "object" || layout === undefined) return;
     const { properties, items, prefixItems, anyOf = [] } = layout;
@@ -80,16 +82,19 @@ export function createRequestCheck(
     for (const [name, member] of members) {
       if (rule.known.includes(name)) yield* listRejected(member, properties[name], [...path, name]);
       else if (isStrict || !(names.isUnset(name, member) || ignored.includes(name) || isData(name))) {
+        const isRestricting = restricts?.(name, member);
+        if (isRestricting === false) continue;
         yield names.findRejectedParameter(rule, [name]);
         yield* listMisplaced([[name, member]], `inside ${path.join(".")}`);
+        if (isRestricting) yield names.findRejectedParameter({ ...rule, isStrict: true }, [name]);
       }
     }
   }
 
-  return (body, outside) => {
+  return (body, outside, restricts) => {
     root ??= jsonSchemaOf(schema);
     known = Object.keys(root.properties ?? {});
-    for (const problem of listRejected(body, root, [])) if (problem) return problem;
+    for (const problem of listRejected(body, root, [], restricts)) if (problem) return problem;
     for (const problem of listMisplaced(outside, "in the URL, headers or envelope"))
       if (problem) return problem;
     for (const problem of listFiltering([...(membersOf(body) ?? []), ...outside]))

@@ -6,9 +6,11 @@ import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
 import { settled } from "./settled.ts";
+import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 const accountStatus = (name: "get_account_status" | "get_balance", summary: string) =>
   method(name, "read", {
+    accepts: WHOLE_OBJECTS,
     summary,
     params: { accountId: take.code },
     result: {

@@ -43,7 +43,10 @@ const detailsModel = model(
 /** Defines the methods that assign an address and read it by index, for an API version's address format. */
 export const defineAssignmentMethods = (format: typeof addressModel) => [
   method("assign_address_for_account", "build", {
-    accepts: WHOLE_OBJECTS,
+    accepts: [
+      ...WHOLE_OBJECTS,
+      { markers: [["public_address_b58", "subaddress_index"]], schemas: [addressModel.schema] },
+    ],
     summary:
       "Assigns the next subaddress of an account, or the one at subaddress_index, which makes the call repeatable.",
     params: {
@@ -57,6 +60,8 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
     }),
   }),
   method("get_address_for_account", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns the assigned address of an account at a subaddress index.",
     params: { accountId: take.code, index: take.subaddressIndex },
     result: { address: format },
@@ -76,6 +81,8 @@ export const addressList = {
 export const addressMethods = [
   ...defineAssignmentMethods(addressModel),
   method("get_address", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns the account, index and metadata of an assigned address.",
     params: { publicAddressB58: take.address },
     result: { address: addressModel },
@@ -95,6 +102,7 @@ export const addressMethods = [
     run: ({ engine }, { accountId, ...page }) => listAddresses(engine, accountId, known(page)),
   }),
   method("get_address_status", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Returns the balances of an assigned address, by token.",
     params: { address: take.address },
     result: {
@@ -117,12 +125,14 @@ export const addressMethods = [
     },
   }),
   method("get_address_details", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Decodes any public address.",
     params: { address: take.address },
     result: { details: detailsModel, addressHash: hex },
     run: (_context, { address }) => ({ details: address, addressHash: shortAddressHash(address) }),
   }),
   method("verify_address", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Checks whether a string is a public address.",
     params: { address: z.string("is not a string") },
     result: { verified: bool, addressHash: nullable(hex) },

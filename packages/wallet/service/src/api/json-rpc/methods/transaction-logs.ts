@@ -8,7 +8,6 @@ import { txModel } from "../models/protocol.ts";
 import { transactionLogModel } from "../models/transaction-log.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
-import { paymentParameters, sweepParameters } from "./orders.ts";
 import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 const confirmationModel = object({ txoId: text, txoIndex: decimal, confirmation: wrappedHex });
@@ -53,8 +52,7 @@ async function readLog(
 export const transactionLogMethods = [
   method("get_transaction_log", "read", {
     accepts: WHOLE_OBJECTS,
-    // A caller may also repeat only a part of the payment's request.
-    ignores: Object.keys({ ...paymentParameters, ...sweepParameters }),
+    isByIdentifier: true,
     summary:
       "Returns the log of a transaction, by its id or by account_id and idempotency_key; it never pays.",
     params: lookupParameters,
@@ -86,6 +84,8 @@ export const transactionLogMethods = [
       ),
   }),
   method("get_confirmations", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns the confirmation numbers that prove to recipients who sent a transaction.",
     params: { transactionLogId: take.code },
     result: { confirmations: listOf(confirmationModel) },
@@ -94,6 +94,8 @@ export const transactionLogMethods = [
     }),
   }),
   method("get_mc_protocol_transaction", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns a transaction in the format that nodes receive.",
     params: { transactionLogId: take.code },
     result: { transaction: txModel },

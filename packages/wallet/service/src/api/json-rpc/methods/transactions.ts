@@ -1,4 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { PAYMENT_MARKERS, PAYMENT_OPTIONS } from "@mobilecoin-ts/sdk/internal/values";
 import { canSign } from "../../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import type { TransactionLog, WalletEngine } from "../../../model/engine.ts";
@@ -155,9 +156,14 @@ export const transactionMethods = [
     // The method is not strict, because a payment whose cancellation is rejected goes on to pay.
     accepts: [
       ...WHOLE_OBJECTS,
-      { ...WHOLE_REQUEST, shadows: ["fee_token_id", "spend_subaddress"] },
+      {
+        markers: PAYMENT_MARKERS.map((name) => [name]),
+        schemas: WHOLE_REQUEST.schemas,
+        shadows: PAYMENT_OPTIONS,
+      },
       { ...WHOLE_EVENT, markers: [["payees", "idempotency_key"]], shadows: ["transaction_log_id"] },
     ],
+    isByIdentifier: true,
     isPolled: true,
     summary:
       "Stops a payment and cancels it, unless it lands first; final also cancels a failed or unknown idempotency_key, and dry_run only returns the fee.",
@@ -198,9 +204,14 @@ async function findKey(
   { accountId, transactionLogId, idempotencyKey }: ValuesOf<typeof cancelParameters>,
 ): Promise<string> {
   if (transactionLogId === undefined && idempotencyKey !== undefined) return idempotencyKey;
-  if (transactionLogId !== undefined && idempotencyKey === undefined)
-    return (await reads.ownLog(accountId, transactionLogId)).idempotencyKey;
-  throw new RpcError("InvalidParams", "specify either transaction_log_id or idempotency_key");
+  if (transactionLogId === undefined)
+    throw new RpcError("InvalidParams", "specify either transaction_log_id or idempotency_key");
+  const log = await reads.ownLog(accountId, transactionLogId);
+  if (idempotencyKey === undefined || idempotencyKey === log.idempotencyKey) return log.idempotencyKey;
+  throw new RpcError(
+    "InvalidParams",
+    "transaction_log_id and idempotency_key identify different payments; specify only one of them",
+  );
 }
 
 /** Submits a transaction proposal. As in full-service, the log is returned only if the caller specifies the account. */

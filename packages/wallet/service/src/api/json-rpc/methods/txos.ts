@@ -11,6 +11,7 @@ import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { findAssigned } from "./find-assigned.ts";
 import { settled } from "./settled.ts";
+import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 export const TXO_STATUSES = [
   "created",
@@ -81,6 +82,8 @@ export async function* listTxos(
 
 export const txoMethods = [
   method("get_txo", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns an output, by its id or public key.",
     params: { txoId: take.optional(take.code), txoPublicKey: take.optional(take.bytes32) },
     result: { txo: txoModel },
@@ -96,12 +99,15 @@ export const txoMethods = [
     },
   }),
   listMethod("get_txos", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Lists the outputs of an address, of an account or of all accounts, newest first.",
     params: txoQuery,
     result: { ids: "txoIds", map: "txoMap", item: txoModel, identify: ({ id }) => id },
     run: ({ engine }, query) => listTxos(engine, query),
   }),
   method("get_mc_protocol_txo", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns an output in the format of the ledger.",
     params: { txoId: take.code },
     result: { txo: txOutModel },
@@ -114,6 +120,7 @@ export const txoMethods = [
     },
   }),
   method("validate_confirmation", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Checks that a confirmation number belongs to an output.",
     params: { accountId: take.code, txoId: take.code, confirmation: take.bytes32 },
     result: { validated: bool },
@@ -124,6 +131,7 @@ export const txoMethods = [
     },
   }),
   method("validate_sender_memo", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Checks that an output's sender memo was written by the owner of an address.",
     params: { txoId: take.code, senderAddress: take.address },
     result: { validated: bool },

@@ -17,7 +17,11 @@ export const WHOLE_ACCOUNT: WholeObject = {
 export const WHOLE_RESPONSES: readonly WholeObject[] = [
   WHOLE_LOG,
   WHOLE_EVENT,
-  { markers: [["account_id", "public_address_b58", "subaddress_index"]], schemas: [addressModel.schema] },
+  // Without `metadata`, a caller could mean the other fields as the filters of a list.
+  {
+    markers: [["account_id", "public_address_b58", "subaddress_index", "metadata"]],
+    schemas: [addressModel.schema],
+  },
   { markers: [["account_id", "txo_id", "public_key", "amount"]], schemas: [depositJson.schema] },
   { markers: [["account_id", "payment_request", "state"]], schemas: [invoiceJson] },
 ];

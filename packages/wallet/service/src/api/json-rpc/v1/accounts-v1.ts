@@ -7,6 +7,7 @@ import { defineRename } from "../methods/accounts.ts";
 import { findAssigned } from "../methods/find-assigned.ts";
 import { knownBlocks, totalBalances } from "../methods/network.ts";
 import { settled } from "../methods/settled.ts";
+import { WHOLE_OBJECTS } from "../methods/whole-requests.ts";
 import * as take from "../values/parameters.ts";
 import { mobBalance } from "./mob.ts";
 import { accountV1Model } from "./models-v1.ts";
@@ -48,12 +49,15 @@ export const accountMethodsV1 = [
     run: ({ engine }) => engine.accounts,
   }),
   method("get_account", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns an account.",
     params: { accountId: take.code },
     result: { account: accountV1Model },
     run: ({ engine }, { accountId }) => ({ account: engine.account(accountId) }),
   }),
   method("get_account_status", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Returns an account and its MOB balance.",
     params: { accountId: take.code },
     result: { account: accountV1Model, balance: balanceModel },
@@ -64,12 +68,14 @@ export const accountMethodsV1 = [
   }),
   defineRename(accountV1Model),
   method("get_balance_for_account", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Returns an account's MOB balance.",
     params: { accountId: take.code },
     result: { balance: balanceModel },
     run: ({ engine }, { accountId }) => ({ balance: balanceOf(engine, settled(engine, accountId)) }),
   }),
   method("get_balance_for_address", "read", {
+    accepts: WHOLE_OBJECTS,
     summary: "Returns the MOB balance of an assigned address.",
     params: { address: take.address },
     result: { balance: balanceModel },

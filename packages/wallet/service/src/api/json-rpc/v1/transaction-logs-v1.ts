@@ -5,6 +5,7 @@ import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { confirmationsOf } from "../methods/transaction-logs.ts";
 import { listTxos } from "../methods/txos.ts";
+import { WHOLE_OBJECTS } from "../methods/whole-requests.ts";
 import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { pageParameters } from "./paging.ts";
@@ -32,6 +33,8 @@ const logList = {
 
 export const transactionLogMethodsV1 = [
   method("get_transaction_log", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns the log of a sent transaction or, given an output's id, of a received output.",
     params: { transactionLogId: take.code },
     result: { transactionLog: transactionLogV1Model },
@@ -76,6 +79,8 @@ export const transactionLogMethodsV1 = [
     run: ({ engine }) => listLogs(engine, {}, {}),
   }),
   method("get_confirmations", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns the confirmation numbers that prove to a transaction's recipients who sent it.",
     params: { transactionLogId: take.code },
     result: {

@@ -3,6 +3,7 @@ import type { Txo } from "../../../model/engine.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { listTxos, TXO_STATUSES } from "../methods/txos.ts";
+import { WHOLE_OBJECTS } from "../methods/whole-requests.ts";
 import * as take from "../values/parameters.ts";
 import { txoV1Model } from "./models-v1.ts";
 import { pageParameters } from "./paging.ts";
@@ -11,6 +12,8 @@ const txoList = { ids: "txoIds", map: "txoMap", item: txoV1Model, identify: ({ i
 
 export const txoMethodsV1 = [
   method("get_txo", "read", {
+    accepts: WHOLE_OBJECTS,
+    isByIdentifier: true,
     summary: "Returns an output that an account received or created.",
     params: { txoId: take.code },
     result: { txo: txoV1Model },
