@@ -401,9 +401,18 @@ export class Devnet implements AsyncDisposable {
   /**
    * Restarts the running nodes together under new rules, as operators do in a coordinated upgrade.
    *
-   * @throws DevnetError `BlockVersionLowered`.
+   * @throws DevnetError `BlockVersionLowered`, or `OpenSlot` if a kill has left votes for an unfinished block.
    */
   async changeRules({ blockVersion: version, minimumFee }: NetworkRules): Promise<void> {
+    const statuses = await this.status();
+    // Stopping finishes a slot that has pending values. Under new rules, the nodes could not honor any other votes.
+    const hasVotes = statuses.some(({ phase }) => phase === "nominatePrepare" || phase === "prepare");
+    if (hasVotes && statuses.every(({ pendingValues }) => !pendingValues)) {
+      throw new DevnetError(
+        "OpenSlot",
+        "cannot change the rules while the nodes have votes for an unfinished block; send a payment first",
+      );
+    }
     const running = this.plan.nodes.filter(({ name }) => this.#nodes.get(name) !== undefined);
     const { dataDir } = this;
     this.#plan = choosePlan(dataDir, version === undefined ? {} : { blockVersion: blockVersion(version) });

@@ -21,6 +21,8 @@ export type DevnetErrorCode =
   | "NoToken"
   | "NodeFailed"
   | "NotRunning"
+  /** The nodes have voted on a block without finishing it, so the rules cannot change. */
+  | "OpenSlot"
   | "PortTaken"
   /** Fog's database is on a PostgreSQL server, where a snapshot cannot include it. */
   | "SnapshotUnsupported"

@@ -125,6 +125,6 @@ async function drain({ worker, peers }: Consensus, log: NodeLog): Promise<void> 
   if (phase !== "idle" || pendingValues > 0 || worker.waitReason !== undefined)
     log.warn(
       { slotIndex, phase, pendingValues },
-      "stopping with an open slot; the node will resume its votes",
+      "stopping with an open slot; the node keeps its votes, but loses its pending transactions",
     );
 }

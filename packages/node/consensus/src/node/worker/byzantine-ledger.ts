@@ -23,6 +23,7 @@ import { NodeVotes, type NodeVotesOptions, WAIT_REASONS } from "../votes/node-vo
 import { BlockIds } from "./block-ids.ts";
 import { BlockMaker, type BlockMakerOptions } from "./block-maker.ts";
 import { CatchingUp } from "./catching-up.ts";
+import { Drain } from "./drain.ts";
 import { Gathering } from "./gathering.ts";
 import { Inbox } from "./inbox.ts";
 import { IssuedMessages } from "./issued-messages.ts";
@@ -112,9 +113,7 @@ export class ByzantineLedger {
   #scp: ScpNode<ConsensusValue>;
   #hasStarted = false;
   #wait: VoteWait | undefined;
-  /** Set once the node is shutting down, and resolved when it has finished its work. */
-  #draining: PromiseWithResolvers<void> | undefined;
-  #isDrained = false;
+  readonly #drain: Drain;
   readonly #timers = new SlotTimers();
   readonly #loop: WorkLoop;
   #newValues: { readonly value: ConsensusValue; readonly receivedAt: number | undefined }[] = [];
@@ -144,6 +143,7 @@ export class ByzantineLedger {
     });
     this.#catchingUp = new CatchingUp({ ...options, signal, ...(graceMs === undefined ? {} : { graceMs }) });
     this.#progress = new ProgressCheck(options);
+    this.#drain = new Drain(options.clock, quorumSet.members.length > 0);
     this.#blockMaker = new BlockMaker(options);
     this.#issued = new IssuedMessages({
       ...options,
@@ -183,11 +183,11 @@ export class ByzantineLedger {
    * node cannot finish it. The node votes in no later slot. The caller must apply a deadline, and then call `close`.
    */
   async drain(): Promise<void> {
-    this.#draining ??= Promise.withResolvers();
+    const finished = this.#drain.start();
     // A catch-up can occupy the loop for a long time, and `close` interrupts it.
-    if (!this.#isVoting) return this.#finishDraining();
+    if (!this.#isVoting) return this.#drain.finish();
     this.#loop.wake();
-    await Promise.race([this.#draining.promise, this.#loop.stopped()]);
+    await Promise.race([finished, this.#loop.stopped()]);
   }
 
   /** Finishes the current step and stops. */
@@ -222,7 +222,7 @@ export class ByzantineLedger {
    * and that it recognizes their keys. Without a quorum, they stay pending until the quorum returns.
    */
   get acceptsTransactions(): boolean {
-    return this.#isVoting && this.#draining === undefined && !this.#options.signerCheck.isIsolated;
+    return this.#isVoting && !this.#drain.hasStarted && !this.#options.signerCheck.isIsolated;
   }
 
   /** Whether the node should have appended a block but has not. */
@@ -260,8 +260,8 @@ export class ByzantineLedger {
 
   /** Submits values for consensus. Pass `receivedAt` (milliseconds) only for values from this node's own clients. */
   submit(values: readonly ConsensusValue[], receivedAt?: number): void {
-    // Other nodes propose their clients' values, which would otherwise delay a shutdown for as long as they arrive.
-    if (this.#draining !== undefined && receivedAt === undefined) return;
+    if (receivedAt === undefined && !this.#drain.takesPeerValues) return;
+    this.#drain.recordWork();
     this.#options.onWork?.();
     for (const value of values) this.#newValues.push({ value, receivedAt });
     this.#loop.wake();
@@ -288,11 +288,11 @@ export class ByzantineLedger {
   }
 
   get #isVoting(): boolean {
-    return !this.isBehind && !this.#isDrained && !this.#options.forkCheck.isForked;
+    return !this.isBehind && !this.#drain.isFinished && !this.#options.forkCheck.isForked;
   }
 
   #deadlines(): readonly number[] {
-    if (this.#isDrained || this.#options.forkCheck.isForked) return [];
+    if (this.#drain.isFinished || this.#options.forkCheck.isForked) return [];
     // A node that is behind does not nominate or process slot timers.
     const { nextAttemptAt } = this.#catchingUp;
     if (nextAttemptAt !== undefined) return [nextAttemptAt];
@@ -314,7 +314,7 @@ export class ByzantineLedger {
     if (this.#isVoting) await this.#process(received);
     if (this.#isVoting) await this.#processTimers();
     if (this.#isVoting && this.#findLikelyValues() !== undefined) void this.#formEarly();
-    if (this.#draining !== undefined && !this.#canFinishWork()) this.#finishDraining();
+    if (this.#drain.hasStarted) this.#continueDrain();
     this.#publish();
   }
 
@@ -336,7 +336,7 @@ export class ByzantineLedger {
     signerCheck.look(blockCount - 1n, clock.now());
     this.#progress.update(blockCount, this.#findOpenWork(), clock.now());
     this.#metrics.gauge("is_serving", Number(this.isServing));
-    if (forkCheck.isForked || this.#draining !== undefined) return;
+    if (forkCheck.isForked || this.#drain.hasStarted) return;
     if ((await this.#catchingUp.step()) === "rejoins") await this.#enterSlot();
   }
 
@@ -369,17 +369,12 @@ export class ByzantineLedger {
     await this.#applyEffects(effects);
   }
 
-  /** Returns whether the node has accepted values or has voted in its slot, and could still complete that work. */
-  #canFinishWork(): boolean {
+  /** Finishes a shutdown if the node has no values and has not voted in its slot, or if it cannot complete that work. */
+  #continueDrain(): void {
     const { x, y, h } = this.#scp.currentState;
     const values = this.#pending.size + this.#newValues.length + this.#options.txManager.checking;
-    const hasWork = values + x.length + y.length > 0 || h !== undefined;
-    return hasWork && this.#isVoting && this.#options.quorum.hasQuorum;
-  }
-
-  #finishDraining(): void {
-    this.#isDrained = true;
-    this.#draining?.resolve();
+    if (!this.#isVoting || !this.#options.quorum.hasQuorum) this.#drain.finish();
+    else if (values + x.length + y.length === 0 && h === undefined) this.#drain.finishIfSettled();
   }
 
   #startSlot(): void {
@@ -509,9 +504,8 @@ export class ByzantineLedger {
     this.#lastExternalizedSlot = slotIndex;
     this.#publishBlock(candidate.block, values);
     onBlock?.(candidate.block);
-    if (this.#draining !== undefined && this.#pending.size + this.#newValues.length === 0)
-      this.#finishDraining();
-    else if (this.#votes.has(count + 1n)) await this.#enterSlot();
+    if (this.#pending.size + this.#newValues.length === 0) this.#drain.finishIfSettled();
+    if (!this.#drain.isFinished && this.#votes.has(count + 1n)) await this.#enterSlot();
     // Messages for the new slot may already be queued.
     this.#loop.wake();
   }

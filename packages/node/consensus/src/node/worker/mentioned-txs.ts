@@ -75,6 +75,8 @@ export class MentionedTxs {
   #unavailable = new LruMap<number>(MAX_UNAVAILABLE);
   /** The lists of values whose transactions were all cached during this slot. Messages share their lists. */
   #complete = new WeakSet<readonly ConsensusValue[]>();
+  /** The peers for which a failed fetch has been logged during this slot. */
+  readonly #reportedPeers = new Set<string>();
   /** The hashes (hex) of each fetch in progress. */
   readonly #requested = new Set<ReadonlySet<string>>();
 
@@ -155,6 +157,7 @@ export class MentionedTxs {
   beginSlot(): void {
     this.#unavailable = new LruMap(MAX_UNAVAILABLE);
     this.#complete = new WeakSet();
+    this.#reportedPeers.clear();
   }
 
   /** Returns the hashes of the unknown transactions in each list that has any. */
@@ -191,10 +194,14 @@ export class MentionedTxs {
   #handleFailure(error: unknown, received: ReceivedMessage, requested: readonly Uint8Array[]): void {
     const { clock, log } = this.#options;
     const { message, from } = received;
-    log.warn(
-      { err: error, from, slotIndex: message.message.slotIndex },
-      "could not fetch a consensus message's transactions from the peer that delivered it",
-    );
+    // Peers repeat a message with lost transactions until the slot ends, which can take long on an idle network.
+    if (!this.#reportedPeers.has(from)) {
+      this.#reportedPeers.add(from);
+      log.warn(
+        { err: error, from, slotIndex: message.message.slotIndex },
+        "could not fetch a consensus message's transactions from the peer that delivered it",
+      );
+    }
     const lacked = error instanceof NodeError && error.code === "NotInCache" ? error.txHashes : [];
     for (const hash of lacked) this.#unavailable.set(unavailableKey(from, hash), clock.now());
     if (requested.some((hash) => this.#isUnavailable(from, hash))) this.resolve(received);
