@@ -44,6 +44,19 @@ function cutPower(): void {
     cpSync(folder, join(directory, name), { recursive: true, filter: (path) => !/lock(\.mdb)?$/.test(path) });
 }
 
+/** Cuts the power when the first node has stored this ballot. */
+function cutPowerAtVote(field: "b" | "p" | "c"): void {
+  const { write } = VoteDatabase.prototype;
+  vi.spyOn(VoteDatabase.prototype, "write").mockImplementation(function (
+    this: VoteDatabase,
+    votes,
+    oldestSlot,
+  ) {
+    write.call(this, votes, oldestSlot);
+    if (votes.ballots[field] !== undefined) cutPower();
+  });
+}
+
 /** Proposes a payment, waits for `cutPower`, stops the network, and returns its disks to that instant. */
 async function payUntilPowerCut(): Promise<void> {
   await devnet.ledger.propose(await prepare(devnet.ledger, 1));
@@ -103,19 +116,20 @@ test.each([
   ["accepted a ballot", "p"],
   ["voted to commit a ballot", "c"],
 ] as const)("the network continues after a power cut just after one node has %s", async (_, field) => {
-  const { write } = VoteDatabase.prototype;
-  vi.spyOn(VoteDatabase.prototype, "write").mockImplementation(function (
-    this: VoteDatabase,
-    votes,
-    oldestSlot,
-  ) {
-    write.call(this, votes, oldestSlot);
-    if (votes.ballots[field] !== undefined) cutPower();
-  });
+  cutPowerAtVote(field);
   await payUntilPowerCut();
   await restart(devnet.plan.nodes);
   await using ledger = await NetworkAccess.open(devnet.plan);
   await payOnAllNodes(ledger);
+});
+
+test("a devnet that starts with an open slot changes its rules only after the next payment", async () => {
+  cutPowerAtVote("p");
+  await payUntilPowerCut();
+  devnet = await Devnet.start(devnet.dataDir, { anyPorts: true });
+  await expect(devnet.changeRules({ minimumFee: 512_000_000n })).rejects.toMatchObject({ code: "OpenSlot" });
+  await payOnAllNodes(devnet.ledger);
+  await devnet.changeRules({ minimumFee: 512_000_000n });
 });
 
 test("nodes that are stopped together first finish the payment that they are voting on", async () => {

@@ -11,7 +11,7 @@ const MAX_OPEN_FILES_SHARE = 0.8;
 const MIN_FREE_DISK_SHARE = 0.1;
 const RESTORE_PEERS = "restore those peers before another one fails";
 const STORED_VOTES_ADVICE =
-  "start every quorum set member with the settings that it had before the restart; do not delete the stored votes, because that can fork the chain";
+  "start every quorum set member, and see A node waits in docs/operators/restarts.md; do not delete the stored votes, because that can fork the chain";
 
 /** A server's metrics, parsed from the Prometheus text format. */
 class Metrics {

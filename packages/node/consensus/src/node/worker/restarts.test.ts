@@ -203,17 +203,17 @@ describe("a node that is shutting down", () => {
   });
 
   test("also finishes the values that a peer accepted just before, but not later ones", async () => {
-    const valueOf = (number: number): ConsensusValue => ({ kind: "mintConfigTx", tx: mintConfigTx(number) });
+    const mint = (number: number): ConsensusValue => ({ kind: "mintConfigTx", tx: mintConfigTx(number) });
     node.worker.submit([]);
     const drained = vi.fn();
     void node.worker.drain().then(drained);
     await node.idle();
-    node.worker.submit([valueOf(1)]);
+    node.worker.submit([mint(1)]);
     node.clock.advance(1_000);
-    node.worker.submit([valueOf(2)]);
+    node.worker.submit([mint(2)]);
     await until(() => expect(node.worker.pendingValues).toBe(1));
     expect(drained).not.toHaveBeenCalled();
-    say({ kind: "externalize", c: { counter: 1, values: [valueOf(1)] }, hn: 1 });
+    say({ kind: "externalize", c: { counter: 1, values: [mint(1)] }, hn: 1 });
     await until(() => expect(drained).toHaveBeenCalled());
   });
 
