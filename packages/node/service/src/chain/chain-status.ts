@@ -1,0 +1,111 @@
+/**
+ * The facts that every server that follows the chain reports about itself. Servers only state them. Readiness probes use
+ * `notReadyReason`, and the alerts and `doctor` compare the heights, so that all three describe the same server.
+ */
+import type { MetricsRegistry } from "../metrics.ts";
+
+/** The part that a server plays. A process can have several, and a combined Fog server has the role of its store. */
+export type ChainRole =
+  | "validator"
+  | "ledger-sync"
+  | "distribution"
+  | "watcher"
+  | "explorer"
+  | "wallet-service"
+  | "fog-ingest"
+  | "fog-view"
+  | "fog-view-router"
+  | "fog-ledger"
+  | "fog-ledger-router";
+
+/** A component on which a server can wait. */
+export type ChainDependency =
+  | "validators"
+  | "archives"
+  | "ledger"
+  | "watcher"
+  | "database"
+  | "ingest"
+  | "stores";
+
+/** A server's position on the chain. All heights are block counts. */
+export interface ChainStatus {
+  /** The height up to which the server's responses are complete. It never exceeds `rangeEnd`. */
+  readonly servedBlocks: bigint;
+  /** The height of the source that the server reads, including blocks that a sync has downloaded but deferred. */
+  readonly sourceBlocks?: bigint | undefined;
+  /** The network's height, if the server learns it from validators. */
+  readonly networkBlocks?: bigint | undefined;
+  /** The height at which the server's block range ends, or for a router, that of its last range. */
+  readonly rangeEnd?: bigint | undefined;
+  /** The component that keeps the server from advancing, if the server knows it. */
+  readonly waitingFor?: ChainDependency | undefined;
+  /** A stable camelCase code, such as `firstSync`, or undefined if the server is ready. */
+  readonly notReadyReason?: string | undefined;
+}
+
+/** The metric for each fact. Each has the label `role`, and is absent while its fact is undefined. */
+export const CHAIN_METRICS = {
+  servedBlocks: {
+    name: "chain_served_blocks",
+    help: "Number of blocks for which the server's responses are complete",
+  },
+  sourceBlocks: {
+    name: "chain_source_blocks",
+    help: "Number of blocks in the server's source, including deferred ones",
+  },
+  networkBlocks: {
+    name: "chain_network_blocks",
+    help: "Number of blocks that the server knows the network to have",
+  },
+  rangeEnd: {
+    name: "chain_range_end_blocks",
+    help: "Number of blocks at which the server's last block range ends",
+  },
+  waitingFor: {
+    name: "chain_waiting",
+    help: "1 for the component that keeps the server from advancing",
+    label: "component",
+  },
+  notReadyReason: {
+    name: "chain_not_ready",
+    help: "1 for the reason why the server is not ready",
+    label: "reason",
+  },
+} as const satisfies Record<keyof ChainStatus, { name: string; help: string; label?: string }>;
+
+/**
+ * Publishes a server's status as metrics until the result is disposed. `read` is called for every scrape, so it must not
+ * wait for a dependency. It returns undefined while the role has no position on the chain, as on an idle ingest server.
+ */
+export function reportChainStatus(
+  metrics: MetricsRegistry,
+  role: ChainRole,
+  read: () => ChainStatus | undefined,
+): Disposable {
+  let isReporting = true;
+  for (const fact of Object.keys(CHAIN_METRICS) as (keyof ChainStatus)[]) {
+    const metric: { name: string; help: string; label?: string } = CHAIN_METRICS[fact];
+    const { name, help, label } = metric;
+    let published: Record<string, string> | undefined;
+    metrics.gauge({
+      name,
+      help,
+      labels: label === undefined ? ["role"] : ["role", label],
+      collect(gauge) {
+        // Other roles share the gauge, so remove only this role's series.
+        if (published !== undefined) gauge.remove(published);
+        published = undefined;
+        const value = isReporting ? read()?.[fact] : undefined;
+        if (value === undefined) return;
+        published = label === undefined ? { role } : { role, [label]: String(value) };
+        gauge.set(published, label === undefined ? Number(value) : 1);
+      },
+    });
+  }
+  return {
+    [Symbol.dispose]() {
+      isReporting = false;
+    },
+  };
+}

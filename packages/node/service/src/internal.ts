@@ -1,0 +1,7 @@
+export {
+  CHAIN_METRICS,
+  type ChainDependency,
+  type ChainRole,
+  type ChainStatus,
+  reportChainStatus,
+} from "./chain/chain-status.ts";
