@@ -5,7 +5,7 @@ import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync
 import type { SteadyClock } from "@mobilecoin-ts/runtime";
 import type { Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { type NodeEffects, type QuorumSet, ScpNode, type Topic } from "@mobilecoin-ts/scp";
-import type { VoteWait } from "@mobilecoin-ts/scp/internal";
+import { nominatedLists, type VoteWait } from "@mobilecoin-ts/scp/internal";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { type ConsensusMessage, type ConsensusValue, consensusValueKey } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
@@ -369,12 +369,19 @@ export class ByzantineLedger {
     await this.#applyEffects(effects);
   }
 
-  /** Finishes a shutdown if the node has no values and has not voted in its slot, or if it cannot complete that work. */
+  /** Finishes a shutdown if no values remain and no node is voting in the slot, or if the node cannot complete that work. */
   #continueDrain(): void {
-    const { x, y, h } = this.#scp.currentState;
-    const values = this.#pending.size + this.#newValues.length + this.#options.txManager.checking;
+    const { x, y, h, messages } = this.#scp.currentState;
+    const isSlotOpen =
+      h !== undefined || [x, y, ...messages.flatMap(nominatedLists)].some(({ length }) => length > 0);
     if (!this.#isVoting || !this.#options.quorum.hasQuorum) this.#drain.finish();
-    else if (values + x.length + y.length === 0 && h === undefined) this.#drain.finishIfSettled();
+    else if (!isSlotOpen && !this.#hasValues) this.#drain.finishIfSettled();
+  }
+
+  /** Whether any values are pending, or are being validated and would then be proposed. */
+  get #hasValues(): boolean {
+    const checking = this.#drain.takesPeerValues ? this.#options.txManager.checking : 0;
+    return this.#pending.size + this.#newValues.length + checking > 0;
   }
 
   #startSlot(): void {
@@ -504,7 +511,7 @@ export class ByzantineLedger {
     this.#lastExternalizedSlot = slotIndex;
     this.#publishBlock(candidate.block, values);
     onBlock?.(candidate.block);
-    if (this.#pending.size + this.#newValues.length === 0) this.#drain.finishIfSettled();
+    if (!this.#hasValues) this.#drain.finishIfSettled();
     if (!this.#drain.isFinished && this.#votes.has(count + 1n)) await this.#enterSlot();
     // Messages for the new slot may already be queued.
     this.#loop.wake();

@@ -1,9 +1,12 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
 
 /**
- * The time for which a stopping node still expects transactions from its peers, in milliseconds. If all nodes stop
- * together, each must also finish those that the others accepted just before.
+ * The time for which a stopping node still proposes its peers' transactions, in milliseconds. If all nodes stop together,
+ * each must also finish those that the others accepted just before. It is half of the time that a shutdown may take.
  */
+const PEER_VALUES_MS = 5_000;
+
+/** The time for which a node that was busy waits for such transactions if it has no other work, in milliseconds. */
 const SETTLE_MS = 1_000;
 
 /** The time without work after which a node is idle, and does not wait for its peers' transactions, in milliseconds. */
@@ -34,7 +37,7 @@ export class Drain {
 
   /** Whether the node proposes its peers' values. They would otherwise delay a shutdown for as long as they arrive. */
   get takesPeerValues(): boolean {
-    return this.#startedAt === undefined || this.#clock.now() < this.#startedAt + SETTLE_MS;
+    return this.#startedAt === undefined || this.#clock.now() < this.#startedAt + PEER_VALUES_MS;
   }
 
   recordWork(): void {
@@ -51,7 +54,7 @@ export class Drain {
   finishIfSettled(): void {
     if (this.#startedAt === undefined) return;
     const wasBusy = this.#hasPeers && this.#workedAt > this.#startedAt - IDLE_MS;
-    if (!wasBusy || !this.takesPeerValues) this.finish();
+    if (!wasBusy || this.#clock.now() >= this.#startedAt + SETTLE_MS) this.finish();
   }
 
   finish(): void {

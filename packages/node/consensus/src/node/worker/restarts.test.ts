@@ -5,6 +5,7 @@ import type { BlockData } from "@mobilecoin-ts/ledger";
 import type { Topic } from "@mobilecoin-ts/scp";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { ConsensusValue } from "../../messages/index.ts";
+import { endOfTurn } from "../end-of-turn.ts";
 import { NodeError } from "../error.ts";
 import { mintConfigTx } from "../testing/test-mints.ts";
 import { reliesOn, statement, testNode } from "../testing/test-nodes.ts";
@@ -209,12 +210,24 @@ describe("a node that is shutting down", () => {
     void node.worker.drain().then(drained);
     await node.idle();
     node.worker.submit([mint(1)]);
-    node.clock.advance(1_000);
+    node.clock.advance(5_000);
     node.worker.submit([mint(2)]);
     await until(() => expect(node.worker.pendingValues).toBe(1));
     expect(drained).not.toHaveBeenCalled();
     say({ kind: "externalize", c: { counter: 1, values: [mint(1)] }, hn: 1 });
     await until(() => expect(drained).toHaveBeenCalled());
+  });
+
+  test("keeps running while a peer nominates values that it has not voted for", async () => {
+    await restart(chain.slice(0, 3), {}, { ...reliesOn(b, testNode("c")), threshold: 1 });
+    const values: ConsensusValue[] = [{ kind: "mintConfigTx", tx: mintConfigTx(1) }];
+    const vote = statement(testNode("x"), 3n, { kind: "nominate", x: values, y: [] }, chain[2]!.block.id);
+    node.receive(vote);
+    await until(() => expect(node.hasTaken(vote)).toBe(true));
+    const drained = vi.fn();
+    void node.worker.drain().then(drained);
+    for (let turn = 0; turn < 10; turn++) await endOfTurn();
+    expect([listSent(), drained.mock.calls]).toEqual([[], []]);
   });
 
   test("finishes immediately if it is idle", async () => {
