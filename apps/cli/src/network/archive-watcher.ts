@@ -17,7 +17,10 @@ export function watchArchives(
   const stop = new AbortController();
   const watcher = new Watcher({
     ...{ db, sources: db.urls.map((url) => archiveSource(url)), ...observed },
-    ...(ledger && { ledgerBlockCount: () => ledger.blockCount() }),
+    ...(ledger && {
+      ledgerBlockCount: () => ledger.blockCount(),
+      deferredBlockCount: () => ledger.deferred.count(),
+    }),
   });
   const watching = watcher.run(stop.signal, pollInterval * 1_000);
   return {

@@ -93,6 +93,25 @@ test("the explorer matches the nodes from the first request", async () => {
   expect((await get("/network")).nodes).toMatchObject([{ name: "node0", progress: { isBehind: false } }]);
 });
 
+test("the validator and the Fog servers report the same position on the chain", async () => {
+  const { nodes, services } = devnet.plan;
+  const urls = {
+    validator: `http://127.0.0.1:${nodes[0]!.adminPort}/metrics`,
+    "fog-ingest": `${services!.app}/metrics/fog-ingest`,
+    "fog-view": `${services!.app}/metrics/fog-view`,
+    "fog-ledger": `${services!.app}/metrics/fog-ledger`,
+  };
+  for (const [role, url] of Object.entries(urls)) {
+    const scrape = async () => (await (await fetch(url)).text()).match(/^chain_(?!network).*/gm);
+    await expect
+      .poll(scrape, { timeout: 30_000 })
+      .toEqual([
+        `chain_served_blocks{role="${role}"} ${devnet.store.blockCount()}`,
+        `chain_source_blocks{role="${role}"} ${devnet.store.blockCount()}`,
+      ]);
+  }
+});
+
 test("apps pay over plain HTTP using the network's published description", async () => {
   const { app } = devnet.plan.services!;
   await using ledger = connectNetwork(await localNetwork({ url: `${app}/network.json` }));

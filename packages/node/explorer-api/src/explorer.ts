@@ -2,6 +2,7 @@ import type { Scalar } from "@mobilecoin-ts/curve";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@mobilecoin-ts/service";
+import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import { ExplorerError } from "./error.ts";
 import { type EvidenceSource, ledgerEvidence } from "./evidence/evidence-source.ts";
 import type { ExplorerContext } from "./explorer-context.ts";
@@ -124,6 +125,8 @@ export class Explorer implements AsyncDisposable {
       help: "Number of blocks in the underlying ledger",
       collect: (gauge) => gauge.set(Number(ledger().blockCount())),
     });
+    if (metrics !== undefined)
+      parts.use(reportChainStatus(metrics, "explorer", () => readChainStatus(context)));
     const { isPermanent = true, maxKeptAnswers = MAX_CACHED_RESPONSES } = options;
     const handle = apiHandler({
       context,
@@ -143,4 +146,15 @@ export class Explorer implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+function readChainStatus({ ledger, blockCount, nodes }: ExplorerContext): ChainStatus {
+  const reader = ledger();
+  const servedBlocks = blockCount();
+  const visible = reader.blockCount();
+  const sourceBlocks = visible + (reader.deferred?.count() ?? 0n);
+  const networkBlocks = nodes.peekBlockCount();
+  const isLedgerBehind = visible < sourceBlocks || visible < (networkBlocks ?? 0n);
+  const waitingFor = isLedgerBehind && servedBlocks === visible ? "ledger" : undefined;
+  return { servedBlocks, sourceBlocks, networkBlocks, waitingFor };
 }

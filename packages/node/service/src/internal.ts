@@ -5,3 +5,4 @@ export {
   type ChainStatus,
   reportChainStatus,
 } from "./chain/chain-status.ts";
+export { DependencyWatch } from "./chain/dependency-watch.ts";

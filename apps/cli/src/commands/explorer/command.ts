@@ -199,7 +199,8 @@ function openSources(
   const db = keep(new WatcherDb(join(indexDb, "watcher"), urls));
   const sources = urls.map((url) => archiveSource(url));
   const ledgerBlockCount = () => ledger.blockCount();
-  const watching = new Watcher({ db, sources, log, metrics, ledgerBlockCount }).run(stop);
+  const deferredBlockCount = () => ledger.deferred.count();
+  const watching = new Watcher({ db, sources, log, metrics, ledgerBlockCount, deferredBlockCount }).run(stop);
   keep({ close: () => watching });
   return [...watched, ...watcherEvidence(db)];
 }

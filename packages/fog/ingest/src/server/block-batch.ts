@@ -24,6 +24,8 @@ export interface BatchOptions {
   readonly watcherTimeoutMs: number;
   readonly logger: Logger;
   readonly signal: AbortSignal;
+  /** Called when a wait for a timestamp starts. */
+  readonly onTimestampWait?: () => void;
 }
 
 /**
@@ -39,7 +41,10 @@ export async function readBatch(first: bigint, options: BatchOptions): Promise<B
   });
   const head = response?.blocks[0];
   if (response === undefined || head === undefined) return [];
-  if (!hasTimestamp(head)) return [blockToScan(head, await pollTimestamp(options.blocks, first, options))];
+  if (!hasTimestamp(head)) {
+    options.onTimestampWait?.();
+    return [blockToScan(head, await pollTimestamp(options.blocks, first, options))];
+  }
 
   const batch = [blockToScan(head)];
   let txOutCount = head.txOuts.length;

@@ -15,6 +15,7 @@ import { type BlockToScan, readBatch } from "./block-batch.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
+import type { IngestStatus } from "./ingest-status.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
 import type { ServerState } from "./server-state.ts";
 
@@ -30,6 +31,7 @@ const MAX_BATCH_TX_OUTS = 512;
 export interface BlockScannerOptions {
   readonly enclave: TrustedHalf;
   readonly state: ServerState;
+  readonly status: IngestStatus;
   readonly controller: Pick<IngestController, "retreat" | "rewindToDatabase">;
   readonly publisher: ReportPublisher;
   readonly database: RecoveryDatabase;
@@ -76,8 +78,9 @@ export class BlockScanner {
 
   /** Scans blocks until the signal is aborted or the enclave's user table breaks. */
   async run(): Promise<void> {
-    const { state, pollIntervalMs, logger, signal, onFatal } = this.#options;
+    const { state, status, pollIntervalMs, logger, signal, onFatal } = this.#options;
     while (!signal.aborted) {
+      status.update();
       let pauseMs = pollIntervalMs;
       try {
         if (state.isActive && (await this.#scanNext())) continue;
@@ -98,11 +101,18 @@ export class BlockScanner {
 
   /** Scans the next batch. Returns false if the ledger has no new block. */
   async #scanNext(): Promise<boolean> {
-    const { state, metrics, maxTxOuts, userCapacity } = this.#options;
+    const { state, status, metrics, maxTxOuts, userCapacity } = this.#options;
     // A batch is scanned again if it fills the user table, so it must be small compared to the table.
     const limit =
       state.nextBlock > this.#failedThrough ? Math.min(MAX_BATCH_TX_OUTS, maxTxOuts, userCapacity / 4) : 0;
-    const batch = await readBatch(state.nextBlock, { ...this.#options, maxTxOuts: limit });
+    const batch = await readBatch(state.nextBlock, {
+      ...this.#options,
+      maxTxOuts: limit,
+      onTimestampWait() {
+        status.awaitsTimestamp = true;
+      },
+    });
+    status.awaitsTimestamp = false;
     const last = batch.at(-1);
     try {
       if (last === undefined) await this.#checkDatabase();
@@ -132,9 +142,10 @@ export class BlockScanner {
   /** Checks the position periodically, so that lost blocks are restored without a new block. Also keeps the report current. */
   async #checkDatabase(): Promise<void> {
     if (this.#emptyPolls++ % POLLS_PER_CHECK !== 0) return;
+    const { status, database, publisher } = this.#options;
     try {
-      await this.#options.database.checkScanPosition(this.#position);
-      await this.#options.publisher.renew();
+      await status.database.track(() => database.checkScanPosition(this.#position));
+      await publisher.renew();
     } catch (error) {
       // An outage is harmless until there is a block to store, and is logged then.
       if (!(error instanceof RecoveryError && error.retryable)) throw error;
@@ -282,10 +293,10 @@ export class BlockScanner {
    * @throws RecoveryError if the server's position is stale, which no retry can fix
    */
   #insist<T>(level: "warn" | "fatal", what: string, work: () => Promise<T>): Promise<T> {
-    const { logger, signal } = this.#options;
+    const { status, logger, signal } = this.#options;
     const attempt = async (): Promise<T> => {
       try {
-        return await work();
+        return await status.database.track(work);
       } catch (error) {
         if (!isStalePosition(error)) logger[level]({ err: error }, `${what}, retrying`);
         throw error;

@@ -32,6 +32,7 @@ test("a server is ready only with the published key, recovers it from a peer, an
   await two.client.syncKeysFromRemote(one.server.peerUri.href);
   expect(await isReady(two)).toBe(true);
   expect(await metrics.text()).toContain(`${held} 1`);
+  expect(await metrics.text()).not.toMatch(/^chain_/m);
 
   await makePeers(one, two);
   // A backup's key can be replaced while a peer holds it.

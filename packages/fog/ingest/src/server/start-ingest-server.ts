@@ -1,4 +1,5 @@
 import type { Measurement } from "@mobilecoin-ts/attestation";
+import { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
 import { RecoveryError } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import {
@@ -14,6 +15,7 @@ import {
   silentLogger,
   startServer,
 } from "@mobilecoin-ts/service";
+import { reportChainStatus } from "@mobilecoin-ts/service/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
@@ -22,6 +24,7 @@ import { BlockScanner } from "./block-scanner.ts";
 import { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import { DEFAULT_USER_CAPACITY, type IngestServerOptions } from "./ingest-server-options.ts";
+import { IngestStatus } from "./ingest-status.ts";
 import { trackInvocationCount } from "./invocation-count.ts";
 import { exportKeyMetrics } from "./key-metrics.ts";
 import { syncKeyRecords } from "./key-records.ts";
@@ -102,6 +105,8 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const publisher = new ReportPublisher({ enclave, state, database, fogReportId, metrics });
   const backups = new Backups({ enclave, state, logger });
   const controller = new IngestController({ enclave, state, backups, publisher, database, blocks, logger });
+  const status = new IngestStatus(state, parts.use(new LedgerHeight(blocks, logger)));
+  parts.use(reportChainStatus(registry, "fog-ingest", () => status.chainStatus));
 
   const shared = {
     logger,
@@ -123,7 +128,9 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const clientServer = await listen(options.clientListen, "fogIngest", {
     ...shared,
     routes(router) {
-      healthRoutes(router, { status: () => (state.isReady ? "SERVING" : "NOT_SERVING") });
+      healthRoutes(router, {
+        status: () => (status.notReadyReason === undefined ? "SERVING" : "NOT_SERVING"),
+      });
       addOperatorService(router, { controller, state, database, localNodeId });
     },
   });
@@ -132,6 +139,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const scanner = new BlockScanner({
     enclave,
     state,
+    status,
     controller,
     publisher,
     database,

@@ -15,7 +15,6 @@ interface LedgerService extends AsyncDisposable {
   readonly enclave: LedgerEnclave;
   /** The handler for key image queries. */
   readonly queries: ClientQueries;
-  readonly isReady: () => boolean;
 }
 
 export interface ClientServicesOptions {

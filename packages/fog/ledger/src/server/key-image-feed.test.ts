@@ -19,7 +19,7 @@ function blocksOf({ store }: TestLedger): BlockProvider {
 /** Returns a provider of `blockCount` blocks with two key images each, which implements only `blocks`. */
 async function syntheticBlocks(
   ledger: TestLedger,
-  state: { blockCount: bigint; timestampCount?: bigint },
+  state: { blockCount: bigint; timestampCount?: bigint; deferredCount?: bigint },
 ): Promise<BlockProvider> {
   const provider = blocksOf(ledger);
   const {
@@ -33,6 +33,8 @@ async function syntheticBlocks(
   const keyImages = [new Uint8Array(32), new Uint8Array(32)];
   return Object.assign(provider, {
     keyImages: undefined,
+    blockCount: async () => state.blockCount,
+    deferredBlockCount: async () => state.deferredCount ?? 0n,
     timestamp: async (index: bigint) => timestampOf(index),
     blocks: async (indices: readonly bigint[]) => ({
       latestBlock: { ...latestBlock, index: state.blockCount - 1n },
@@ -79,7 +81,7 @@ function feed(provider: BlockProvider, startBlock = 0n, endBlock = ALL, onAdd?: 
 test("feeds a store existing blocks in order, then new blocks as they arrive", async () => {
   await using ledger = new TestLedger(3);
   const { calls, added, running, registry } = feed(blocksOf(ledger));
-  await eventually(() => expect(running.isReady).toBe(true));
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
   const blocks = [1, 2].map((i) => ({
     index: BigInt(i),
     timestamp: BigInt(i),
@@ -99,8 +101,12 @@ test("feeds a store existing blocks in order, then new blocks as they arrive", a
 test("stops at the end of the store's block range", async () => {
   await using ledger = new TestLedger(4);
   const { calls, running } = feed(blocksOf(ledger), 1n, 3n);
-  await eventually(() => expect(running.isReady).toBe(true));
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
   expect(calls).toEqual(["1-3", "finish"]);
+  ledger.grow(1);
+  await eventually(() =>
+    expect(running.chainStatus).toEqual({ servedBlocks: 3n, sourceBlocks: 5n, rangeEnd: 3n }),
+  );
 });
 
 test("uses large batches until it has caught up, and small ones afterwards", async () => {
@@ -117,10 +123,48 @@ test("a store is not ready while it is more than 100 blocks behind", async () =>
   const state = { blockCount: 200n, timestampCount: 99n };
   const { calls, running } = feed(await syntheticBlocks(ledger, state));
   await eventually(() => expect(running.nextBlock).toBe(99n));
-  expect([running.isReady, calls]).toEqual([false, ["0-99"]]);
+  expect([running.chainStatus.notReadyReason, calls]).toEqual(["loading", ["0-99"]]);
   state.timestampCount = 100n;
-  await eventually(() => expect(running.isReady).toBe(true));
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
   expect(calls).toEqual(["0-99", "99-100", "finish"]);
+});
+
+test("stays ready while the watcher is stopped, and reports the growing ledger", async () => {
+  await using ledger = new TestLedger(1);
+  const state = { blockCount: 6n, timestampCount: 5n };
+  const { running } = feed(await syntheticBlocks(ledger, state));
+  await eventually(() => expect(running.chainStatus.waitingFor).toBe("watcher"));
+  state.blockCount = 500n;
+  await eventually(() =>
+    expect(running.chainStatus).toEqual({ servedBlocks: 5n, sourceBlocks: 500n, waitingFor: "watcher" }),
+  );
+});
+
+test("deferred blocks delay the initial load and readiness, but only until the store has caught up", async () => {
+  await using ledger = new TestLedger(1);
+  const state = { blockCount: 8n, deferredCount: 292n };
+  const provider = await syntheticBlocks(ledger, state);
+  const { calls, running } = feed(provider);
+  const finished = feed(provider, 0n, 8n).running;
+  const waiting = { servedBlocks: 8n, sourceBlocks: 300n, waitingFor: "ledger" };
+  await eventually(() => expect(running.chainStatus).toEqual({ ...waiting, notReadyReason: "firstSync" }));
+  await eventually(() => expect(finished.chainStatus.notReadyReason).toBeUndefined());
+  Object.assign(state, { blockCount: 300n, deferredCount: 0n });
+  await eventually(() => expect(calls.at(-1)).toBe("finish"));
+  expect(running.nextBlock).toBe(300n);
+  state.deferredCount = 500n;
+  await eventually(() =>
+    expect(running.chainStatus).toEqual({ servedBlocks: 300n, sourceBlocks: 800n, waitingFor: "ledger" }),
+  );
+});
+
+test("a ledger with only its origin block does not count as having caught up", async () => {
+  await using ledger = new TestLedger(1);
+  const state = { blockCount: 1n, deferredCount: 0n };
+  const { running } = feed(await syntheticBlocks(ledger, state));
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
+  state.deferredCount = 500n;
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBe("firstSync"));
 });
 
 test("retries a failed read with fewer blocks", async () => {
@@ -140,9 +184,9 @@ test("a full store is not ready, and its height stops advancing", async () => {
     if (isFull)
       throw new EnclaveError("CallFailed", "full", { remote: { code: "Full", message: "full", data: {} } });
   });
-  await eventually(() => expect(running.isReady).toBe(true));
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
   isFull = true;
   ledger.grow(1);
-  await eventually(() => expect(running.isReady).toBe(false));
+  await eventually(() => expect(running.chainStatus.notReadyReason).toBe("loadingStopped"));
   expect(running.nextBlock).toBe(2n);
 });

@@ -1,7 +1,9 @@
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import { type BlockProvider, type ProvidedKeyImages, pollTimestamp } from "@mobilecoin-ts/fog-blocks";
+import { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
 import type { StoreStatus } from "@mobilecoin-ts/fog-shards";
 import { type Logger, sleep } from "@mobilecoin-ts/service";
+import { type ChainStatus, DependencyWatch } from "@mobilecoin-ts/service/internal";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { packSpends, type SpentBlock } from "../calls/index.ts";
 import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
@@ -11,7 +13,7 @@ const ERROR_PAUSE_MS = 1_000;
 /** The maximum number of blocks per read. */
 const MAX_READ_SIZE = 1000;
 
-/** The maximum number of blocks by which a store can lag and still be ready. */
+/** The maximum number of blocks that a read can find missing from a store that is ready. */
 const READY_LAG = 100n;
 
 export interface KeyImageFeedOptions {
@@ -31,22 +33,59 @@ export class KeyImageFeed implements AsyncDisposable {
   readonly #options: KeyImageFeedOptions;
   readonly #closing = new AbortController();
   readonly #done: Promise<void>;
+  readonly #height: LedgerHeight;
+  readonly #reads = new DependencyWatch();
   #next: bigint;
   /** The index after the last block that is both in the ledger and in the store's range, as of the latest read. */
   #end: bigint;
+  /** Whether a sync had deferred blocks that the store needs, as of the latest read. */
+  #awaitsSync = false;
+  #awaitsTimestamp = false;
+  #hasCaughtUp = false;
 
   constructor(options: KeyImageFeedOptions) {
     this.#options = options;
     this.#next = options.blocks.startBlock;
     this.#end = options.blocks.endBlock;
+    this.#height = new LedgerHeight(options.provider, options.log);
     this.#done = this.#run(this.#closing.signal).catch((error: unknown) => {
       if (!this.#closing.signal.aborted) throw error;
     });
   }
 
-  /** Whether the store has loaded nearly all available blocks in its range, and can still load new ones. */
-  get isReady(): boolean {
-    return this.#isNearEnd && this.#options.status.isAvailable;
+  get chainStatus(): ChainStatus {
+    const { blocks, status } = this.#options;
+    const { blockCount, sourceBlocks } = this.#height;
+    // The store's range may start after the end of the ledger.
+    const servedBlocks =
+      this.#next === blocks.startBlock && blockCount < this.#next ? blockCount : this.#next;
+    return {
+      servedBlocks,
+      // The feed may have read a block since the height was polled.
+      sourceBlocks: sourceBlocks !== undefined && sourceBlocks < servedBlocks ? servedBlocks : sourceBlocks,
+      rangeEnd: status.chainFacts.rangeEnd,
+      waitingFor: this.#waitingFor,
+      notReadyReason: this.#notReadyReason,
+    };
+  }
+
+  /** Whether the provider is failing or has stopped responding. */
+  get isLedgerStalled(): boolean {
+    return this.#height.isStalled;
+  }
+
+  get #waitingFor(): ChainStatus["waitingFor"] {
+    const { blocks, status } = this.#options;
+    if (status.hasStopped || this.#next >= blocks.endBlock) return undefined;
+    if (this.isLedgerStalled || this.#reads.isStalled) return "ledger";
+    if (this.#awaitsTimestamp) return "watcher";
+    return this.#awaitsSync && this.#next >= this.#end ? "ledger" : undefined;
+  }
+
+  get #notReadyReason(): string | undefined {
+    const { status } = this.#options;
+    if (this.#awaitsSync && !this.#hasCaughtUp && !status.hasStopped) return "firstSync";
+    return status.chainFacts.notReadyReason ?? (this.#isNearEnd ? undefined : "farBehind");
   }
 
   get #isNearEnd(): boolean {
@@ -60,6 +99,7 @@ export class KeyImageFeed implements AsyncDisposable {
 
   close(): Promise<void> {
     this.#closing.abort();
+    this.#height[Symbol.dispose]();
     return this.#done;
   }
 
@@ -77,6 +117,8 @@ export class KeyImageFeed implements AsyncDisposable {
           log.info({ end: blocks.endBlock }, "the store has loaded its entire block range");
           return;
         }
+        // A ledger that has only its origin block may not have started its first sync yet.
+        if (this.#notReadyReason === undefined && this.#end > 1n) this.#hasCaughtUp = true;
         if (this.#next === start) await sleep(pollIntervalMs, signal);
       } catch (error) {
         signal.throwIfAborted();
@@ -95,9 +137,16 @@ export class KeyImageFeed implements AsyncDisposable {
       signal.throwIfAborted();
       const indices = Array.from({ length: size }, (_, i) => this.#next + BigInt(i));
       try {
-        const provided = await (provider.keyImages?.(indices) ?? provider.blocks(indices));
+        // Count the deferred blocks first, so that the store cannot miss those that become visible in between.
+        const [deferred = 0n, provided] = await this.#reads.track(() =>
+          Promise.all([
+            provider.deferredBlockCount?.(),
+            provider.keyImages?.(indices) ?? provider.blocks(indices),
+          ]),
+        );
         const blockCount = provided.latestBlock.index + 1n;
         this.#end = blockCount < blocks.endBlock ? blockCount : blocks.endBlock;
+        this.#awaitsSync = deferred > 0n && blockCount < blocks.endBlock;
         return provided;
       } catch (error) {
         log.error({ block: this.#next, err: error }, "Unexpected error when checking for block data");
@@ -116,7 +165,9 @@ export class KeyImageFeed implements AsyncDisposable {
       if (batch.length > 0) await this.#add(batch, size, latestBlock);
       batch = [];
       size = 0;
-      if (this.#isNearEnd && !status.isLoaded) await status.finishLoading(enclave, signal);
+      // The initial load is much faster than later ones, so it must include the deferred blocks.
+      if (this.#isNearEnd && !this.#awaitsSync && !status.isLoaded)
+        await status.finishLoading(enclave, signal);
     };
     for (const block of blocks) {
       if (block === undefined) break;
@@ -125,7 +176,9 @@ export class KeyImageFeed implements AsyncDisposable {
       if (block.timestamp.code !== TimestampResultCode.TimestampFound) {
         // The wait can be long, so add the earlier blocks first. The origin block has no timestamp to wait for.
         if (index > 0n) await flush();
+        this.#awaitsTimestamp = true;
         timestamp = await pollTimestamp(provider, index, { signal, logger: log });
+        this.#awaitsTimestamp = false;
       }
       batch.push({ index, timestamp, keyImages: block.keyImages });
       size += block.keyImages.length;

@@ -7,6 +7,7 @@ import {
   StoreStatus,
 } from "@mobilecoin-ts/fog-shards";
 import type { Logger } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { KeyImageFeed } from "./key-image-feed.ts";
 import type { LedgerEnclave, LedgerServerParts } from "./ledger-server.ts";
 
@@ -54,9 +55,13 @@ export class KeyImageStore implements StoreConnection, AsyncDisposable {
     return new KeyImageStore(options, capacity);
   }
 
-  /** Returns whether the store has loaded nearly all available blocks in its range, and is neither full nor broken. */
-  isReady(): boolean {
-    return this.#feed.isReady;
+  get chainStatus(): ChainStatus {
+    return this.#feed.chainStatus;
+  }
+
+  /** Whether the source of blocks is failing or has stopped responding. */
+  get isLedgerStalled(): boolean {
+    return this.#feed.isLedgerStalled;
   }
 
   async auth(request: Uint8Array): Promise<Uint8Array> {

@@ -44,14 +44,16 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog ledger server. @throws any error from `startShardServer`. */
 export function startLedgerServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
+  kind: Pick<Kind<Service>, "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
     readonly begin: (parts: LedgerServerParts) => Promise<Service>;
+    readonly chain: NonNullable<Kind<Service>["chain"]>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
   const metrics: LedgerMetrics = new OpMetrics(options.metrics, "fog_ledger", "Fog ledger");
   return startShardServer(options, {
     ...kind,
     service: "fog_ledger",
+    isReady: (service) => kind.chain.status(service)?.notReadyReason === undefined,
     program: ledgerProgram,
     onEvidence: () => metrics.gauge("enclave_attestation_evidence_timestamp", Math.floor(Date.now() / 1000)),
     begin: (enclave, responderId) => kind.begin({ enclave, responderId, metrics }),

@@ -3,7 +3,7 @@ import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { parseShardBlocks } from "@mobilecoin-ts/fog-shards";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { eventually } from "../testing/eventually.ts";
 import { LedgerWallet } from "../testing/ledger-wallet.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
@@ -58,4 +58,20 @@ test("a combined server returns UNAVAILABLE once its store is full", async () =>
   ledger.grow(20);
   await eventually(() => expect(fog.isReady()).toBe(false));
   await expect(wallet.checkKeyImages()).rejects.toMatchObject({ code: Code.Unavailable });
+});
+
+test("a combined server and its metrics report that it is not ready while its ledger fails", async () => {
+  await using ledger = new TestLedger(3);
+  using site = await testSite();
+  const provider = blocksOf(ledger);
+  const metrics = new MetricsRegistry();
+  await using fog = await startFogLedger({ ...site, metrics, provider, listen, mapCapacity: 10 });
+  const scrape = async () => (await metrics.text()).match(/^chain_.*/gm);
+  const heights = ['chain_served_blocks{role="fog-ledger"} 3', 'chain_source_blocks{role="fog-ledger"} 3'];
+  await eventually(async () => expect(await scrape()).toEqual(heights));
+  const failure = vi.spyOn(provider, "blockCount").mockRejectedValue(new Error("unreachable"));
+  await eventually(() => expect(fog.isReady()).toBe(false));
+  expect(await scrape()).toContain('chain_not_ready{role="fog-ledger",reason="ledgerUnavailable"} 1');
+  failure.mockRestore();
+  await eventually(() => expect(fog.isReady()).toBe(true));
 });

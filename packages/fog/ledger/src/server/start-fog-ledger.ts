@@ -5,6 +5,7 @@ import {
   type ShardServer,
   singleStore,
 } from "@mobilecoin-ts/fog-shards";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
 import { addClientServices } from "./client-services.ts";
 import { DEFAULT_CAPACITY, KeyImageStore, type StoreSettings } from "./key-image-store.ts";
@@ -18,8 +19,8 @@ export type LedgerSource =
 export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSettings;
 
 /**
- * Starts all of Fog's ledger services in one process, including the key image store. The server is ready once it has
- * loaded nearly all key images. Until then, key image queries fail with UNAVAILABLE.
+ * Starts all of Fog's ledger services in one process, including the key image store. The server is ready once its ledger
+ * has no deferred blocks and it has loaded nearly all key images. Until then, key image queries fail with UNAVAILABLE.
  *
  * @throws any error from `startShardServer`; LedgerError or LedgerSyncError if a directory contains no database.
  */
@@ -40,14 +41,19 @@ export async function startFogLedger(options: FogLedgerOptions): Promise<ShardSe
         service: "fog_ledger",
         metrics,
       });
-      const isReady = (): boolean => store.isReady();
-      return { enclave, queries, isReady, [Symbol.asyncDispose]: () => store.close() };
+      return { enclave, queries, store, [Symbol.asyncDispose]: () => store.close() };
     },
-    isReady: ({ isReady }) => isReady(),
+    chain: { role: "fog-ledger", status: ({ store }) => findCombinedStatus(store) },
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),
   });
   parts.use(server);
   const running = parts.move();
   const close = (): Promise<void> => running.disposeAsync();
   return { ...server, close, [Symbol.asyncDispose]: close };
+}
+
+/** Returns the store's status. Unlike a store, a combined server also needs its ledger to serve outputs and blocks. */
+function findCombinedStatus({ chainStatus, isLedgerStalled }: KeyImageStore): ChainStatus {
+  const ledgerReason = isLedgerStalled ? "ledgerUnavailable" : undefined;
+  return { ...chainStatus, notReadyReason: chainStatus.notReadyReason ?? ledgerReason };
 }

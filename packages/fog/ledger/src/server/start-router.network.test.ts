@@ -50,6 +50,7 @@ const logger = createLogger({
   }),
 });
 const storeMetrics = [new MetricsRegistry(), new MetricsRegistry()] as const;
+const routerMetrics = new MetricsRegistry();
 let router: RunningLedgerRouter;
 let wallet: LedgerWallet;
 let first: ShardServer;
@@ -75,6 +76,7 @@ beforeAll(async () => {
   router = parts.use(
     await startLedgerRouter({
       ...site,
+      metrics: routerMetrics,
       provider,
       shardUris: [`${stores[1].uri}`],
       storeCredentials: access.credentials,
@@ -123,14 +125,13 @@ test("rejects invalid shards that an operator tries to add", async () => {
 });
 
 test("sends every query to every shard, regardless of which one has the result (T5)", async () => {
-  const asked = async () =>
-    Promise.all(
-      storeMetrics.map(async (metrics) => {
-        const line = /fog_ledger_service_num_req\{method="[^"]*MultiKeyImageStoreQuery"\} (\d+)/;
-        return Number(line.exec(await metrics.text())?.[1]);
-      }),
-    );
+  // The stores' own request counters include the router's probes, so count the queries that each store answered.
+  const asked = async () => {
+    const lines = /^fog_ledger_router_store_query_requests_count\{.*status="ok"\} (\d+)$/gm;
+    return Array.from((await routerMetrics.text()).matchAll(lines), ([, count]) => Number(count));
+  };
   const before = await asked();
+  expect(before).toHaveLength(2);
   await wallet.checkKeyImages(ledger.spentIn(1));
   await wallet.checkKeyImages(ledger.spentIn(3));
   await wallet.checkKeyImages(UNSPENT);

@@ -1,5 +1,6 @@
 import type { ConnectRouter } from "@connectrpc/connect";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
+import { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
 import {
   ShardRouter,
   type ShardServer,
@@ -10,7 +11,6 @@ import {
 import { LedgerRouterAdminAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
 import { addClientServices } from "./client-services.ts";
-import { LedgerHeight } from "./ledger-height.ts";
 import { startLedgerServer } from "./ledger-server.ts";
 import { keyImageShard } from "./remote-store.ts";
 
@@ -49,15 +49,16 @@ export async function startLedgerRouter(options: LedgerRouterOptions): Promise<R
         bytesPerLookup: KEY_IMAGE_QUERY_BYTES,
         // Wallets draw mixins from the reported outputs, so a stale count would expose the real input of a ring.
         ledgerHeight: () => height.blockCount,
+        ledger: height,
         service: "fog_ledger",
         metrics,
         log,
       });
       parts.defer(() => queries.close());
       const running = parts.move();
-      return { enclave, queries, isReady: () => true, [Symbol.asyncDispose]: () => running.disposeAsync() };
+      return { enclave, queries, [Symbol.asyncDispose]: () => running.disposeAsync() };
     },
-    isReady: ({ isReady }) => isReady(),
+    chain: { role: "fog-ledger-router", status: ({ queries }) => queries.chainStatus },
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),
   });
   const addShard = shardAdder(service.queries, shardOf);

@@ -24,7 +24,7 @@ export async function startKeyImageStore(options: KeyImageStoreServerOptions): P
     capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,
     begin: (parts) => KeyImageStore.start({ ...options, ...parts, blocks, log }),
-    isReady: (store) => store.isReady(),
+    chain: { role: "fog-ledger", status: (store) => store.chainStatus },
     maxRequestBytes: MAX_ROUTER_REQUEST_BYTES,
     routes: (rpc, store, checks) =>
       addStoreService(rpc, {

@@ -4,7 +4,7 @@ import { ALL_BLOCKS } from "../shard-blocks.ts";
 import type { Replica } from "./replica.ts";
 
 /** The number of blocks by which stores that are still receiving blocks may lag behind the router's ledger. */
-const MAX_LAG = 100n;
+export const MAX_LAG = 100n;
 
 /** A store's block range and height, as it last reported them. */
 export type StoreProgress = Pick<Replica, "blocks" | "blockCount">;
@@ -28,14 +28,11 @@ export function isCovered(responders: readonly StoreProgress[], missing: BlockRa
   return missing.endBlock <= end || (height > 0n && height < end);
 }
 
-/**
- * Checks that the stores that responded to a query are following the ledger. They may lag slightly if one of them is
- * going to load the next block, and not at all otherwise. Stores that do not report their progress cannot be checked.
- *
- * @throws ConnectError UNAVAILABLE
- */
-export function checkHeight(responders: readonly StoreProgress[], ledgerHeight: bigint): void {
-  if (responders.some(({ blocks, blockCount }) => blocks === undefined || blockCount === 0n)) return;
+/** Returns the height up to which stores have loaded every block, and the end of the last range that this involves. */
+export function measureCoverage(responders: readonly StoreProgress[]): {
+  readonly height: bigint;
+  readonly end: bigint;
+} {
   let end = 0n;
   let height = 0n;
   for (const store of inBlockOrder(responders)) {
@@ -43,7 +40,23 @@ export function checkHeight(responders: readonly StoreProgress[], ledgerHeight: 
     if (store.endBlock > end) end = store.endBlock;
     if (store.blockCount > height) height = store.blockCount;
   }
-  if (ledgerHeight <= height + (height < end ? MAX_LAG : 0n)) return;
+  return { height, end };
+}
+
+/**
+ * Returns whether the stores that responded are following the ledger. They may lag slightly if one of them is going to
+ * load the next block, and not at all otherwise. Stores that do not report their progress cannot be checked.
+ */
+export function isFollowing(responders: readonly StoreProgress[], ledgerHeight: bigint): boolean {
+  if (responders.some(({ blocks, blockCount }) => blocks === undefined || blockCount === 0n)) return true;
+  const { height, end } = measureCoverage(responders);
+  return ledgerHeight <= height + (height < end ? MAX_LAG : 0n);
+}
+
+/** Checks that the stores that responded to a query are following the ledger. @throws ConnectError UNAVAILABLE */
+export function checkHeight(responders: readonly StoreProgress[], ledgerHeight: bigint): void {
+  if (isFollowing(responders, ledgerHeight)) return;
+  const { height } = measureCoverage(responders);
   throw new ConnectError(
     `the stores have loaded only the first ${height} of ${ledgerHeight} blocks; retry later`,
     Code.Unavailable,

@@ -32,9 +32,17 @@ export class ReplicaSet {
     return best;
   }
 
-  /** Starts refreshing the health and height of every replica. A single store is probed only if it needs it. */
+  /** The healthiest replica with the greatest height, or undefined until one has responded or failed. */
+  get leader(): Replica | undefined {
+    return this.replicas
+      .filter(({ health, responderId }) => health === "down" || responderId !== "")
+      .toSorted(
+        (a, b) => HEALTH_RANK[b.health] - HEALTH_RANK[a.health] || Number(b.blockCount - a.blockCount),
+      )[0];
+  }
+
+  /** Starts refreshing the health and height of every replica. Readiness depends on this even without queries. */
   probe(failoverMs: number): void {
-    if (this.replicas.length < 2 && !this.replicas[0]?.needsProbe) return;
     this.#expectedHeight = this.#latestHeight;
     this.#latestHeight = 0n;
     for (const replica of this.replicas) {

@@ -42,16 +42,11 @@ test("extends a probe's time limit for outstanding work, and restarts it after e
   expect(replica.health).toBe("down");
 });
 
-test("probes a store that has no replica after a query to it was canceled", async () => {
+test("probes a store that has no replica, even if it receives no query", async () => {
   const { replica, responders } = silentReplica();
   const range = new ReplicaSet([replica]);
   range.probe(FAILOVER_MS);
-  expect(responders).toHaveLength(0);
-  const client = new AbortController();
-  const query = replica.query([], 1, client.signal);
-  client.abort();
-  await expect(query).rejects.toBe(client.signal.reason);
-  range.probe(FAILOVER_MS);
+  expect(responders).toHaveLength(1);
   await vi.advanceTimersByTimeAsync(FAILOVER_MS);
   expect(replica.health).toBe("down");
 });

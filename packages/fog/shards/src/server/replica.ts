@@ -22,12 +22,11 @@ export class Replica {
   readonly #log: Logger;
   #health: "up" | "notReady" | "down" = "up";
   #responderId = "";
-  #blockCount = 0n;
+  #blockCount: bigint | undefined;
   #partitions = 1;
   #reportedBlocks: BlockRange | undefined;
   /** The timer that marks the store as down. It is defined while a probe is pending. */
   #probeTimer: NodeJS.Timeout | undefined;
-  #wasQueryCanceled = false;
 
   constructor(shard: Shard, metrics: RouterMetrics, log: Logger) {
     this.shard = shard;
@@ -58,17 +57,17 @@ export class Replica {
 
   /** The height that the store last reported. */
   get blockCount(): bigint {
-    return this.#blockCount;
+    return this.#blockCount ?? 0n;
+  }
+
+  /** Whether the store's last response included its height. The reference's stores do not report one. */
+  get hasHeight(): boolean {
+    return this.#blockCount !== undefined;
   }
 
   /** The number of partitions that the store last reported. */
   get partitions(): number {
     return this.#partitions;
-  }
-
-  /** Whether the store is down, or may have hung because a query was canceled after the store's last response. */
-  get needsProbe(): boolean {
-    return this.#health === "down" || this.#wasQueryCanceled;
   }
 
   /** Returns the milliseconds for which the store may stay silent, allowing for its outstanding work. */
@@ -86,10 +85,7 @@ export class Replica {
       this.#metrics.store(name, answer.status === "success" ? "ok" : answer.status, started);
       return answer;
     } catch (error) {
-      if (signal?.aborted) {
-        this.#wasQueryCanceled = true;
-        throw error;
-      }
+      if (signal?.aborted) throw error;
       this.#metrics.store(name, Code[ConnectError.from(error).code], started);
       return this.#observeFailure(error);
     } finally {
@@ -128,11 +124,10 @@ export class Replica {
     responderId,
     blocks,
     headerBlocks,
-    blockCount = 0n,
+    blockCount,
     partitions = 1,
   }: StoreReply): ReplicaAnswer {
     this.#probeTimer?.refresh();
-    this.#wasQueryCanceled = false;
     const [has, wanted] = [
       formatShardBlocks(blocks ?? this.shard.blocks),
       formatShardBlocks(this.shard.blocks),

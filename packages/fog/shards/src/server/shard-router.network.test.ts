@@ -1,7 +1,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { ALL_BLOCKS, type Shard, ShardRouter } from "../index.ts";
+import { ALL_BLOCKS, type Shard, ShardRouter, type ShardRouterOptions } from "../index.ts";
 import {
   type NumbersClient,
   type NumbersEnclave,
@@ -37,7 +37,7 @@ const range = (startBlock: bigint, endBlock: bigint) => ({ startBlock, endBlock 
 async function startRouter(
   shards = [shard(odd, range(0n, 100n)), shard(even)],
   metrics = new MetricsRegistry(),
-  options: { ledgerHeight?: () => bigint } = {},
+  options: Pick<ShardRouterOptions, "ledgerHeight" | "ledger" | "probeIntervalMs"> = {},
 ): Promise<[ShardRouter, NumbersClient]> {
   for (const store of [odd, even])
     Object.assign(store, { script: undefined, handshakes: 0, queries: 0, ciphertexts: 0, blockCount: 0n });
@@ -47,6 +47,8 @@ async function startRouter(
     service: "test",
     metrics,
     log: silentLogger,
+    // Stores count probes as queries, so probes run only when a test asks for them.
+    probeIntervalMs: vi.isFakeTimers() ? 1000 : 3_600_000,
     ...options,
   });
   onTestFinished(() => router.close());
@@ -333,4 +335,72 @@ test.each([
   odd.blockCount = older;
   Object.assign(even, { script, blockCount: newer });
   expect(client.read(await router.query(client.ask(1)))[0]).toBe(1);
+});
+
+/** Starts a router for the ranges 0-100 and 100-500 that probes its stores often. */
+async function startProbing(ledger?: { blockCount: bigint; sourceBlocks: bigint; isStalled: boolean }) {
+  const shards = [shard(odd, range(0n, 100n)), shard(even, range(100n, 500n))];
+  const [router] = await startRouter(shards, undefined, {
+    probeIntervalMs: 5,
+    ...(ledger && { ledger, ledgerHeight: () => ledger.blockCount }),
+  });
+  /** Waits for a status, and checks that queries fail exactly if the router is not ready after catching up. */
+  const expectStatus = async (status: object) => {
+    await expect.poll(() => router.chainStatus).toMatchObject({ notReadyReason: undefined, ...status });
+    const reason = router.chainStatus?.notReadyReason;
+    if (reason === "firstSync") return;
+    const client = await network.startClient(ROUTER, enclave);
+    const [{ status: outcome }] = await Promise.allSettled([router.query(client.ask(1))]);
+    expect(outcome).toBe(reason === undefined ? "fulfilled" : "rejected");
+  };
+  return { router, expectStatus };
+}
+
+test("is not ready while a needed store restarts, and recovers without receiving a query", async () => {
+  const { router, expectStatus } = await startProbing();
+  odd.blockCount = 100n;
+  Object.assign(even, { script: NOT_READY, blockCount: 120n });
+  await expect.poll(() => router.chainStatus?.notReadyReason).toBe("storesUnavailable");
+  Object.assign(even, { script: undefined, blockCount: 150n });
+  await expectStatus({ servedBlocks: 150n, rangeEnd: 500n, waitingFor: undefined });
+  even.script = new Error("no connection");
+  await expectStatus({ servedBlocks: 100n, waitingFor: "stores", notReadyReason: "storesUnavailable" });
+  even.script = NOT_READY;
+  await expectStatus({ servedBlocks: 100n, sourceBlocks: 150n, waitingFor: "stores" });
+});
+
+test("is ready on an empty chain, although the store of a future range is not", async () => {
+  const { expectStatus } = await startProbing();
+  even.script = NOT_READY;
+  await expectStatus({ servedBlocks: 0n, waitingFor: undefined });
+});
+
+test("with a ledger, is ready from the end of the first sync for as long as it can answer", async () => {
+  const ledger = { blockCount: 8n, sourceBlocks: 150n, isStalled: false };
+  const { expectStatus } = await startProbing(ledger);
+  [odd.blockCount, even.blockCount] = [100n, 150n];
+  await expectStatus({
+    servedBlocks: 8n,
+    sourceBlocks: 150n,
+    waitingFor: "ledger",
+    notReadyReason: "firstSync",
+  });
+  ledger.sourceBlocks = 8n;
+  await expectStatus({ servedBlocks: 8n, sourceBlocks: 150n, notReadyReason: "firstSync" });
+  Object.assign(ledger, { blockCount: 150n, sourceBlocks: 150n });
+  await expectStatus({ servedBlocks: 150n, waitingFor: undefined });
+  ledger.sourceBlocks = 400n;
+  await expectStatus({ servedBlocks: 150n, sourceBlocks: 400n, waitingFor: "ledger" });
+  ledger.blockCount = 250n;
+  await expectStatus({ servedBlocks: 150n, waitingFor: "stores" });
+  ledger.blockCount = 251n;
+  await expectStatus({ notReadyReason: "storesBehind" });
+  even.blockCount = 500n;
+  Object.assign(ledger, { blockCount: 501n, sourceBlocks: 501n });
+  await expectStatus({
+    servedBlocks: 500n,
+    rangeEnd: 500n,
+    waitingFor: undefined,
+    notReadyReason: "rangeEnded",
+  });
 });

@@ -1,6 +1,7 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { AcceptedHandshake, AttestedMessage, NonceMessage } from "@mobilecoin-ts/attestation";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import type { OpenedQuery, ShardReply } from "../calls/index.ts";
 import { ShardError } from "../error.ts";
 import { formatShardBlocks } from "../shard-blocks.ts";
@@ -10,6 +11,7 @@ import { checkHeight, isCovered } from "./range-coverage.ts";
 import { Replica, type ReplicaAnswer } from "./replica.ts";
 import { ReplicaSet } from "./replica-set.ts";
 import { RouterMetrics } from "./router-metrics.ts";
+import { type RouterLedger, RouterStatus } from "./router-status.ts";
 import type { Shard } from "./shard.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 import { StoreSessions } from "./store-sessions.ts";
@@ -32,7 +34,7 @@ export interface ShardRouterOptions {
   readonly tries?: number;
   /** The time after which a query moves from a silent store to a healthy replica. Defaults to 2000 ms. */
   readonly failoverMs?: number;
-  /** The interval at which replicas are asked for their health and height. Defaults to 1000 ms. */
+  /** The interval at which stores are asked for their health and height. Defaults to 1000 ms. */
   readonly probeIntervalMs?: number;
   /** The size of one lookup in a query, from which the query's cost is estimated. Defaults to 18 bytes. */
   readonly bytesPerLookup?: number;
@@ -41,6 +43,8 @@ export interface ShardRouterOptions {
    * clients: queries then fail with UNAVAILABLE if a needed range is not ready, is missing or lags far behind.
    */
   readonly ledgerHeight?: () => bigint;
+  /** @internal The ledger that `ledgerHeight` reads, on which the router's status also depends. */
+  readonly ledger?: RouterLedger;
   /** The metric name prefix, such as `fog_view`. */
   readonly service: string;
   readonly metrics: MetricsRegistry;
@@ -82,6 +86,7 @@ export class ShardRouter implements ClientQueries {
   readonly #sessions: StoreSessions;
   readonly #metrics: RouterMetrics;
   readonly #queue: QueryQueue;
+  readonly #status: RouterStatus;
   readonly #probes: NodeJS.Timeout;
   readonly #replicas: Replica[] = [];
   #ranges: readonly ReplicaSet[] = [];
@@ -98,6 +103,7 @@ export class ShardRouter implements ClientQueries {
     this.#options = options;
     this.#sessions = new StoreSessions(enclave);
     this.#metrics = new RouterMetrics(metrics, service);
+    this.#status = new RouterStatus(options.ledger);
     this.#queue = new QueryQueue({
       service,
       metrics,
@@ -106,8 +112,16 @@ export class ShardRouter implements ClientQueries {
     });
     for (const shard of shards) this.add(shard);
     this.#probes = setInterval(() => {
-      for (const range of this.#regroup()) range.probe(this.#failoverMs);
+      const ranges = this.#regroup();
+      // Notice that the router has caught up, even if nothing reads its status.
+      this.#status.update(ranges);
+      for (const range of ranges) range.probe(this.#failoverMs);
     }, probeIntervalMs).unref();
+  }
+
+  /** @internal The router's position on the chain, or undefined if it is ready but its stores report no heights. */
+  get chainStatus(): ChainStatus | undefined {
+    return this.#status.update(this.#regroup());
   }
 
   /** Adds a store, either for a new block range or as a replica. @throws ShardError `KnownShard` */

@@ -13,6 +13,7 @@ import {
   serviceMetrics,
   startServer,
 } from "@mobilecoin-ts/service";
+import { type ChainRole, type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { ShardError } from "../error.ts";
 import { initEnclave } from "./init-enclave.ts";
@@ -65,7 +66,7 @@ export interface ShardServer extends AsyncDisposable {
   readonly responderId: string;
   /** The measurement by which callers identify the enclave, if it is simulated. */
   readonly measurement: Measurement | undefined;
-  /** Returns whether the server has loaded nearly all of its data. Health checks report the same status. */
+  /** Returns whether the server has caught up once and can answer queries. Health checks report the same status. */
   isReady(): boolean;
   close(): Promise<void>;
 }
@@ -97,12 +98,19 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
   ) => Promise<Service>;
   /** Returns whether the service is ready. Called on every health check. */
   readonly isReady: (service: Service) => boolean;
+  /** @internal The role and the status that the server reports in its metrics. */
+  readonly chain?: {
+    readonly role: ChainRole;
+    readonly status: (service: Service) => ChainStatus | undefined;
+  };
   /** Registers the RPC routes. `service` throws until the service has started, so earlier calls are rejected. */
   readonly routes: (rpc: ConnectRouter, service: () => Service, checks: RequestChecks) => void;
   readonly maxRequestBytes?: number;
 }
 
 const GRACE_MS = 2_000;
+
+const STARTING: ChainStatus = { servedBlocks: 0n, notReadyReason: "starting" };
 
 /**
  * Starts listening, starts the enclave with the server's responder id, and then starts the service. It listens first
@@ -124,6 +132,12 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   const isReady = (): boolean => begun !== undefined && kind.isReady(begun);
 
   await using parts = new AsyncDisposableStack();
+  const { chain } = kind;
+  if (chain !== undefined) {
+    parts.use(
+      reportChainStatus(metrics, chain.role, () => (begun === undefined ? STARTING : chain.status(begun))),
+    );
+  }
   const listener = await startServer({
     listen,
     logger,

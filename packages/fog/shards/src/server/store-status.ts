@@ -4,6 +4,8 @@ import { remoteRefusalOf } from "@mobilecoin-ts/enclave";
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import { abortable, systemClock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
+import { ALL_BLOCKS } from "../shard-blocks.ts";
 import { answerOf, type ShardEnclave, type StoreAnswer } from "./store-connection.ts";
 
 /** The number of entries per enclave call during the initial load. */
@@ -68,6 +70,15 @@ export class StoreStatus implements Disposable {
   /** Whether routers may use the store. */
   get isAvailable(): boolean {
     return this.isLoaded && !this.hasStopped;
+  }
+
+  /** @internal The end of the store's block range, and the reason why its map is unavailable, if it is. */
+  get chainFacts(): Pick<ChainStatus, "rangeEnd" | "notReadyReason"> {
+    const { endBlock } = this.#options.blocks;
+    return {
+      rangeEnd: endBlock === ALL_BLOCKS.endBlock ? undefined : endBlock,
+      notReadyReason: this.hasStopped ? "loadingStopped" : this.isLoaded ? undefined : "loading",
+    };
   }
 
   /** The number of entries to send in one enclave call. */

@@ -96,7 +96,7 @@ function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
 test("the height waits for every ingress key, and covers only searchable blocks", async () => {
   const store = startStore();
   expect(await store.height()).toEqual([0, 0]);
-  expect(store.loader.isReady).toBe(true);
+  expect(store.loader.chainStatus.notReadyReason).toBeUndefined();
 
   const first = await startIngest();
   const keys = [...(await first.scan(20)), ...(await first.scan(0)), ...(await first.scan(1))];
@@ -182,9 +182,9 @@ test("resumes the initial load after a database outage and after a gap", async (
     .mockResolvedValueOnce(GAP);
   await expect(store.loader.load(signal)).rejects.toThrow("unreachable");
   await store.loader.load(signal);
-  expect([store.loader.isReady, store.calls]).toEqual([false, [2]]);
+  expect([store.loader.chainStatus.notReadyReason, store.calls]).toEqual(["loading", [2]]);
   expect((await store.height())[0]).toBe(Number(startBlock) + 3);
-  expect([store.loader.isReady, store.calls]).toEqual([true, [2, 1, "finish"]]);
+  expect([store.loader.chainStatus.notReadyReason, store.calls]).toEqual([undefined, [2, 1, "finish"]]);
   expect(store.found(keys)).toEqual([1, 1, 1]);
 });
 
@@ -196,7 +196,29 @@ test("serves the blocks before a gap that persists for a minute", async () => {
   await store.loader.load(signal);
   store.clock.now += 60_000;
   expect((await store.height())[0]).toBe(Number(startBlock) + 2);
-  expect(store.loader.isReady).toBe(true);
+  expect(store.loader.chainStatus.notReadyReason).toBeUndefined();
+});
+
+test("stays ready while it waits for ingest or for a database that hangs, and reports which", async () => {
+  const { ingest, startBlock, store } = await startIngestAndStore();
+  const stalled = await startIngest();
+  await ingest.scan();
+  await store.height();
+  const position = { servedBlocks: startBlock, sourceBlocks: startBlock + 1n };
+  expect(store.loader.chainStatus).toEqual({ ...position, waitingFor: "ingest" });
+
+  const response = Promise.withResolvers<void>();
+  const read = database.ingressKeyRecords.bind(database);
+  vi.spyOn(database, "ingressKeyRecords").mockImplementationOnce((filter) =>
+    response.promise.then(() => read(filter)),
+  );
+  const loading = store.height();
+  store.clock.now += 5_000;
+  expect(store.loader.chainStatus).toEqual({ ...position, waitingFor: "database" });
+  await stalled.scan();
+  response.resolve();
+  await loading;
+  expect(store.loader.chainStatus).toEqual({ servedBlocks: startBlock + 1n, sourceBlocks: startBlock + 1n });
 });
 
 test("a full store is not ready, and its height stops advancing", async () => {
@@ -208,9 +230,9 @@ test("a full store is not ready, and its height stops advancing", async () => {
   await store.loader.load(signal);
   expect(await store.height()).toEqual([start + 1, start + 2]);
   expect(store.found(keys)).toEqual(keys.map(() => 1));
-  expect(store.loader.isReady).toBe(false);
+  expect(store.loader.chainStatus.notReadyReason).toBe("loadingStopped");
   // A store that fills up during its initial load never becomes ready.
   const late = startStore(ALL_BLOCKS, 16);
   await late.height();
-  expect(late.loader.isReady).toBe(false);
+  expect(late.loader.chainStatus.notReadyReason).toBe("loadingStopped");
 });

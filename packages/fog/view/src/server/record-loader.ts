@@ -8,6 +8,7 @@ import {
 } from "@mobilecoin-ts/recovery";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
+import { type ChainStatus, DependencyWatch } from "@mobilecoin-ts/service/internal";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NewRecords, StoreState } from "../enclave-api/index.ts";
 import { KeyProgress } from "./key-progress.ts";
@@ -57,7 +58,10 @@ export interface RecordLoaderOptions {
 export class RecordLoader {
   readonly #options: RecordLoaderOptions;
   readonly #progress: KeyProgress;
+  readonly #reads = new DependencyWatch(() => this.#now);
   #state: StoreState | undefined;
+  /** The component that has to supply the next block, although the database has later ones. */
+  #blockedBy: "ingest" | "database" | undefined;
   #hasCaughtUp = false;
   #movedAt: number;
   /** The time at which the store last loaded a block, or at which it started. */
@@ -74,9 +78,19 @@ export class RecordLoader {
     return (this.#options.now ?? systemClock.now)();
   }
 
-  /** Whether the store has caught up with the database at least once, and can still load new blocks. */
-  get isReady(): boolean {
-    return this.#hasCaughtUp && this.#options.status.isAvailable;
+  /** The store's position. It is ready if it has caught up with the database once, and can still load new blocks. */
+  get chainStatus(): ChainStatus {
+    const { status, blocks } = this.#options;
+    const { rangeEnd, notReadyReason } = status.chainFacts;
+    const canAdvance = !status.hasStopped && this.blockCount < blocks.endBlock;
+    const waitingFor = this.#reads.isStalled ? "database" : this.#blockedBy;
+    return {
+      servedBlocks: this.blockCount,
+      sourceBlocks: this.#state?.knownBlockCount,
+      rangeEnd,
+      waitingFor: canAdvance ? waitingFor : undefined,
+      notReadyReason: notReadyReason ?? (this.#hasCaughtUp ? undefined : "loading"),
+    };
   }
 
   /** The height below which all of the store's blocks are searchable. */
@@ -106,7 +120,12 @@ export class RecordLoader {
             if (outcomes.at(-1) !== "loaded") break;
           }
         }
-        if (outcomes.includes("loaded")) continue;
+        if (outcomes.includes("loaded")) {
+          this.#blockedBy = undefined;
+          continue;
+        }
+        const isBlocked = this.#progress.height(keys).waitsFor !== undefined;
+        this.#blockedBy = outcomes.includes("gap") ? "database" : isBlocked ? "ingest" : undefined;
         if (status.isLoaded) break;
         if (outcomes.includes("gap") && this.#now - this.#loadedAt < GAP_TIMEOUT_MS) return;
         await status.finishLoading(enclave, signal);
@@ -120,7 +139,9 @@ export class RecordLoader {
   #ingressKeys(signal: AbortSignal): Promise<readonly IngressKeyRecord[]> {
     const { metrics, database } = this.#options;
     return metrics.time("load_ingress_keys_time", () =>
-      database.durable(signal).ingressKeyRecords({ includeLost: true, includeRetired: true }),
+      this.#reads.track(() =>
+        database.durable(signal).ingressKeyRecords({ includeLost: true, includeRetired: true }),
+      ),
     );
   }
 
@@ -138,7 +159,9 @@ export class RecordLoader {
     // all events when there are new blocks, because a decommission event includes its invocation's last block.
     const last = before?.events.at(-1)?.id ?? 0n;
     const readEvents = (after: bigint) =>
-      metrics.time("load_missing_block_ranges_time", () => database.durable(signal).userEvents(after));
+      metrics.time("load_missing_block_ranges_time", () =>
+        this.#reads.track(() => database.durable(signal).userEvents(after)),
+      );
     // Include the last known event, to notice if the database has lost it.
     const mayBeUnchanged = !isFurther && !this.#progress.isAheadOf(keys);
     if (mayBeUnchanged && (await readEvents(last > 0n ? last - 1n : 0n)).next === last) return true;
@@ -174,7 +197,8 @@ export class RecordLoader {
   async #removeLost(signal: AbortSignal): Promise<boolean> {
     const { database, enclave, status, log } = this.#options;
     let hasLost = false;
-    for (const { startBlock, searchKeys } of this.#progress.takeLost(await database.ingestableRanges())) {
+    const ranges = await this.#reads.track(() => database.ingestableRanges());
+    for (const { startBlock, searchKeys } of this.#progress.takeLost(ranges)) {
       if (!hasLost) {
         log.warn(
           "the recovery database has lost blocks; they will be loaded again after ingest has rescanned them",
@@ -200,7 +224,7 @@ export class RecordLoader {
   async #factsBefore(blockCount: BlockCount): Promise<BlockFacts | undefined> {
     if (blockCount === 0n) return undefined;
     try {
-      return await this.#options.database.blockFacts(blockCount - 1n);
+      return await this.#reads.track(() => this.#options.database.blockFacts(blockCount - 1n));
     } catch (error) {
       if (!(error instanceof RecoveryError) || error.code !== "IngestedBlockSchemaViolation") throw error;
       this.#options.log.error({ err: error }, "the recovery database contains inconsistent data");
@@ -228,7 +252,7 @@ export class RecordLoader {
     const { startBlock, endBlock } = missing;
     const count = endBlock - startBlock < batchSize ? Number(endBlock - startBlock) : batchSize;
     const { blockCount, records, lastInvocation } = await metrics.time("get_tx_outs_by_block_time", () =>
-      database.durable(signal).recordsOfKey(ingressPublicKey, startBlock, count),
+      this.#reads.track(() => database.durable(signal).recordsOfKey(ingressPublicKey, startBlock, count)),
     );
     if (lastInvocation === undefined) {
       const block = `${startBlock}`;

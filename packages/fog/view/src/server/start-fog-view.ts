@@ -34,7 +34,7 @@ export async function startFogView(options: FogViewOptions): Promise<ShardServer
       });
       return { store, queries, [Symbol.asyncDispose]: () => store.close() };
     },
-    isReady: ({ store }) => store.isReady(),
+    chain: { role: "fog-view", status: ({ store }) => store.chainStatus },
     routes: (rpc, running, checks) =>
       addClientService(rpc, { queries: () => running().queries, checks, log }),
   });

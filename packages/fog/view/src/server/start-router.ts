@@ -32,7 +32,7 @@ export async function startViewRouter(options: ViewRouterOptions): Promise<Runni
       const router = new ShardRouter({ enclave, shards, service: "fog_view", metrics, log });
       return { router, [Symbol.asyncDispose]: () => router.close() };
     },
-    isReady: () => true,
+    chain: { role: "fog-view-router", status: ({ router }) => router.chainStatus },
     routes: (rpc, running, checks) => addClientService(rpc, { queries: () => running().router, checks, log }),
   });
   const addShard = shardAdder(service.router, shardOf);

@@ -25,7 +25,7 @@ export async function startViewStore(options: ViewStoreServerOptions): Promise<S
     partitions,
     begin: ({ enclave, responderId, metrics }) =>
       ViewStore.start({ ...options, enclave: enclave, responderId, blocks, metrics, log: logger }),
-    isReady: (store) => store.isReady(),
+    chain: { role: "fog-view", status: (store) => store.chainStatus },
     maxRequestBytes: MAX_ROUTER_REQUEST_BYTES,
     routes: (rpc, store, checks) =>
       addStoreService(rpc, {

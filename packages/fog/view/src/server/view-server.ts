@@ -39,14 +39,16 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog view server. @throws any error from `startShardServer`. */
 export function startViewServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "isReady" | "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
+  kind: Pick<Kind<Service>, "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
     readonly begin: (parts: ViewServerParts) => Promise<Service>;
+    readonly chain: NonNullable<Kind<Service>["chain"]>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
   const metrics: ViewMetrics = new OpMetrics(options.metrics, "fog_view", "Fog view");
   return startShardServer(options, {
     ...kind,
     service: "fog_view",
+    isReady: (service) => kind.chain.status(service)?.notReadyReason === undefined,
     program: viewProgram,
     onEvidence: () => metrics.gauge("enclave_attestation_evidence_timestamp", Math.floor(Date.now() / 1000)),
     begin: (enclave, responderId) => kind.begin({ enclave, responderId, metrics }),

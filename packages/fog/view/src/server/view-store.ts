@@ -8,6 +8,7 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { type Logger, PeriodicTask } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { RecordLoader } from "./record-loader.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
 import type { ViewEnclave } from "./view-server.ts";
@@ -81,9 +82,8 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     }
   }
 
-  /** Returns whether the store has caught up with the database at least once, and is neither full nor broken. */
-  isReady(): boolean {
-    return this.#loader.isReady;
+  get chainStatus(): ChainStatus {
+    return this.#loader.chainStatus;
   }
 
   async auth(request: Uint8Array): Promise<Uint8Array> {
@@ -95,7 +95,7 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     // A store that starts at block 0 can always report a height. Any other store must first load one of its blocks.
     const isEmpty = blocks.startBlock > 0n && this.#loader.blockCount <= blocks.startBlock;
     const answer =
-      isEmpty || !this.isReady()
+      isEmpty || this.chainStatus.notReadyReason !== undefined
         ? ({ status: "notReady" } as const)
         : await this.#status.answerRouter(enclave, messages);
     return { answer, responderId, blocks, blockCount: this.#loader.blockCount };

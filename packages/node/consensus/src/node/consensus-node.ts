@@ -1,8 +1,10 @@
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
+import { reportChainStatus } from "@mobilecoin-ts/service/internal";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import type { NodeLog } from "./node-log.ts";
 import type { ConsensusNodeOptions } from "./node-options.ts";
+import { readChainStatus } from "./start/chain-status.ts";
 import { connectPeers } from "./start/connect-peers.ts";
 import { type Consensus, joinConsensus } from "./start/join-consensus.ts";
 import { listenForClients, listenForOperators, listenForPeers } from "./start/listen.ts";
@@ -59,6 +61,7 @@ export class ConsensusNode implements AsyncDisposable {
     started.use(await startEvidenceRenewal(parts));
     const votes = started.use(await openVotes(options));
     const consensus = joinConsensus(parts, connectPeers(parts, started), votes, started);
+    started.use(reportChainStatus(options.metrics, "validator", () => readChainStatus(parts, consensus)));
     await listening(listenForPeers(parts, consensus));
     await listening(listenForClients(parts, consensus, identity));
     if (adminListenUri !== undefined) await listening(listenForOperators(adminListenUri, parts, consensus));

@@ -16,6 +16,7 @@ export class NodeStatusCache {
   #last: Promise<readonly KnownNode[]> = Promise.resolve([]);
   /** The system time at which the cache expires, or infinity while a query is pending. */
   #expiresAt = 0;
+  #blockCount: bigint | undefined;
 
   constructor(fetchNodes: () => Promise<readonly KnownNode[]>, logger: Logger) {
     this.#fetchNodes = fetchNodes;
@@ -31,15 +32,25 @@ export class NodeStatusCache {
     return this.#last;
   }
 
+  /** Returns the greatest height in the last response without waiting, and starts a query if the cache has expired. */
+  peekBlockCount(): bigint | undefined {
+    void this.all();
+    return this.#blockCount;
+  }
+
   async #poll(): Promise<readonly KnownNode[]> {
     try {
       const nodes = await this.#fetchNodes();
       for (const { blockSigningKey: key, responderId } of nodes) {
         if (key !== undefined) this.#bySigner.set(bytesToHex(key), responderId);
       }
+      this.#blockCount = nodes
+        .flatMap(({ blockCount }) => blockCount ?? [])
+        .toSorted((a, b) => Number(b - a))[0];
       return nodes;
     } catch (error) {
       this.#logger.warn({ err: error }, "could not query the nodes");
+      this.#blockCount = undefined;
       return [];
     } finally {
       this.#expiresAt = systemClock.now() + CACHE_TTL_MS;

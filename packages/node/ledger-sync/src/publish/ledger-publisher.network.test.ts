@@ -9,6 +9,7 @@ import {
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
 import { LedgerStore, openArchives } from "@mobilecoin-ts/ledger-store";
+import { MetricsRegistry } from "@mobilecoin-ts/service";
 import S3rver from "s3rver";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { archiveSource } from "../sources/contents-source.ts";
@@ -38,6 +39,17 @@ const directoryDestination = () => openDestination(pathToFileURL(archive()).href
 const mergeBuckets = [0n, 1n, 3n];
 
 describe("publishing to a directory", () => {
+  test("reports the blocks that the archive lacks", async () => {
+    const metrics = new MetricsRegistry();
+    await new LedgerPublisher({ store, destination: directoryDestination(), metrics }).publishNew();
+    store.appendBlock(chain[7]!);
+    expect((await metrics.text()).match(/^chain_.*/gm)).toEqual([
+      'chain_served_blocks{role="distribution"} 7',
+      'chain_source_blocks{role="distribution"} 8',
+      'chain_waiting{role="distribution",component="archives"} 1',
+    ]);
+  });
+
   test("writes single and merged files, and resumes where it stopped", async () => {
     const destination = directoryDestination();
     expect(await new LedgerPublisher({ store, destination, mergeBuckets }).publishNew()).toBe(7);

@@ -12,6 +12,7 @@ import {
 import { type LedgerStore, mergedArchiveOf, mergedArchiveParts } from "@mobilecoin-ts/ledger-store";
 import { type Clock, resourceExhaustionOf, systemClock } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, OpMetrics, silentLogger } from "@mobilecoin-ts/service";
+import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { ArchiveDestination } from "./archive-destination.ts";
@@ -70,6 +71,20 @@ export class LedgerPublisher {
     this.#log = options.log ?? silentLogger;
     const { metrics } = options;
     this.#metrics = metrics && new OpMetrics(metrics, "ledger_distribution", "ledger distribution");
+    if (metrics !== undefined) reportChainStatus(metrics, "distribution", () => this.#chainStatus);
+  }
+
+  get #chainStatus(): ChainStatus {
+    const { store } = this.#options;
+    const servedBlocks = this.#next ?? 0n;
+    const visible = store.blockCount();
+    const sourceBlocks = visible + store.deferred.count();
+    return {
+      servedBlocks,
+      sourceBlocks,
+      waitingFor: servedBlocks < visible ? "archives" : servedBlocks < sourceBlocks ? "ledger" : undefined,
+      notReadyReason: this.#next === undefined ? "starting" : undefined,
+    };
   }
 
   /** The index of the next block to publish, or undefined before the first call to `publishNew`. */

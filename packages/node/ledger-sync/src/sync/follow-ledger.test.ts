@@ -76,6 +76,12 @@ test.each(Object.entries({ down, hung }))(
     await wait(20);
     const reason = "too few peers respond to form a quorum (1 of 3); no response from b:1, c:1";
     expect([store.blockCount(), stalls]).toEqual([1n, [{ cause: "noQuorum", reason }]]);
+    expect((await metrics.text()).match(/^chain_.*/gm)).toEqual([
+      'chain_served_blocks{role="ledger-sync"} 1',
+      'chain_source_blocks{role="ledger-sync"} 1',
+      'chain_waiting{role="ledger-sync",component="validators"} 1',
+      'chain_not_ready{role="ledger-sync",reason="noQuorum"} 1',
+    ]);
     expect((await metrics.text()).match(/^(ledger_sync_stalled.* 1|ledger_sync_peer_up.* 0)$/gm)).toEqual([
       'ledger_sync_stalled{cause="noQuorum"} 1',
       'ledger_sync_peer_up{peer="b:1"} 0',

@@ -1,6 +1,7 @@
 import { ChainCheck } from "@mobilecoin-ts/ledger";
 import { type Clock, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import { type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import { LedgerSyncError } from "../error.ts";
 import type { PolledBlockSource } from "../sources/block-source.ts";
 import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
@@ -15,7 +16,7 @@ export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "
   /** The maximum number of blocks per attempt. By default, an attempt continues until the ledger has caught up. */
   readonly limit?: number;
   readonly signal: AbortSignal;
-  /** The registry in which `followLedger` reports `ledger_sync_stalled` and `ledger_sync_peer_up`. */
+  /** The registry in which `followLedger` reports its position on the chain, `ledger_sync_stalled` and `ledger_sync_peer_up`. */
   readonly metrics?: MetricsRegistry;
   /** Called by `followLedger` when the ledger cannot follow the network, and with undefined when it recovers. */
   readonly onStall?: (stall: SyncStall | undefined) => void;
@@ -38,6 +39,8 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
   const poller = new PeerPoller({ ...options, clock, log });
   const detector = new StallDetector({ clock, log, onStall });
   if (metrics !== undefined) observeFollower(metrics, options.peers, poller, detector);
+  using _status =
+    metrics && reportChainStatus(metrics, "ledger-sync", () => readChainStatus(options, detector.stall));
   let polledAt = clock.now();
   const sync = new LedgerSync({
     ...options,
@@ -164,6 +167,24 @@ function stallOf(error: unknown, poller: PeerPoller): SyncStall {
   if (code === "NoSafeBlocks")
     return poller.missingQuorum() ?? { cause: "noAgreement", reason: `${reason}; ${poller.describe()}` };
   return { cause: code === "NoTransactionData" ? "archivesUnreadable" : "appendFailed", reason };
+}
+
+const STALL_DEPENDENCIES: Partial<Record<SyncStall["cause"], ChainStatus["waitingFor"]>> = {
+  noQuorum: "validators",
+  noAgreement: "validators",
+  archivesUnreadable: "archives",
+};
+
+function readChainStatus({ store, network }: FollowLedgerOptions, stall: SyncStall | undefined): ChainStatus {
+  const servedBlocks = store.blockCount();
+  const highest = network.highestBlockIndex();
+  return {
+    servedBlocks,
+    sourceBlocks: servedBlocks + store.deferred.count(),
+    networkBlocks: highest === undefined ? undefined : highest + 1n,
+    waitingFor: stall && STALL_DEPENDENCIES[stall.cause],
+    notReadyReason: stall?.cause,
+  };
 }
 
 function observeFollower(

@@ -57,6 +57,10 @@ test("exports metrics for sync progress and violations", async () => {
   const sources = [fakeArchive("a/", chain), fakeArchive("b/", other)];
   await watch({ sources, metrics, ledgerBlockCount: () => 6n });
   const text = await metrics.text();
+  expect(text.match(/^chain_.*/gm)).toEqual([
+    'chain_served_blocks{role="watcher"} 6',
+    'chain_source_blocks{role="watcher"} 6',
+  ]);
   expect(text).toContain('watcher_peer_gauge{op="watcher_blocks_synced",remote_responder_id="a/"} 5');
   expect(text).toContain('watcher_peer_gauge{op="is_readable",remote_responder_id="b/"} 1');
   expect(text).toContain('watcher_gauge{op="ledger_block_height"} 6');

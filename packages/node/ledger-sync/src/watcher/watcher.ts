@@ -5,6 +5,7 @@ import { archiveBlockPath, type BlockData, LedgerError, type MetadataSigners } f
 import { abortable, type Clock, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { Progress } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { ContentsSource } from "../sources/contents-source.ts";
 import { claimedSigner, type EvidenceSource } from "../sources/evidence-source.ts";
@@ -36,6 +37,8 @@ export interface WatcherOptions {
   readonly metrics?: MetricsRegistry;
   /** Returns the block count of the watcher's local ledger. Used only for metrics. */
   readonly ledgerBlockCount?: () => bigint;
+  /** @internal Returns the number of deferred blocks in that ledger. Used only for metrics. */
+  readonly deferredBlockCount?: () => bigint;
   readonly onViolation?: (violation: Violation) => void;
 }
 
@@ -76,6 +79,18 @@ export class Watcher {
     const { db, metrics, ledgerBlockCount } = options;
     const { failures } = this.#reader;
     this.#countViolation = metrics && observeWatcher(metrics, { db, failures, ledgerBlockCount });
+    if (metrics !== undefined) reportChainStatus(metrics, "watcher", () => this.#chainStatus);
+  }
+
+  /** The position of the archive that is furthest ahead, because one signature gives a block its timestamp. */
+  get #chainStatus(): ChainStatus {
+    const { db, sources, ledgerBlockCount, deferredBlockCount } = this.#options;
+    const counts = sources.map(({ name }) => (db.lastSynced(name) ?? 0n) + 1n);
+    const [servedBlocks = 0n] = counts.toSorted((a, b) => Number(b - a));
+    const sourceBlocks = ledgerBlockCount && ledgerBlockCount() + (deferredBlockCount?.() ?? 0n);
+    const isWaiting =
+      servedBlocks < (sourceBlocks ?? 0n) || sources.every(({ name }) => this.failures.has(name));
+    return { servedBlocks, sourceBlocks, waitingFor: isWaiting ? "archives" : undefined };
   }
 
   /** The last error of each source that could not be read to its end, by name. Healthy sources are omitted. */

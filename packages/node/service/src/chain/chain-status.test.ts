@@ -29,3 +29,12 @@ test("publishes each role's current facts, and drops those that no longer hold",
   view[Symbol.dispose]();
   expect(await scrape()).toEqual(['chain_served_blocks{role="watcher"} 3']);
 });
+
+test("omits a role whose status cannot be read, instead of failing the scrape", async () => {
+  const metrics = new MetricsRegistry();
+  reportChainStatus(metrics, "distribution", () => {
+    throw new Error("the ledger is closed");
+  });
+  reportChainStatus(metrics, "watcher", () => ({ servedBlocks: 3n }));
+  expect((await metrics.text()).match(/^chain_.*/gm)).toEqual(['chain_served_blocks{role="watcher"} 3']);
+});

@@ -96,7 +96,7 @@ export function reportChainStatus(
         // Other roles share the gauge, so remove only this role's series.
         if (published !== undefined) gauge.remove(published);
         published = undefined;
-        const value = isReporting ? read()?.[fact] : undefined;
+        const value = isReporting ? tryRead(read)?.[fact] : undefined;
         if (value === undefined) return;
         published = label === undefined ? { role } : { role, [label]: String(value) };
         gauge.set(published, label === undefined ? Number(value) : 1);
@@ -108,4 +108,13 @@ export function reportChainStatus(
       isReporting = false;
     },
   };
+}
+
+function tryRead(read: () => ChainStatus | undefined): ChainStatus | undefined {
+  try {
+    return read();
+  } catch {
+    // A closed or unreadable store has no position, and must not fail the scrape of the process's other metrics.
+    return undefined;
+  }
 }

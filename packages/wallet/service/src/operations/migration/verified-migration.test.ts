@@ -271,6 +271,10 @@ describe("the balance", () => {
     observeEngine(engine, metrics, silentLogger);
     expect(await metrics.text()).toContain("wallet_service_migration_mismatches 1");
     await expect.poll(() => engine.syncStatus.isReady).toBe(true);
+    expect(await metrics.text()).toContain(
+      `chain_source_blocks{role="wallet-service"} ${engine.heights.local}\n`,
+    );
+    expect(await metrics.text()).not.toMatch(/^chain_not_ready/m);
     await engine.removeAccount(id);
     expect(engine.syncStatus.migration).toBeUndefined();
   });

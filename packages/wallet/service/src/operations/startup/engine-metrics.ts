@@ -1,6 +1,8 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import type { EngineEvent, TransactionLog, WalletEngine } from "../../model/engine.ts";
+import type { SyncState } from "../../model/sync.ts";
 
 const PREFIX = "wallet_service";
 
@@ -105,7 +107,32 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
       isReachable = true;
     } else void loaded.then(() => noteLog(event.log));
   };
-  return engine.watch(note);
+  const chainStatus = reportChainStatus(metrics, "wallet-service", () => readChainStatus(engine));
+  const unwatch = engine.watch(note);
+  return () => {
+    chainStatus[Symbol.dispose]();
+    unwatch();
+  };
+}
+
+const STATE_DEPENDENCIES: Partial<Record<SyncState, ChainStatus["waitingFor"]>> = {
+  starting: "validators",
+  unreachable: "validators",
+  ledgerBehind: "ledger",
+  storeUnavailable: "database",
+};
+
+function readChainStatus({ syncStatus, heights }: WalletEngine): ChainStatus {
+  const { state, isReady, syncedBlockCount, networkBlockCount } = syncStatus;
+  const waitingFor = STATE_DEPENDENCIES[state];
+  return {
+    servedBlocks: syncedBlockCount,
+    sourceBlocks: heights.local,
+    networkBlocks: waitingFor === "validators" ? undefined : networkBlockCount,
+    waitingFor,
+    // A service whose heights match can still be failing to process blocks.
+    notReadyReason: isReady ? undefined : state === "synced" ? "failing" : state,
+  };
 }
 
 /** Returns whether a log is a payment that clients are waiting for, and not an old failure or a cancellation. */

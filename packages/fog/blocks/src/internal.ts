@@ -1,0 +1,1 @@
+export { LedgerHeight } from "./ledger-height.ts";

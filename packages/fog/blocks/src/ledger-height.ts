@@ -1,0 +1,62 @@
+import type { Logger } from "@mobilecoin-ts/service";
+import { DependencyWatch } from "@mobilecoin-ts/service/internal";
+import type { BlockProvider } from "./block-provider.ts";
+
+const POLL_INTERVAL_MS = 1_000;
+
+/**
+ * Polls the number of blocks in the ledger. Queries and health checks therefore never wait for the provider, and the
+ * height stays current while the server itself waits for something else.
+ */
+export class LedgerHeight implements Disposable {
+  readonly #provider: BlockProvider;
+  readonly #log: Logger;
+  readonly #timer: NodeJS.Timeout;
+  readonly #watch = new DependencyWatch();
+  #blockCount = 0n;
+  #sourceBlocks: bigint | undefined;
+  #isPolling = false;
+
+  constructor(provider: BlockProvider, log: Logger) {
+    this.#provider = provider;
+    this.#log = log;
+    this.#timer = setInterval(() => void this.#poll(), POLL_INTERVAL_MS).unref();
+    void this.#poll();
+  }
+
+  /** The number of visible blocks at the last successful poll, or 0 before the first one. */
+  get blockCount(): bigint {
+    return this.#blockCount;
+  }
+
+  /** The number of visible and deferred blocks at the last successful poll, or undefined before the first one. */
+  get sourceBlocks(): bigint | undefined {
+    return this.#sourceBlocks;
+  }
+
+  /** Whether the provider is failing or has stopped responding. */
+  get isStalled(): boolean {
+    return this.#watch.isStalled;
+  }
+
+  [Symbol.dispose](): void {
+    clearInterval(this.#timer);
+  }
+
+  async #poll(): Promise<void> {
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    const provider = this.#provider;
+    try {
+      const [visible, deferred = 0n] = await this.#watch.track(() =>
+        Promise.all([provider.blockCount(), provider.deferredBlockCount?.()]),
+      );
+      this.#blockCount = visible;
+      this.#sourceBlocks = visible + deferred;
+    } catch (error) {
+      this.#log.error({ err: error }, "Unexpected error when checking for block data");
+    } finally {
+      this.#isPolling = false;
+    }
+  }
+}
