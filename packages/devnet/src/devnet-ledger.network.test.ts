@@ -4,8 +4,10 @@ import { join } from "node:path";
 import { Hc128Rng } from "@mobilecoin-ts/crypto";
 import { type BlockData, sampleBlocks } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { expect, test } from "vitest";
+import { prepareBlock } from "@mobilecoin-ts/ledger-store/internal";
+import { expect, onTestFinished, test } from "vitest";
 import { DEVNET_BLOCK_VERSION } from "./choose-plan.ts";
+import { Devnet } from "./devnet.ts";
 import { devnetAccount } from "./devnet-accounts.ts";
 import { syncLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
 import { makeNetworkPlan, nodeLedgerFolder } from "./network-plan.ts";
@@ -40,11 +42,37 @@ test("nodes stopped at different heights restart with the longest ledger, and a 
     const [other] = blocksAfterOrigin(2) as [BlockData];
     for (const [i, blocks] of [[], [first, second], [first], [other]].entries()) {
       await using store = LedgerStore.open(directories[i]!);
-      for (const block of blocks) store.appendBlock(block);
+      // The longest ledger is from an interrupted sync.
+      await store.appendPrepared(blocks.map(prepareBlock), () => {}, undefined, i === 1);
     }
     await syncLedgers(plan);
     expect(await lastBlocks()).toEqual([second.block, second.block, second.block, other.block]);
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
+});
+
+test("a single validator continues after the blocks of an interrupted sync", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "devnet-ledger-"));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  const options = { topology: "single", fog: false, walletService: false, anyPorts: true };
+  await using devnet = await Devnet.start(directory, options);
+  const node = devnet.plan.nodes[0]!;
+  await devnet.stopNode(node.name);
+  {
+    await using store = LedgerStore.open(nodeLedgerFolder(node));
+    const blocks = sampleBlocks({
+      blockVersion: DEVNET_BLOCK_VERSION,
+      blockCount: 2,
+      recipients: [devnetAccount(0).defaultSubaddress],
+      tokenCount: 1,
+      outputsPerRecipient: 1,
+      amount: 1n,
+      random: new Hc128Rng(new Uint8Array(32)),
+      previous: store.latestBlock(),
+    });
+    await store.appendPrepared([...blocks].map(prepareBlock), () => {}, undefined, true);
+  }
+  await devnet.startNode(node.name);
+  expect(await devnet.status()).toMatchObject([{ blockCount: 3n }]);
 });

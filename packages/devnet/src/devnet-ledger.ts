@@ -28,7 +28,7 @@ export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
 
 /**
  * Copies missing blocks from the longest ledger to the ledger of every other node. A ledger that has forked from the
- * longest one is left unchanged.
+ * longest one is left unchanged. The blocks of an interrupted sync are indexed first.
  *
  * This prevents a deadlock after the network stops or crashes while only one node has the latest block. The other nodes
  * cannot recover that block themselves, because the consensus state is lost and they do not accept a block from a
@@ -37,6 +37,7 @@ export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
 export async function syncLedgers(plan: NetworkPlan): Promise<void> {
   const stores = plan.nodes.map((node) => LedgerStore.open(nodeLedgerFolder(node)));
   try {
+    for (const store of stores) await store.deferred.publish();
     const longest = stores.reduce((best, store) => (store.blockCount() > best.blockCount() ? store : best));
     for (const store of stores) {
       const from = store.blockCount();

@@ -30,9 +30,16 @@ export class OfflineLedger extends StoreAccess implements Closeable {
   }
 
   async networkState(): Promise<NetworkState> {
-    const { blockCount, txOutCount } = await this.heights();
+    const { blockCount, storedBlockCount = blockCount, txOutCount } = await this.heights();
     const blockVersion = blockCount === 0n ? MAX_BLOCK_VERSION : this.store.latestBlock().version;
-    return { blockCount, txOutCount, blockVersion, minimumFees: ASSUMED_FEES, areFeesAssumed: true };
+    // The network has at least the blocks that an interrupted sync has downloaded.
+    return {
+      blockCount: storedBlockCount,
+      txOutCount,
+      blockVersion,
+      minimumFees: ASSUMED_FEES,
+      areFeesAssumed: true,
+    };
   }
 
   async propose(): Promise<never> {

@@ -21,6 +21,7 @@ import { connectLedger, threadSigner } from "@mobilecoin-ts/sdk/files";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { deviceMemoMac, signerAccountId, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { CliError } from "../core/cli-error.ts";
+import { warnIfSyncUnfinished } from "../core/kept-blocks.ts";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import type { NamedAccount } from "./account-store.ts";
@@ -55,10 +56,11 @@ export async function openAccess(request: AccessRequest): Promise<WalletAccess> 
   const { scope, account, options, cleanup, signal } = request;
   if (scope.network === undefined) return openDevnetFiles(request);
   const network = withFogUris(scope.network, options);
+  const local =
+    options.ledgerDb === undefined ? undefined : cleanup.use(connectLedger(options.ledgerDb, network));
+  if (local !== undefined) warnIfSyncUnfinished(local.store, scope.terminal);
   const access =
-    options.ledgerDb === undefined
-      ? connectFog(network, request)
-      : cleanup.use(sessionLedger(cleanup.use(connectLedger(options.ledgerDb, network)), request));
+    local === undefined ? connectFog(network, request) : cleanup.use(sessionLedger(local, request));
   const { key } = account;
   const downloadsBlocks = options.ledgerDb === undefined && findFog(request) === undefined;
   // Only a view-only wallet scans the blocks from Fog ledger, so the spend key acts as its signer.

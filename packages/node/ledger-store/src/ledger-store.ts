@@ -359,15 +359,18 @@ export class LedgerStore {
   /**
    * Appends a block in one transaction (03 section 2.9.1). Like the reference, it does not check the cumulative TxOut
    * count, the root element, signatures, or that the metadata belongs to this block. Use `verifyChain` to check those.
-   * The block replaces any blocks that an interrupted sync has downloaded but not made visible.
+   *
+   * Blocks that an interrupted sync has downloaded are never replaced. They are indexed first, and the block must follow
+   * them. If it is the first of those blocks, only its stored copy becomes visible.
    *
    * @throws LedgerError area `store` for the first violated rule, in the order of that section. `data.blockIndex`
    * identifies the block, and nothing is stored.
    */
   appendBlock(data: BlockData): void {
-    this.deferred.requireIdle();
     const started = performance.now();
-    const { count, error } = this.#append([prepareBlock(data)]);
+    const prepared = prepareBlock(data);
+    if (this.deferred.publishBefore(prepared)) return;
+    const { count, error } = this.#append([prepared]);
     if (count === 0) throw explainRejection(data.block.index, error);
     const seconds = (performance.now() - started) / 1000;
     for (const listener of this.#listeners) listener(data, seconds);

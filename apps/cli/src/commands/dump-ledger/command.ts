@@ -1,7 +1,8 @@
 import { once } from "node:events";
-import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { openLedgerToRead } from "../../core/kept-blocks.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { parseBlockIndex } from "../../options/shared-options.ts";
@@ -28,7 +29,7 @@ export function addDumpLedgerCommand(program: Command, { terminal }: CommandCont
         readonly firstIndex: bigint;
         readonly lastIndex?: bigint;
       }) => {
-        await using store = LedgerStore.open(options.ledgerDb, { readOnly: true });
+        await using store = openLedgerToRead(options.ledgerDb, terminal);
         await printBlocks(store, options.firstIndex, options.lastIndex ?? store.blockCount() - 1n, terminal);
       },
     );

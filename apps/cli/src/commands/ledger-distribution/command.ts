@@ -1,6 +1,5 @@
 import { decodeText } from "@mobilecoin-ts/documents";
 import { DEFAULT_MERGE_BUCKETS } from "@mobilecoin-ts/ledger";
-import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { LedgerPublisher, observeLedger, openDestination, type StartFrom } from "@mobilecoin-ts/ledger-sync";
 import { createLogger, type Logger, MetricsRegistry, startAdminServer } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
@@ -8,6 +7,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { openLedgerToRead } from "../../core/kept-blocks.ts";
 import { requireFreeOutput } from "../../files/output-file.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { logOption, withEnvironment } from "../../options/environment.ts";
@@ -100,7 +100,7 @@ async function distribute(options: DistributionOptions, terminal: CommandContext
   }
   if (stateFile !== undefined) requireFreeOutput(stateFile, { isOwn: isStateFile });
   const logger = createLogger({ name: "mc_ledger_distribution", level: options.log });
-  await using store = LedgerStore.open(options.ledgerPath, { readOnly: true });
+  await using store = openLedgerToRead(options.ledgerPath, logger);
   const metrics = new MetricsRegistry({ program: "ledger_distribution", processMetrics: true });
   observeLedger(metrics, store);
   using _resources = watchServerResources(options, logger, metrics);

@@ -24,7 +24,7 @@ import { CliError } from "../../core/cli-error.ts";
 import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { importWithProgress } from "../../core/import-with-progress.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { describeKeptBlocks } from "../../core/kept-blocks.ts";
+import { describeKeptBlocks, openLedgerToRead } from "../../core/kept-blocks.ts";
 import { runConversion } from "../../core/run-conversion.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { describeBlock } from "../../network/describe-block.ts";
@@ -207,7 +207,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       ),
     )
     .action(async (origin: string, directory: string, options: ConvertOptions) => {
-      await warnIfSyncUnfinished(context, origin);
+      await checkSource(context, origin);
       if (options.toReference) {
         await runConversion((conversion) => convertLedgerToReference(origin, directory, conversion));
         return printLine(terminal, `${directory} now has a copy of the ledger for the reference programs.`);
@@ -248,19 +248,13 @@ async function openLedger(
   options: SharedOptions,
 ): Promise<LedgerStore> {
   const path = directory ?? (await devnetLedgerDirectory(context, options));
-  await warnIfSyncUnfinished(context, path);
-  return LedgerStore.open(path, { readOnly: true });
+  return openLedgerToRead(path, context.terminal);
 }
 
-/** Prints a warning if a ledger has deferred blocks, which would otherwise appear to be lost. */
-async function warnIfSyncUnfinished({ terminal }: CommandContext, directory: string): Promise<void> {
+/** Prints a warning if a conversion or verification would omit downloaded blocks. */
+async function checkSource({ terminal }: CommandContext, directory: string): Promise<void> {
   try {
-    await using store = LedgerStore.open(directory, { readOnly: true });
-    const count = store.deferred.count();
-    if (count === 0n) return;
-    terminal.err.write(
-      `warning: this command omits ${count} downloaded blocks that are not indexed yet; to include them, let the sync or import finish, or run it again if it has stopped\n`,
-    );
+    await openLedgerToRead(directory, terminal).close();
   } catch (error) {
     // The command reports an unreadable ledger itself, and a conversion also accepts the reference's file format.
     if (!(error instanceof LedgerError)) throw error;
@@ -334,7 +328,7 @@ async function verify(
     );
   }
   const directory = first ?? (await devnetLedgerDirectory(context, options));
-  await warnIfSyncUnfinished(context, directory);
+  await checkSource(context, directory);
   return verifyLedgerFolder(directory, {
     ...(options.threads === undefined ? {} : { threads: options.threads }),
     signal,

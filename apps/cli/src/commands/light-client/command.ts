@@ -9,7 +9,6 @@ import {
   formatLightClientConfig,
   LightClientVerifier,
 } from "@mobilecoin-ts/ledger";
-import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { observeLedger, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
@@ -17,6 +16,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { openLedgerToRead } from "../../core/kept-blocks.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import {
@@ -275,7 +275,7 @@ function addRelay(lightClient: Command, terminal: Terminal): void {
         options,
         config: { ledger_db: ledgerDb, watcher_db: options.watcherDb, start_block_index: Number(from) },
         async start({ keep, stop: signal, logger, metrics, onFatal }) {
-          const store = keep(LedgerStore.open(ledgerDb, { readOnly: true }));
+          const store = keep(openLedgerToRead(ledgerDb, logger));
           observeLedger(metrics, store);
           const watcher = keep(new WatcherDb(options.watcherDb));
           const relay = (block: RelayedBlock) =>

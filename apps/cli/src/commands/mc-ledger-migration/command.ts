@@ -1,6 +1,7 @@
-import { LEDGER_FORMAT_VERSION, LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { LEDGER_FORMAT_VERSION } from "@mobilecoin-ts/ledger-store";
 import type { Command } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
+import { openLedgerToRead } from "../../core/kept-blocks.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
@@ -15,7 +16,7 @@ export function addLedgerMigrationCommand(program: Command, { terminal }: Comman
     )
     .requiredOption("--ledger-db <folder>", "ledger directory")
     .action(async ({ ledgerDb }: { readonly ledgerDb: string }) => {
-      await using store = LedgerStore.open(ledgerDb, { readOnly: true });
+      await using store = openLedgerToRead(ledgerDb, terminal);
       printLine(
         terminal,
         `Ledger db is compatible with latest version: ${LEDGER_FORMAT_VERSION}, ${store.blockCount()} blocks`,

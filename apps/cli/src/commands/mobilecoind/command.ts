@@ -4,6 +4,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import type { CommandContext } from "../../core/command-context.ts";
+import { warnIfSyncUnfinished } from "../../core/kept-blocks.ts";
 import { watchArchives } from "../../network/archive-watcher.ts";
 import { archivesOf, DEFAULT_QUORUM_HELP } from "../../network/block-sources.ts";
 import { openNetworkSource } from "../../network/network-source.ts";
@@ -162,6 +163,7 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
         network === undefined
           ? keep(new OfflineLedger(ledgerDb))
           : keep(openNetworkSource(network, syncOptions, logger, metrics));
+      if (access instanceof OfflineLedger) warnIfSyncUnfinished(access.store, logger);
       const ledger = "ledger" in access ? access.ledger : undefined;
       const watching =
         options.watcherDb &&

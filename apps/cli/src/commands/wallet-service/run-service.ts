@@ -10,6 +10,7 @@ import {
 } from "@mobilecoin-ts/wallet-service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
+import { warnIfSyncUnfinished } from "../../core/kept-blocks.ts";
 import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { connectEmulator } from "../../ledger-device/emulator-transport.ts";
 import { watchArchives } from "../../network/archive-watcher.ts";
@@ -117,6 +118,7 @@ async function serve(
       }
       const source = network && keep(openNetworkSource(network, options, logger, metrics));
       const access = source?.access ?? keep(new OfflineLedger(ledgerDb, { create: true }));
+      if (access instanceof OfflineLedger) warnIfSyncUnfinished(access.store, logger);
       if (access instanceof OfflineLedger && access.store.blockCount() === 0n) {
         logger.warn(
           `the ledger in ${ledgerDb} is empty: accounts and addresses can be created, but balances are unknown`,

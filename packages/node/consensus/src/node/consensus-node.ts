@@ -55,6 +55,11 @@ export class ConsensusNode implements AsyncDisposable {
       started.defer(() => server.close({ graceMs: GRACE_MS }));
     };
 
+    // The node's first slot follows the blocks that an interrupted sync has downloaded.
+    const { deferred } = options.store;
+    if (deferred.count() > 0n)
+      logger.info({ blocks: `${deferred.count()}` }, "building the ledger's indexes");
+    await deferred.publish({ signal: options.signal });
     requireUsableLedger(options);
     const identity = await initializeEnclave(options);
     const parts = createNodeParts(options);

@@ -301,15 +301,33 @@ describe("deferred blocks", () => {
     await expectOnly(store, chain.slice(0, 18));
   });
 
-  test("an ordinary append replaces half-indexed blocks, unless it is rejected", async () => {
-    await using store = await openDeferred();
+  test("an ordinary append follows half-indexed blocks", async () => {
+    await using store = await openDeferred(chain.slice(0, -1));
     const publishing = publishSteps(store, 10);
     expect(() => store.appendBlock(chain[VISIBLE]!)).toThrow("building the ledger's indexes");
     await publishing;
-    expect(() => store.appendBlock(chain[9]!)).toThrow("expected block index 3");
-    expect(store.deferred.count()).toBe(21n);
-    store.appendBlock(chain[VISIBLE]!);
-    await expectOnly(store, chain.slice(0, VISIBLE + 1));
+    store.appendBlock(chain.at(-1)!);
+    await expectOnly(store, chain);
+  });
+
+  test("a different block cannot replace them", async () => {
+    await using store = await openDeferred();
+    const other = createChain(VISIBLE, () => ({ outputs: [OUTPUTS[700]!] }), SHORT)[VISIBLE]!;
+    await expect(store.appendPrepared([prepareBlock(other)], () => {})).rejects.toThrow("not indexed yet");
+    expect(() => store.appendBlock(other)).toThrow("expected block index 24");
+    await expectOnly(store, chain);
+  });
+
+  test("a caller can append the same blocks one at a time", async () => {
+    await using store = await openDeferred();
+    const heard: bigint[] = [];
+    store.onAppend(({ block }) => heard.push(block.index));
+    for (const data of chain.slice(VISIBLE)) {
+      store.appendBlock(data);
+      expect([store.blockCount(), store.deferred.storedCount()]).toEqual([data.block.index + 1n, 24n]);
+    }
+    expect(heard).toEqual(chain.slice(VISIBLE).map(({ block }) => block.index));
+    await expectOnly(store, chain);
   });
 
   test("lost and damaged runs are rebuilt, also after a full disk", async () => {

@@ -2,9 +2,10 @@
  * A long sync stores its blocks without their index entries, because each random insert would rewrite a page. These deferred
  * blocks are hidden from readers until they are published: their entries are loaded in key order, which finds duplicates, and
  * then the counts advance. Every step can be repeated, so an interrupted publication simply starts again.
+ * Deferred blocks are part of the chain, so they are deleted only if one of them is invalid.
  */
 import { setImmediate } from "node:timers/promises";
-import { readU64be, readU64le } from "@mobilecoin-ts/crypto";
+import { equalBytes, readU64be, readU64le } from "@mobilecoin-ts/crypto";
 import { type Block, type BlockContents, type BlockData, LedgerError } from "@mobilecoin-ts/ledger";
 import { txOutHash } from "@mobilecoin-ts/transaction";
 import { BLOCK_COUNT_KEY, STORED_COUNT_KEY, TX_OUT_COUNT_KEY } from "../count-keys.ts";
@@ -121,6 +122,24 @@ export class DeferredBlocks {
     this.rejected = undefined;
     // An ordinary append reports the first rule that the block violates.
     if (rejected?.index === this.#ledger.blockCount()) await this.#ledger.appendPrepared([rejected], onBlock);
+  }
+
+  /**
+   * Indexes the deferred blocks synchronously, so that an ordinary append cannot replace them. If `block` is the first
+   * of them, only that block becomes visible, and the result is true.
+   *
+   * @throws LedgerError `InUse` during a publication, or `IO`.
+   */
+  publishBefore(block: PreparedBlock): boolean {
+    this.requireIdle();
+    const [visible, stored] = [this.#ledger.blockCount(), this.storedCount()];
+    if (stored === visible) return false;
+    const first = this.#findStored(visible);
+    const isFirst = first !== undefined && block.faults.length === 0 && equalBytes(block.id, first.id);
+    Array.from(this.#runSteps(isFirst ? visible + 1n : stored, () => {}));
+    // If a deferred block was invalid, the caller's block can take its place, and gets its own checks.
+    this.rejected = undefined;
+    return isFirst && this.#ledger.blockCount() > visible;
   }
 
   *#runSteps(end: bigint, onBlock: (index: bigint) => void): Generator<number> {

@@ -42,13 +42,13 @@ export class RangeWriter {
    * before it are stored. Never throws.
    *
    * @param isDeferred Whether to store the blocks after the deferred ones, and leave the duplicate and minting checks to
-   * `DeferredBlocks.publish`. Otherwise, they follow the visible blocks and replace any deferred ones.
+   * `DeferredBlocks.publish`. Otherwise, the ledger must have no deferred blocks.
    */
   append(blocks: readonly PreparedBlock[], isDeferred = false): RangeResult {
     if (blocks.length === 0) return { count: 0 };
     let accepted = 0;
     try {
-      const first = this.#clearPosition(blocks[0]!, isDeferred);
+      const first = this.#clearPosition(isDeferred);
       this.#tables.write(() => {
         const firstTxOutIndex = isDeferred ? this.#txOuts.countBefore(first) : this.#txOuts.count();
         const indexed: { block: PreparedBlock; rows: BlockRows; txOutIndex: bigint }[] = [];
@@ -85,19 +85,21 @@ export class RangeWriter {
     }
   }
 
-  /** Returns the index that a range must start at, after deleting any rows of deferred blocks that it replaces. */
-  #clearPosition(first: PreparedBlock, isDeferred: boolean): bigint {
+  /** Returns the index that a range must start at, after finishing an interrupted deletion of invalid blocks. */
+  #clearPosition(isDeferred: boolean): bigint {
     const tables = this.#tables;
     // Another thread may have written the previous range.
     tables.renewSnapshot();
     const count = readBlockCount(tables);
     const stored = tables.unfiltered(() => tables.get("counts", STORED_COUNT_KEY));
     if (stored === undefined) return count;
-    if (isDeferred && readIntegerKey(stored) > count) return readIntegerKey(stored);
-    // A block that obviously cannot be appended must not cost the download.
-    const rows = blockRowsCodec.decode(first.rows);
-    requireNext(this.#readLatest(count), first, rows.parentId);
-    this.#requireAppendable(first, rows, true);
+    if (readIntegerKey(stored) > count) {
+      if (isDeferred) return readIntegerKey(stored);
+      throw storeError(
+        "InUse",
+        "the ledger has downloaded blocks that are not indexed yet; finish the sync first",
+      );
+    }
     Array.from(discardDeferred(tables));
     return count;
   }

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { prepareBlock } from "@mobilecoin-ts/ledger-store/internal";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { expect, onTestFinished, test } from "vitest";
 import { networkOfPeers } from "../network/quorum-set-json.ts";
@@ -152,3 +153,45 @@ test.each([1, 6])(
     expect(stalls.at(-1)).toBeUndefined();
   },
 );
+
+const defer = (store: LedgerStore) =>
+  store.appendPrepared(chain.slice(1).map(prepareBlock), () => {}, undefined, true);
+
+test.each(Object.entries({ down, hung }))(
+  "indexes an interrupted download after ten minutes if all peers are %s",
+  async (_, faulty) => {
+    const { store, wait } = follow([faulty, faulty, faulty]);
+    await defer(store);
+    await wait(590);
+    expect(store.blockCount()).toBe(1n);
+    await wait(20);
+    await expect.poll(() => store.blockCount()).toBe(4n);
+  },
+);
+
+test("indexes an interrupted download if the peers have no newer block", async () => {
+  const { store, wait } = follow([lagging, lagging, lagging]);
+  await defer(store);
+  await wait(3);
+  await expect.poll(() => store.blockCount()).toBe(4n);
+});
+
+test("a single catch-up indexes an interrupted download although no peer responds", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "catch-up-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  await using store = LedgerStore.open(directory, { create: true });
+  store.appendBlock(chain[0]!);
+  await defer(store);
+  const peers = NAMES.map((name) => ({ ...down, name }));
+  const { signal } = new AbortController();
+  await expect(
+    catchUp({
+      store,
+      peers,
+      network: networkOfPeers(NAMES),
+      archives: [fakeArchive("honest", chain)],
+      signal,
+    }),
+  ).rejects.toMatchObject({ code: "NoSafeBlocks" });
+  expect(store.blockCount()).toBe(4n);
+});

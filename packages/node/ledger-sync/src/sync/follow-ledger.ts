@@ -56,12 +56,29 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
   });
   using chain = watchChain(options);
   let failures = 0;
+  const backOff = (error: unknown, stall: SyncStall, startedAt: number) => {
+    failures += 1;
+    log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
+    detector.failed(stall, startedAt);
+    return pause(clock, Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS), signal);
+  };
   while (!signal.aborted) {
     const startedAt = clock.now();
     polledAt = startedAt;
     await waitBriefly(poller.poll(), clock, signal);
     if (signal.aborted) return;
     const noQuorum = poller.missingQuorum();
+    if (noQuorum !== undefined || !sync.isBehind()) {
+      try {
+        // The first polls may still be pending.
+        const mayResume = noQuorum !== undefined || options.network.highestBlockIndex() === undefined;
+        await sync.publishWhileIdle(mayResume, signal);
+      } catch (error) {
+        if (signal.aborted) return;
+        await backOff(error, stallOf(error, poller), startedAt);
+        continue;
+      }
+    }
     // A ledger that is behind needs no comparison, because only the same chain can accept the next block.
     const mismatch = noQuorum !== undefined || sync.isBehind() ? undefined : await chain.findMismatch();
     if (noQuorum !== undefined) {
@@ -73,10 +90,7 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
         continue;
       } catch (error) {
         if (signal.aborted) return;
-        failures += 1;
-        log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
-        detector.failed((await chain.findMismatch()) ?? stallOf(error, poller), startedAt);
-        await pause(clock, Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS), signal);
+        await backOff(error, (await chain.findMismatch()) ?? stallOf(error, poller), startedAt);
         continue;
       }
     } else if (mismatch !== undefined) {
@@ -93,7 +107,8 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
 }
 
 /**
- * Syncs a ledger to the network's current block, and then returns.
+ * Syncs a ledger to the network's current block, and then returns. If it cannot start a download, it still indexes the
+ * blocks of an interrupted one.
  *
  * @returns the number of blocks appended.
  * @throws LedgerSyncError area `sync`: `NoSafeBlocks` if too few nodes respond, `LedgerMismatch` if the ledger belongs to
@@ -107,8 +122,9 @@ export async function catchUp(options: FollowLedgerOptions): Promise<number> {
   await poller.poll();
   signal.throwIfAborted();
   const noQuorum = poller.missingQuorum();
-  if (noQuorum !== undefined) throw new LedgerSyncError("sync", "NoSafeBlocks", noQuorum.reason);
   const sync = new LedgerSync({ ...options, isRepeated: true });
+  if (noQuorum !== undefined || !sync.isBehind()) await sync.publishWhileIdle(false, signal);
+  if (noQuorum !== undefined) throw new LedgerSyncError("sync", "NoSafeBlocks", noQuorum.reason);
   using chain = watchChain(options);
   const requireSameChain = async () => {
     const mismatch = await chain.findMismatch();

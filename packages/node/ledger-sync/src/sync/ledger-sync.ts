@@ -136,6 +136,21 @@ export class LedgerSync {
     return { appended: Number(appended), targetBlockIndex };
   }
 
+  /**
+   * @internal Publishes deferred blocks while no attempt can run, which needs no network.
+   *
+   * @param mayResume Whether the download may resume soon. The blocks then stay deferred for up to ten minutes.
+   * @throws LedgerSyncError `DBError`, or the signal's reason.
+   */
+  async publishWhileIdle(mayResume: boolean, signal: AbortSignal): Promise<void> {
+    if (!mayResume || this.#isStuck()) await this.#publishIfDue(true, signal);
+  }
+
+  #isStuck(): boolean {
+    const { rejected } = this.#options.store.deferred;
+    return rejected !== undefined || this.#clock.now() - this.#storedAt > MAX_DEFERRED_IDLE_MS;
+  }
+
   /** Returns the number of the network's blocks that are not stored. */
   #countMissing(): bigint {
     const { store, network } = this.#options;
@@ -148,9 +163,7 @@ export class LedgerSync {
     const { deferred } = store;
     if (deferred.count() === 0n) return;
     const isFarBehind = this.#countMissing() > deferred.limits.minBlocks / 10n;
-    const isStuck =
-      deferred.rejected !== undefined || this.#clock.now() - this.#storedAt > MAX_DEFERRED_IDLE_MS;
-    if (isRepeated && isFarBehind && !hasEnded && !isStuck) return;
+    if (isRepeated && isFarBehind && !hasEnded && !this.#isStuck()) return;
     try {
       await deferred.publish({
         signal,

@@ -166,11 +166,14 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
    */
   async networkState(): Promise<NetworkState> {
     const { blockIndex, blockVersion, minimumFees } = await this.#nodes.lastBlockInfo();
-    const { blockCount, txOutCount } = await super.heights();
+    const { blockCount, storedBlockCount = blockCount, txOutCount } = await super.heights();
     await this.#verifyChain(true);
     // Use the nodes' block count if it is higher than the local ledger's, because they decide whether a transaction has
     // expired.
-    const highest = [blockIndex + 1n, this.#quorumBlockCount()].reduce((a, b) => (b > a ? b : a), blockCount);
+    const highest = [blockIndex + 1n, this.#quorumBlockCount()].reduce(
+      (a, b) => (b > a ? b : a),
+      storedBlockCount,
+    );
     this.reportedBlockCount = highest;
     return { blockCount: highest, txOutCount, blockVersion, minimumFees };
   }

@@ -42,8 +42,10 @@ export abstract class StoreAccess implements LedgerAccess {
 
   async heights(): Promise<LedgerHeights> {
     const { store } = this;
+    const [blockCount, storedBlockCount] = [store.blockCount(), store.deferred.storedCount()];
     return {
-      blockCount: store.blockCount(),
+      blockCount,
+      ...(storedBlockCount > blockCount && { storedBlockCount }),
       txOutCount: store.txOutCount(),
       // New tokens are created only by minting, so the mint configurations give an upper bound on token ids.
       highestTokenId: [...store.allActiveMintConfigs().keys()].reduce(

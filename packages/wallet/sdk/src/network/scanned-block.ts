@@ -8,6 +8,8 @@ export interface LedgerHeights {
   readonly txOutCount: bigint;
   /** An upper bound on the token ids of all outputs. If it is set, wallets scan about 25% faster. */
   readonly highestTokenId?: bigint;
+  /** @internal The block count including downloaded blocks that cannot be read yet. It is set only if there are any. */
+  readonly storedBlockCount?: BlockCount;
 }
 
 /** Synchronous lookups in a ledger on this machine, which no server can observe. */

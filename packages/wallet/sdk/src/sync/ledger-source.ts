@@ -31,6 +31,7 @@ export class LedgerSource implements AccountSource {
   readonly #viewPrivateKey: Scalar;
   readonly #logRecords: WalletRecords | undefined;
   #blockCount = 0n;
+  #storedBlockCount: bigint | undefined;
   #isLedgerChecked = false;
 
   constructor(
@@ -46,16 +47,20 @@ export class LedgerSource implements AccountSource {
   }
 
   get heights(): ServiceHeights {
-    return { ledger: this.#blockCount, known: this.#blockCount };
+    return { ledger: this.#blockCount, known: this.#storedBlockCount ?? this.#blockCount };
   }
 
   async sync(options: SourceSyncOptions): Promise<void> {
     const { signal } = options;
     const { outputs } = this;
-    const heights = await abortable(this.#ledger.heights?.() ?? this.#ledger.networkState(), signal);
+    const heights: LedgerHeights = await abortable(
+      this.#ledger.heights?.() ?? this.#ledger.networkState(),
+      signal,
+    );
     await abortable(this.#requireSameLedger(heights), signal);
     const { blockCount } = heights;
     this.#blockCount = blockCount;
+    this.#storedBlockCount = heights.storedBlockCount;
     if (blockCount < outputs.blockCount) return;
     if (outputs.recheckFrom > 0n) await this.#recheckUnspent(signal);
     // The state may have a log from an older release or from another source.
