@@ -27,7 +27,7 @@
             - secretRef: { name: archive-reader }
           ports:
             - { name: api, containerPort: 9090 }
-          {{- include "mobilecoin.httpProbes" (dict "port" 9090 "live" "/live" "ready" "/ready" "startMinutes" 60) | nindent 10 }}
+          {{- include "mobilecoin.httpProbes" (dict "port" 9090 "live" "/live" "ready" "/active" "startMinutes" 60) | nindent 10 }}
       {{- include "mobilecoin.volumes" $pod | nindent 6 }}
         - { name: network, configMap: { name: wallets } }
         {{- include "mobilecoin.originVolume" $pod | nindent 8 }}

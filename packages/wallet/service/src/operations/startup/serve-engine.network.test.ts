@@ -71,7 +71,8 @@ describe("a public host name", () => {
     const service = await serve({ apiKey: API_KEY });
     expect(await statuses(service, PUBLIC_HOST)).toEqual([401, 403, 403]);
     expect(await statuses(service, { ...PUBLIC_HOST, "x-api-key": "wrong" })).toEqual([401, 401, 403]);
-    expect((await httpRequest(`${service.url}/health`, { headers: PUBLIC_HOST })).status).toBe(200);
+    for (const route of ["health", "active"])
+      expect((await httpRequest(`${service.url}/${route}`, { headers: PUBLIC_HOST })).status).toBe(200);
   });
 
   test.each([
@@ -174,6 +175,7 @@ test("readiness needs no key, and HEAD ends even for an event stream", async () 
   const headers = { ...KEY, accept: "text/event-stream" };
   for (const page of [
     `${url}//ready/`,
+    `${url}/active`,
     `${url}/deposits`,
     `${url}/deposits/uncertain`,
     `${gateway}//monitors/`,

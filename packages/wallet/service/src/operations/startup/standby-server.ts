@@ -19,7 +19,7 @@ export function startStandbyServer(
   const app = httpApp();
   app.get("/live", (c) => sendText(c, 200, ""));
   app.get("/metrics", async (c) => sendText(c, 200, await metrics.text()));
-  // `/health` fails too, so that a load balancer that checks it sends requests only to the active service.
+  // `/active` and `/health` fail too, so that a load balancer sends requests only to the active service.
   app.all("*", (c) => sendJson(c, 503, `${JSON.stringify({ is_ready: false, state: state() })}\n`));
   return startServiceServer(options, { app, acceptsAnyHost: () => true });
 }

@@ -2,6 +2,7 @@ import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
 import { startJsonRpc } from "../../api/json-rpc/start-json-rpc.ts";
 import { ScriptedEngine } from "../../testing/scripted-engine.ts";
+import { startStandbyServer } from "./standby-server.ts";
 import { statusPages } from "./status-routes.ts";
 
 const syncStatus = {
@@ -31,5 +32,12 @@ test.each([
     const health = await fetch(`${server.url}/health`);
     expect([health.status, await health.json()]).toMatchObject([503, { cause, ...stall }]);
     expect((await fetch(`${server.url}/live`)).status).toBe(200);
+    expect((await fetch(`${server.url}/active`)).status).toBe(200);
   },
 );
+
+test("a standby is alive but not active", async () => {
+  await using server = await startStandbyServer({ port: 0 }, new MetricsRegistry(), () => "starting");
+  expect((await fetch(`${server.url}/active`)).status).toBe(503);
+  expect((await fetch(`${server.url}/live`)).status).toBe(200);
+});

@@ -30,6 +30,8 @@ export function statusPages(
     syncStall ?? (() => (engine.syncStatus.state === "unreachable" ? UNREACHABLE : undefined));
   return {
     "GET /live": routeListener((c) => sendText(c, 200, ""), logger),
+    // A standby responds with 503. This route ignores the network, because a cancellation must arrive during an outage.
+    "GET /active": routeListener((c) => sendText(c, 200, ""), logger),
     "GET /health": routeListener((c) => {
       const { state, mismatch, storeProblem } = engine.syncStatus;
       const reason = mismatch ?? storeProblem;
