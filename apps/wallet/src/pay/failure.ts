@@ -16,6 +16,7 @@ export type FailureReason =
   | "signerSyncNeeded"
   /** The recipient's Fog report server did not provide a usable key. */
   | "recipientUnreachable"
+  | "fogCertificateExpired"
   | "refused"
   | "expired"
   /** Another device with the same account spent the funds. */
@@ -114,6 +115,7 @@ export function failureReasonOf(error: unknown): FailureReason {
     return "storage";
   if (!(error instanceof CodedError)) return "unexpected";
   if (isClockError(error)) return "wrongClock";
+  if (error.data.certificateExpiredAt !== undefined) return "fogCertificateExpired";
   // A dynamic import that cannot be downloaded throws a TypeError.
   if (error.code === "DeviceNotConnected" && error.cause instanceof TypeError) return "deviceNotLoaded";
   if (error.code === "GiftUnavailable") return GIFTS[String(error.data.state)] ?? "giftClaimed";

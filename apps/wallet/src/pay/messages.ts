@@ -117,6 +117,8 @@ export const messages = defineMessages("pay", {
     feeChanged:
       "The network fee went up after your review, so this transaction wasn’t sent. Review the new fee to continue.",
     feeTooHigh: "The network fee is unusually high right now. Try again later.",
+    fogCertificateExpired:
+      "The certificate of your Fog server or the recipient’s has expired. Its users can’t send or receive payments until the operator renews it.",
     recipientUnreachable:
       "The recipient’s server didn’t provide the key needed to pay them. Try again later, or ask them for another address.",
     refused: "The network rejected the transaction.",

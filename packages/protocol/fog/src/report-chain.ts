@@ -43,6 +43,11 @@ export function verifyReportChain(chain: readonly Uint8Array[], time: Date): Rep
   return { leafPublicKey: ed25519KeyOf(leaf.spki), authoritySpki: root.spki };
 }
 
+/** Returns the time at which the first of a chain's certificates expires, in milliseconds. */
+export function findChainExpiry(chain: readonly Uint8Array[]): number {
+  return certificatesOf(chain).reduce((first, { notAfter }) => Math.min(first, notAfter.getTime()), Infinity);
+}
+
 /** Parses certificates up to the first unreadable one, as the network's other clients do. */
 function certificatesOf(chain: readonly Uint8Array[]): readonly Certificate[] {
   const certificates: Certificate[] = [];

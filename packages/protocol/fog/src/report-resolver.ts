@@ -13,7 +13,7 @@ import { diagnoseRejection } from "@mobilecoin-ts/attestation/internal";
 import { CurveError, Point } from "@mobilecoin-ts/curve";
 import type { FogPublicKey, FogResolver } from "@mobilecoin-ts/transaction";
 import { FogError } from "./error.ts";
-import { verifyReportChain } from "./report-chain.ts";
+import { findChainExpiry, verifyReportChain } from "./report-chain.ts";
 import { type FogReportList, isReportListSigned } from "./report-list.ts";
 import { normalReportUrl } from "./report-url.ts";
 
@@ -85,6 +85,8 @@ export class ReportResolver implements FogResolver {
       return report;
     } catch (rejection) {
       if (!(rejection instanceof FogError)) throw rejection;
+      const expired = this.#explainExpiredChain(address, list, time);
+      if (expired !== undefined) throw expired;
       const cause = diagnoseRejection(rejection, time, verifyAt);
       const error =
         cause instanceof AttestationError
@@ -100,8 +102,36 @@ export class ReportResolver implements FogResolver {
     }
   }
 
+  /**
+   * Returns the error for a report whose only fault is an expired certificate. Attestation evidence is short-lived, so
+   * evidence that is valid at the local time shows that the clock is not the cause.
+   */
+  #explainExpiredChain(address: PublicAddress, list: FogReportList, time: Date): FogError | undefined {
+    const expiry = new Date(Math.min(findChainExpiry(list.chain), time.getTime()));
+    if (expiry >= time) return undefined;
+    try {
+      this.#requireAuthority(address, list, expiry);
+      this.#verifyReport(address, list, time);
+    } catch (error) {
+      // The caller reports the other fault.
+      if (error instanceof FogError) return undefined;
+      throw error;
+    }
+    const certificateExpiredAt = expiry.toISOString();
+    const problem = `the certificate of the Fog report server ${normalReportUrl(address.fogReportUrl)} expired at ${certificateExpiredAt}`;
+    return new FogError(
+      "Authority",
+      `${problem}; its users can neither send nor receive payments until its operator renews the certificate`,
+      new AttestationError("CertificateExpired", problem, { data: { certificateExpiredAt } }),
+    );
+  }
+
   #verifyAt(address: PublicAddress, list: FogReportList, time: Date): VerifiedReport {
     this.#requireAuthority(address, list, time);
+    return this.#verifyReport(address, list, time);
+  }
+
+  #verifyReport(address: PublicAddress, list: FogReportList, time: Date): VerifiedReport {
     const report = list.reports.find(({ fogReportId }) => fogReportId === address.fogReportId);
     if (report === undefined) {
       throw new FogError("NoMatchingReportId", "the Fog server has no report with the address's report id");

@@ -169,12 +169,14 @@ export interface SdkErrorData {
   /**
    * The wallet could not get the key that it needs to encrypt a Fog hint. The recipient's or the sender's Fog service
    * has not published a valid, unexpired key. `reason` is `invalidAddress` if the recipient's address has an invalid
-   * report URL, or a signature that does not match its Fog service's authority.
+   * report URL, or a signature that does not match its Fog service's authority. `certificateExpiredAt` is set, as an ISO
+   * 8601 time, if a report server's certificate has expired. That server's users can then neither send nor receive payments.
    * @remedy If `reason` is set, ask the recipient for a different address. If `clock` is set, ask the user to check the
-   * date and time. Otherwise, retry later.
+   * date and time. If `certificateExpiredAt` is set, the Fog operator must renew the certificate. Otherwise, retry later.
    * @retryable if the service may publish a key later
    */
-  readonly FogKeyUnavailable: ErrorData & ClockFailure & { readonly reason?: "invalidAddress" };
+  readonly FogKeyUnavailable: ErrorData &
+    ClockFailure & { readonly reason?: "invalidAddress"; readonly certificateExpiredAt?: string };
   /**
    * A service is unavailable. Its servers do not respond, belong to another network, or block this client's address or
    * country.

@@ -130,6 +130,8 @@ export const pay: Pick<
       feeChanged:
         "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
       feeTooHigh: "Die Netzwerkgebühr ist gerade ungewöhnlich hoch. Versuche es später erneut.",
+      fogCertificateExpired:
+        "Das Zertifikat deines Fog-Servers oder des Fog-Servers des Empfängers ist abgelaufen. Seine Nutzer können keine Zahlungen senden oder empfangen, bis der Betreiber es erneuert.",
       recipientUnreachable:
         "Der Server des Empfängers hat den nötigen Schlüssel nicht geliefert. Versuche es später erneut oder frag den Empfänger nach einer anderen Adresse.",
       refused: "Das Netzwerk hat die Transaktion abgelehnt.",

@@ -131,6 +131,8 @@ export const pay: Pick<
         "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
       feeTooHigh:
         "En este momento, la comisión de red es mucho más alta de lo habitual. Inténtalo más tarde.",
+      fogCertificateExpired:
+        "El certificado de tu servidor Fog o el del destinatario caducó. Sus usuarios no pueden enviar ni recibir pagos hasta que el operador lo renueve.",
       recipientUnreachable:
         "El servidor del destinatario no proporcionó la clave necesaria para pagarle. Inténtalo más tarde o pide otra dirección al destinatario.",
       refused: "La red rechazó la transacción.",

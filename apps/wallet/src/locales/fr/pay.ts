@@ -134,6 +134,8 @@ export const pay: Pick<
       feeChanged:
         "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
       feeTooHigh: "Les frais de réseau sont anormalement élevés en ce moment. Réessayez plus tard.",
+      fogCertificateExpired:
+        "Le certificat de votre serveur Fog ou de celui du destinataire a expiré. Ses utilisateurs ne peuvent ni envoyer ni recevoir de paiements tant que l’opérateur ne l’a pas renouvelé.",
       recipientUnreachable:
         "Le serveur du destinataire n’a pas fourni la clé nécessaire au paiement. Réessayez plus tard ou demandez une autre adresse au destinataire.",
       refused: "Le réseau a rejeté la transaction.",

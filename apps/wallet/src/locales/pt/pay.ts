@@ -120,6 +120,8 @@ export const pay: Pick<
       feeChanged:
         "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
       feeTooHigh: "A taxa de rede está muito acima do normal agora. Tente de novo mais tarde.",
+      fogCertificateExpired:
+        "O certificado do seu servidor Fog ou do servidor do destinatário expirou. Os usuários dele não podem enviar nem receber pagamentos até que o operador o renove.",
       recipientUnreachable:
         "O servidor do destinatário não forneceu a chave necessária para o pagamento. Tente de novo mais tarde ou peça outro endereço ao destinatário.",
       refused: "A rede recusou a transação.",

@@ -1,4 +1,5 @@
 import { AccountError, type PublicAddress } from "@mobilecoin-ts/account";
+import { AttestationError } from "@mobilecoin-ts/attestation";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { FogError, normalReportUrl } from "@mobilecoin-ts/fog";
 import type { CodedErrorOptions } from "@mobilecoin-ts/runtime";
@@ -41,9 +42,10 @@ export async function fogKeysFor(
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
     const wrongClock = explainWrongClock(cause);
+    const { certificateExpiredAt } = cause.cause instanceof AttestationError ? cause.cause.data : {};
     throw unavailable(wrongClock?.message ?? cause.message, {
       cause,
-      data: wrongClock?.data ?? {},
+      data: wrongClock?.data ?? (certificateExpiredAt === undefined ? {} : { certificateExpiredAt }),
       retryable: cause.code === "Rpc" || cause.code === "NoReports",
     });
   }

@@ -1,4 +1,7 @@
 import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
+import { createDevelopmentRoot, distinguishedName, newSerial } from "@mobilecoin-ts/attestation";
+import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
+import { systemRandom } from "@mobilecoin-ts/curve";
 import { FogError } from "@mobilecoin-ts/fog";
 import { ReportSource } from "@mobilecoin-ts/fog/client";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
@@ -128,3 +131,31 @@ describe("the reason invalidAddress", () => {
     await expectNoReason(wallet.prepare(createPayment()));
   });
 });
+
+test.each([
+  ["a minute", 60_000],
+  ["half a day", 43_200_000],
+])(
+  "a report certificate that expired %s ago stops the operator's own users, and is not blamed on the clock",
+  async (_, age) => {
+    const { signer } = network.reports;
+    const notAfter = new Date(1000 * Math.floor((Date.now() - age) / 1000));
+    const issuer = await createDevelopmentRoot({ now: new Date(Date.now() - 86_400_000) });
+    const leaf = issuer.issue({
+      serial: newSerial(systemRandom),
+      subject: distinguishedName("expired report server"),
+      publicKey: ed25519PublicKey(signer.privateKey),
+      notBefore: new Date(notAfter.getTime() - 3_600_000),
+      notAfter,
+    });
+    Object.assign(signer, { chain: [leaf, issuer.root.der] });
+    await using wallet = await open("Fog");
+    const payment = wallet.prepare(plain);
+    await expect(payment).rejects.toMatchObject({
+      code: "FogKeyUnavailable",
+      data: { certificateExpiredAt: notAfter.toISOString() },
+    });
+    await expect(payment).rejects.toThrow(/sender.example.* expired .* neither send nor receive/);
+    await expect(payment).rejects.not.toHaveProperty("data.clock");
+  },
+);
