@@ -288,18 +288,17 @@ export async function syncWallet(wallet: OpenWallet, options: SyncOptions): Prom
 }
 
 async function sync(wallet: OpenWallet, terminal: Terminal, signal: AbortSignal): Promise<void> {
-  let lag = 0n;
   {
     using progress = new Progress();
     await syncWallet(wallet, {
-      onProgress({ blocks, of }) {
-        lag = of - blocks;
-        progress.showBlocks("scanning", blocks, of);
-      },
+      onProgress: ({ blocks, of }) => progress.showBlocks("scanning", blocks, of),
       signal,
     });
   }
-  if (lag > MAX_LAG) terminal.err.write(`Fog is ${lag} blocks behind: newer payments are not shown yet\n`);
+  const { behind, view } = wallet.snapshot.freshness;
+  if (behind <= MAX_LAG) return;
+  const source = view === undefined ? "The ledger" : "Fog";
+  terminal.err.write(`${source} is ${behind} blocks behind: newer payments are not shown yet\n`);
 }
 
 /**

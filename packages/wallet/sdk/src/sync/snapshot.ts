@@ -15,7 +15,7 @@ const LAG_LIMIT = 2n;
 export interface Freshness extends ServiceHeights {
   /**
    * How many blocks the snapshot is behind. It is measured against the highest block count that any server has
-   * reported.
+   * reported. Over Fog, that includes the consensus nodes, whose response can arrive after the sync has finished.
    */
   readonly behind: bigint;
   readonly isLagging: boolean;

@@ -195,7 +195,7 @@ export abstract class AccountMethods {
    * `watch`.
    */
   async catchUp(options: SyncOptions = {}): Promise<BlockCount> {
-    await this.#core.pipeline.sync(options);
+    await this.#core.syncAndCompare(options);
     const failure = this.#core.sync.signerFailure ?? this.#core.sync.takeSaveFailure();
     if (failure !== undefined) throw failure;
     return this.blockCount;
@@ -233,7 +233,7 @@ export abstract class AccountMethods {
         ...{ events, clock, closing: this.#core.pipeline.tracker.closing },
         sync: async (syncOptions) => {
           await this.#core.reload();
-          await this.#core.pipeline.sync(syncOptions);
+          await this.#core.syncAndCompare(syncOptions);
           await this.#inbox.recordSync();
         },
         firstEvent: () => (this.blockCount > 0n ? { type: "snapshot", snapshot: this.snapshot } : undefined),

@@ -79,7 +79,8 @@ export interface OpenWalletOptions {
   readonly spendsUnverified?: boolean;
   /**
    * Returns the network's block count, if the application monitors it. A shortage of funds is then reported with
-   * `data.blocksBehind` even if the node that the wallet queries is itself behind.
+   * `data.blocksBehind` even if the node that the wallet queries is itself behind. A Fog wallet also compares Fog's height
+   * with this count, instead of querying nodes.
    */
   readonly knownBlockCount?: () => bigint;
   /** @internal Pauses a scan between batches of blocks until the result resolves, so that a watcher can keep up. */

@@ -39,6 +39,9 @@ import { remedyFor, serviceError } from "./service-error.ts";
 /** The retry policy for Fog report servers, which have no fallback server. */
 const REPORT_POLICY: RetryPolicy = { delays: fibonacciDelays(200), maxAttempts: 3 };
 
+/** How many nodes a wallet compares with Fog. Three are enough to outvote one that lags or lies. */
+const HEIGHT_SAMPLE_SIZE = 3;
+
 export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions, "onProblem"> {
   /**
    * Whether to query every consensus node for the network's height, and to use the highest block that two of them have.
@@ -93,6 +96,9 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly findQuorumBlockCount: NodeComparison["findQuorumBlockCount"] | undefined;
   readonly #nodes: Service<ConsensusConnection>;
   readonly #comparison: NodeComparison | undefined;
+  /** Background height queries have separate connections, so that their failures cannot end a payment's session. */
+  readonly #background: NetworkServices;
+  #heightSample: NodeComparison | undefined;
   readonly #reports: ReportSource;
   readonly #access: FogNetwork;
   /** The nodes whose last proposal failed. With `compareNodes`, proposals go to them only as a last resort. */
@@ -107,7 +113,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     this.tokens = network.tokens;
     this.addressFog = network.fog;
     this.#services = new NetworkServices(network, options);
-    this.#nodes = this.#services.open("consensus", (session) => new ConsensusConnection(session()));
+    this.#background = new NetworkServices(network, { ...options, onEndpoint() {} });
+    this.#nodes = openNodes(this.#services);
     this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;
     this.findQuorumBlockCount = this.#comparison?.findQuorumBlockCount.bind(this.#comparison);
     this.revertibleBlockCount =
@@ -165,6 +172,14 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
       : this.#services.closing.run(() => comparison.lastBlockInfo(options));
   }
 
+  /** @internal */
+  readNodeBlockCount(): Promise<bigint> {
+    return this.#background.closing.run(async () => {
+      this.#heightSample ??= new NodeComparison(openNodes(this.#background), systemClock, HEIGHT_SAMPLE_SIZE);
+      return (await this.#heightSample.lastBlockInfo()).blockIndex + 1n;
+    });
+  }
+
   networkState(options?: NetworkStateOptions): Promise<NetworkState> {
     return this.#access.networkState(options);
   }
@@ -215,6 +230,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   /** Cancels all calls and closes all connections. A proposal that is in flight may still be accepted. */
   async close(): Promise<void> {
     this.#services.close();
+    this.#background.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -282,6 +298,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
       }),
     );
   }
+}
+
+function openNodes(services: NetworkServices): Service<ConsensusConnection> {
+  return services.open("consensus", (session) => new ConsensusConnection(session()));
 }
 
 /** Wraps an enclave method so that each call goes to the service's currently preferred server. */

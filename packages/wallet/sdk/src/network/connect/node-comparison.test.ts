@@ -58,6 +58,7 @@ function connect(behaviors: readonly Behavior[]) {
   onTestFinished(() => connection.close());
   return {
     lastBlockInfo: () => connection.lastBlockInfo(),
+    readNodeBlockCount: () => connection.readNodeBlockCount(),
     /** Returns the node that receives the next proposal. */
     preferred: async () => {
       await connection.propose(txCodec.decode(new Uint8Array(0)));
@@ -118,4 +119,27 @@ test("follows a change of rules once most nodes report it", async () => {
   expect(await nodes.lastBlockInfo()).toMatchObject({ blockVersion: 99 });
   behaviors.fill(otherFees);
   expect((await nodes.lastBlockInfo()).minimumFees).toEqual(new Map([[0n, 800_000_000n]]));
+});
+
+test.each([
+  ["lies", reporting({ index: 1_000n })],
+  ["lags", reporting({ index: 0n })],
+  ["is down", failing(Code.Unavailable)],
+])("the height for the comparison with Fog is right if one node %s", async (_, faulty) => {
+  expect(await connect([faulty, honest, honest, honest]).readNodeBlockCount()).toBe(3n);
+});
+
+test("the comparison with Fog uses the same three nodes until one fails", async () => {
+  const queried = new Set<number>();
+  const behaviors = [0, 1, 2, 3, 4].map(
+    (node): Behavior =>
+      () =>
+        queried.add(node),
+  );
+  const nodes = connect(behaviors);
+  for (let i = 0; i < 3; i++) await nodes.readNodeBlockCount();
+  expect(queried.size).toBe(3);
+  behaviors[[...queried][1]!] = failing(Code.Unavailable);
+  for (let i = 0; i < 3; i++) await nodes.readNodeBlockCount();
+  expect(queried.size).toBe(4);
 });

@@ -23,14 +23,17 @@ interface Query {
   readonly waited: Promise<void>;
 }
 
-/** Compares all consensus nodes, so that no single node can hide a block, invent one, or misreport the rules. */
+/** Compares consensus nodes, so that no single node can hide a block, invent one, or misreport the rules. */
 export class NodeComparison {
   readonly #nodes: Service<ConsensusConnection>;
   readonly #clock: Clock;
+  readonly #sampleSize: number;
   readonly #pending = new Map<Node, Query>();
   readonly #reports = new Map<Node, Report>();
 
-  constructor(nodes: Service<ConsensusConnection>, clock: Clock) {
+  /** @param sampleSize How many nodes to query. The same nodes are used until one of them fails. Defaults to all. */
+  constructor(nodes: Service<ConsensusConnection>, clock: Clock, sampleSize = nodes.endpoints.length) {
+    this.#sampleSize = sampleSize;
     this.#nodes = nodes;
     this.#clock = clock;
   }
@@ -41,9 +44,7 @@ export class NodeComparison {
    * calls go to a better node. If no node responds, throws the same errors as `Service.read`.
    */
   async lastBlockInfo({ signal }: CallOptions = {}): Promise<LastBlockInfo> {
-    const queries = this.#nodes.endpoints
-      .filter(({ health }) => health.busyMs === 0)
-      .map((node) => this.#query(node));
+    const queries = this.#chooseNodes().map((node) => this.#query(node));
     const preferred = this.#nodes.read((_, node) => abortable(this.#query(node).response, signal), {
       signal,
       hedged: true,
@@ -87,6 +88,13 @@ export class NodeComparison {
     if (reports.length < half && !hasQuorum) return undefined;
     const report = reports[Math.floor(half)] ?? reports.at(-1);
     return report && report.info.blockIndex + 1n;
+  }
+
+  #chooseNodes(): readonly Node[] {
+    const available = this.#nodes.endpoints.filter(({ health }) => health.busyMs === 0);
+    if (available.length <= this.#sampleSize) return available;
+    const rank = ({ health }: Node) => (health.isGood ? 0 : health.expectedMs);
+    return available.sort((a, b) => rank(a) - rank(b)).slice(0, this.#sampleSize);
   }
 
   /** Returns the recent responses, with the highest block first. */

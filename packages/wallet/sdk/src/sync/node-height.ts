@@ -1,0 +1,48 @@
+/**
+ * A stalled Fog reports its own height as the network's, so only a consensus node can show that a wallet is behind. The
+ * node's height is unverified. It therefore affects only `Snapshot.freshness`, and each response replaces the last one.
+ */
+import type { Clock } from "@mobilecoin-ts/runtime";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+
+/** The minimum time between two queries, in milliseconds. */
+const INTERVAL_MS = 10_000;
+
+/** Tracks the consensus nodes' block count in the background. */
+export class NodeHeight {
+  readonly #read: () => Promise<BlockCount> | BlockCount;
+  readonly #clock: Clock;
+  readonly #onResponse: () => void;
+  #blockCount = 0n;
+  #queriedAt = Number.NEGATIVE_INFINITY;
+  /** The start time of the query that returned `#blockCount`. */
+  #validAt = Number.NEGATIVE_INFINITY;
+
+  constructor(read: () => Promise<BlockCount> | BlockCount, clock: Clock, onResponse: () => void) {
+    this.#read = read;
+    this.#clock = clock;
+    this.#onResponse = onResponse;
+  }
+
+  /** The block count in the latest response, or 0 if there has been none. */
+  get blockCount(): BlockCount {
+    return this.#blockCount;
+  }
+
+  /** Starts a query if one is due. Call it before a sync, so that its timing cannot depend on what the sync finds. */
+  refresh(): void {
+    const now = this.#clock.now();
+    if (now - this.#queriedAt < INTERVAL_MS) return;
+    this.#queriedAt = now;
+    // A wallet can sync without a node. The previous height remains until a later query succeeds.
+    this.#query(now).catch(() => {});
+  }
+
+  async #query(startedAt: number): Promise<void> {
+    const blockCount = await this.#read();
+    if (startedAt < this.#validAt) return;
+    this.#validAt = startedAt;
+    this.#blockCount = blockCount;
+    this.#onResponse();
+  }
+}
