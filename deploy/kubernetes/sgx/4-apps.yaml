@@ -621,7 +621,7 @@ spec:
           readinessProbe:
             httpGet:
               port: 9090
-              path: /ready
+              path: /active
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
