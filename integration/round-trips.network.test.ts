@@ -61,7 +61,7 @@ test("a new and a reopened wallet sync in four round trips", async () => {
     const { result, trips } = await openAndSync(account, store);
     await using wallet = result;
     expect(trips).toEqual([
-      ["FogKeyImageAPI.Auth", "FogMerkleProofAPI.Auth", "FogViewAPI.Auth"],
+      [NODE, "FogKeyImageAPI.Auth", "FogMerkleProofAPI.Auth", "FogViewAPI.Auth"],
       [OUTPUTS, VIEW],
       [VIEW],
       [KEY_IMAGES],
