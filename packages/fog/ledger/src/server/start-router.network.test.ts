@@ -49,7 +49,6 @@ const logger = createLogger({
     },
   }),
 });
-const storeMetrics = [new MetricsRegistry(), new MetricsRegistry()] as const;
 const routerMetrics = new MetricsRegistry();
 let router: RunningLedgerRouter;
 let wallet: LedgerWallet;
@@ -61,16 +60,16 @@ const shardUri = ({ uri }: ShardServer, blocks: string) => `${uri}?sharding_stra
 beforeAll(async () => {
   const site = { ...parts.use(await testSite()), logger, authenticator };
   const provider = ledgerBlocks({ ledger: ledger.store, timestamps: signatureTimestamps(ledger.store) });
-  const startStore = (blocks: string, metrics: MetricsRegistry) =>
+  const startStore = (blocks: string) =>
     startKeyImageStore({
       ...site,
       partitions: 2,
-      metrics,
+      metrics: new MetricsRegistry(),
       provider,
       blocks: parseShardBlocks(blocks),
       listen: new ServiceUri("keyImageStore", "insecure-key-image-store://127.0.0.1:0/"),
     });
-  const stores = await Promise.all([startStore("0-2", storeMetrics[0]), startStore("2-9", storeMetrics[1])]);
+  const stores = await Promise.all([startStore("0-2"), startStore("2-9")]);
   for (const store of stores) parts.use(store);
   first = stores[0];
   router = parts.use(

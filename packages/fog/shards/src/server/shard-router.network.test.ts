@@ -196,7 +196,9 @@ test("sends new queries to the less busy replica, and moves a query away from on
 test("stops waiting for a store that has hung since the start, if the others cover its blocks", async () => {
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "setTimeout", "clearTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
-  const [router, client] = await startRouter([{ ...shard(odd), isRangeExplicit: false }, shard(even)]);
+  // Without probes, because the fake clock would time them out before the healthy store's enclave can respond.
+  const shards = [{ ...shard(odd), isRangeExplicit: false }, shard(even)];
+  const [router, client] = await startRouter(shards, undefined, { probeIntervalMs: 3_600_000 });
   odd.script = new Promise(() => undefined);
   const first = router.query(client.ask(2));
   await vi.waitFor(() => expect(odd.queries).toBe(1));
