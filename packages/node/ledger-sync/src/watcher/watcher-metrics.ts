@@ -1,8 +1,8 @@
 import type { MetricsRegistry } from "@mobilecoin-ts/service";
-import type { WatcherDb } from "./watcher-db.ts";
+import type { Violation, WatcherDb } from "./watcher-db.ts";
 
 export interface ObservedWatcher {
-  readonly db: Pick<WatcherDb, "urls" | "lastSynced">;
+  readonly db: Pick<WatcherDb, "urls" | "lastSynced" | "violations">;
   /** The last error of each failing source, by URL. */
   readonly failures: ReadonlyMap<string, string>;
   /** Returns the block count of the watcher's local ledger, if there is one. */
@@ -13,7 +13,10 @@ export interface ObservedWatcher {
  * Registers the watcher's metrics, using the reference's names where they exist. Returns a function to call for each
  * violation.
  */
-export function observeWatcher(registry: MetricsRegistry, watcher: ObservedWatcher): () => void {
+export function observeWatcher(
+  registry: MetricsRegistry,
+  watcher: ObservedWatcher,
+): (violation: Violation) => void {
   const { db, ledgerBlockCount } = watcher;
   registry.gauge({
     name: "watcher_peer_gauge",
@@ -27,19 +30,30 @@ export function observeWatcher(registry: MetricsRegistry, watcher: ObservedWatch
       }
     },
   });
-  if (ledgerBlockCount !== undefined) {
-    registry.gauge({
-      name: "watcher_gauge",
-      help: "Number of blocks in the watcher's local ledger",
-      labels: ["op"],
-      collect: (gauge) => gauge.set({ op: "ledger_block_height" }, Number(ledgerBlockCount())),
-    });
-  }
+  // A restart resets the counter of violations, but must not hide a fork.
+  let hasBlockMismatch = false;
+  const note = ({ kind }: Violation) => {
+    hasBlockMismatch ||= kind === "BlockMismatch";
+  };
+  for (const violation of db.violations()) note(violation);
+  registry.gauge({
+    name: "watcher_gauge",
+    help: "Number of blocks in the watcher's local ledger, and whether the archives have had different blocks",
+    labels: ["op"],
+    collect(gauge) {
+      gauge.set({ op: "has_block_mismatch" }, Number(hasBlockMismatch));
+      if (ledgerBlockCount !== undefined)
+        gauge.set({ op: "ledger_block_height" }, Number(ledgerBlockCount()));
+    },
+  });
   const events = registry.counter({
     name: "watcher",
     help: "Number of rule violations found in archives",
     labels: ["op"],
   });
   events.inc({ op: "violations" }, 0);
-  return () => events.inc({ op: "violations" });
+  return (violation) => {
+    note(violation);
+    events.inc({ op: "violations" });
+  };
 }

@@ -67,6 +67,18 @@ test("exports metrics for sync progress and violations", async () => {
   expect(text).toMatch(/^watcher\{op="violations"\} [1-9]/m);
 });
 
+test("reports two chains in its metrics, also after a restart", async () => {
+  async function readGauge(...sources: ReturnType<typeof fakeArchive>[]) {
+    const metrics = new MetricsRegistry();
+    await watch({ sources, metrics });
+    return /^watcher_gauge\{op="has_block_mismatch"\} (\d)$/m.exec(await metrics.text())?.[1];
+  }
+  const sources = [fakeArchive("a/", chain), fakeArchive("b/", sampleChain(6, { seed: 9 }))];
+  expect(await readGauge(fakeArchive("a/", chain))).toBe("0");
+  expect(await readGauge(...sources)).toBe("1");
+  expect(await readGauge(...sources)).toBe("1");
+});
+
 test("stores each source's full blocks if enabled", async () => {
   const bare = chain.map((data) => ({ ...data, metadata: undefined }));
   await watch({ sources: [fakeArchive("a/", chain)] });

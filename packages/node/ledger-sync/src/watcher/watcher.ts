@@ -68,7 +68,7 @@ export class Watcher {
   readonly #log: Logger;
   readonly #reader: SourceReader;
   readonly #progress: WatcherProgress;
-  readonly #countViolation: (() => void) | undefined;
+  readonly #countViolation: ((violation: Violation) => void) | undefined;
 
   constructor(options: WatcherOptions) {
     this.#options = options;
@@ -370,7 +370,7 @@ export class Watcher {
         { block: blockIndex.toString(), source: sourceUrl, kind, detail },
         "rule violation detected",
       );
-      this.#countViolation?.();
+      this.#countViolation?.(violation);
       this.#options.onViolation?.(violation);
     }
   }
