@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { z } from "zod";
 import { hasHelm, RENDERED, renderChart, renderedFiles } from "../deploy/chart.ts";
-import { podTemplate } from "../testkit/kubernetes/pod-schema.ts";
+import { isAllowed } from "../simulations/deployment/kubernetes/network-policy.ts";
+import { ofKind, readExample, templateOf } from "../testkit/kubernetes/manifests.ts";
+import { containersOf, podTemplate } from "../testkit/kubernetes/pod-schema.ts";
 
 const root = join(import.meta.dirname, "..");
 const isHelmMissing = !hasHelm();
@@ -199,4 +201,28 @@ test.each([
   [{ monitoringNamespace: "mobilecoin" }, "dedicated namespace"],
 ])("%j is rejected", (values, message) => {
   expect(() => render(values)).toThrow(message);
+});
+
+test("Prometheus can discover and reach every sidecar that follows or publishes the chain", () => {
+  const objects = readExample(join(root, "deploy"), "simulated");
+  const sidecars = objects
+    .flatMap((object) => templateOf(object) ?? [])
+    .flatMap((pod) => containersOf(pod).map((container) => ({ ...container, labels: pod.metadata.labels })))
+    .filter(({ name }) => ["ledger-sync", "watcher", "ledger-distribution"].includes(name));
+  expect(new Set(sidecars.map(({ name }) => name)).size).toBe(3);
+  for (const { name, labels, env, ports } of sidecars) {
+    const title = `${labels.app}-${name}-metrics`;
+    const service = ofKind(objects, "Service").find(({ metadata }) => metadata.name === title);
+    const number = Number(service?.metadata.annotations?.["prometheus.io/port"]);
+    expect(service?.spec, title).toMatchObject({
+      selector: { app: labels.app },
+      publishNotReadyAddresses: true,
+    });
+    expect(
+      env.map(({ value }) => value),
+      title,
+    ).toContain(`insecure-mca://0.0.0.0:${number}/`);
+    const port = ports.find(({ containerPort }) => containerPort === number);
+    expect(port && isAllowed(objects, { namespace: "monitoring" }, labels, port), title).toBe(true);
+  }
 });

@@ -46,7 +46,16 @@ const ingressAnnotations = z.strictObject({
   "haproxy.org/timeout-server": notApplied,
 });
 
-const serviceAnnotations = helmAnnotations.extend({ "haproxy.org/cookie-persistence": z.string() }).partial();
+const serviceAnnotations = helmAnnotations
+  .extend({
+    "haproxy.org/cookie-persistence": z.string(),
+    "prometheus.io/scrape": z.literal("true"),
+    "prometheus.io/port": z.string(),
+  })
+  .partial();
+
+/** The name or the number of a container's port. */
+const portReference = z.union([z.string(), z.number()]);
 
 const policyRule = z.strictObject({
   from: z
@@ -54,7 +63,7 @@ const policyRule = z.strictObject({
       z.union([z.strictObject({ podSelector: selector }), z.strictObject({ namespaceSelector: selector })]),
     )
     .min(1),
-  ports: z.array(z.strictObject({ port: z.string() })).min(1),
+  ports: z.array(z.strictObject({ port: portReference })).min(1),
 });
 
 const manifest = z.discriminatedUnion("kind", [
@@ -87,7 +96,7 @@ const manifest = z.discriminatedUnion("kind", [
   }),
   object("v1", "Service", {
     selector: labels,
-    ports: z.array(named.extend({ port: z.number(), targetPort: z.string() })),
+    ports: z.array(named.extend({ port: z.number(), targetPort: portReference })),
     clusterIP: z.literal("None").optional(),
     publishNotReadyAddresses: z.boolean().default(false),
     sessionAffinity: z.literal("ClientIP").optional(),

@@ -54,6 +54,7 @@ s3://{{ $archive.bucket }}/{{ .name }}?region={{ $archive.region }}&endpoint={{ 
   args: [ledger-sync]
   env:
     {{- include "mobilecoin.syncEnv" . | nindent 4 }}
+  {{- include "mobilecoin.sidecarAdmin" (list "ledger-sync" "MC_LEDGER_SYNC_ADMIN_LISTEN_URI") | nindent 2 }}
   envFrom:
     - secretRef: { name: archive-reader }
 {{ include "mobilecoin.container" (dict "pod" . "name" "watcher") }}
@@ -65,6 +66,7 @@ s3://{{ $archive.bucket }}/{{ .name }}?region={{ $archive.region }}&endpoint={{ 
     - { name: MC_WATCHER_DB, value: /blocks/watcher }
     - { name: MC_SOURCES_PATH, value: /config/watcher.toml }
     - { name: MC_CLIENT_LISTEN_URI, value: "insecure-watcher://0.0.0.0:3227/" }
+  {{- include "mobilecoin.sidecarAdmin" (list "watcher" "MC_WATCHER_ADMIN_LISTEN_URI") | nindent 2 }}
   envFrom:
     - secretRef: { name: archive-reader }
   {{- include "mobilecoin.grpcProbes" (dict "port" 3227 "startMinutes" 5) | nindent 2 }}

@@ -108,6 +108,19 @@ readinessProbe: { {{ index . 1 }}, periodSeconds: 10, failureThreshold: 2, timeo
 - { name: MC_ADMIN_LISTEN_URI, value: "insecure-mca://127.0.0.1:8001/" }
 {{- end }}
 
+{{/* The admin port of each sidecar that follows or publishes the chain, as JSON. */}}
+{{- define "mobilecoin.sidecarPorts" -}}
+{ "ledger-sync": 8002, "watcher": 8003, "ledger-distribution": 8004 }
+{{- end }}
+
+{{/* Ends a sidecar's `env` by opening its admin port. Takes a list of the sidecar's name and its variable. */}}
+{{- define "mobilecoin.sidecarAdmin" -}}
+{{- $port := get (include "mobilecoin.sidecarPorts" . | fromJson) (index . 0) | int -}}
+{{ "  " }}- { name: {{ index . 1 }}, value: "insecure-mca://0.0.0.0:{{ $port }}/" }
+ports:
+  - { name: admin-{{ $port }}, containerPort: {{ $port }} }
+{{- end }}
+
 {{/* The containers that accompany a server: its metrics and admin page, and aesmd on SGX. */}}
 {{- define "mobilecoin.sidecars" -}}
 {{ include "mobilecoin.container" (dict "pod" . "name" "admin") }}

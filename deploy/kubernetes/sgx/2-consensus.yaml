@@ -346,6 +346,11 @@ spec:
               value: /ledger
             - name: MC_DEST
               value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_DISTRIBUTION_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8004/
+          ports:
+            - name: admin-8004
+              containerPort: 8004
           envFrom:
             - secretRef:
                 name: archive-writer
@@ -675,6 +680,11 @@ spec:
               value: /ledger
             - name: MC_DEST
               value: s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_DISTRIBUTION_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8004/
+          ports:
+            - name: admin-8004
+              containerPort: 8004
           envFrom:
             - secretRef:
                 name: archive-writer
@@ -1004,6 +1014,11 @@ spec:
               value: /ledger
             - name: MC_DEST
               value: s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_DISTRIBUTION_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8004/
+          ports:
+            - name: admin-8004
+              containerPort: 8004
           envFrom:
             - secretRef:
                 name: archive-writer

@@ -36,6 +36,9 @@ spec:
               kubernetes.io/metadata.name: monitoring
       ports:
         - port: admin
+        - port: 8004
+        - port: 8002
+        - port: 8003
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -281,3 +284,165 @@ spec:
                   - fog-overseer
       ports:
         - port: client
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: consensus-node-ledger-distribution-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8004"
+spec:
+  selector:
+    app: consensus-node
+  ports:
+    - name: metrics
+      port: 8004
+      targetPort: 8004
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ingest-ledger-sync-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8002"
+spec:
+  selector:
+    app: fog-ingest
+  ports:
+    - name: metrics
+      port: 8002
+      targetPort: 8002
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ingest-watcher-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8003"
+spec:
+  selector:
+    app: fog-ingest
+  ports:
+    - name: metrics
+      port: 8003
+      targetPort: 8003
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ledger-ledger-sync-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8002"
+spec:
+  selector:
+    app: fog-ledger
+  ports:
+    - name: metrics
+      port: 8002
+      targetPort: 8002
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-ledger-watcher-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8003"
+spec:
+  selector:
+    app: fog-ledger
+  ports:
+    - name: metrics
+      port: 8003
+      targetPort: 8003
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-ledger-sync-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8002"
+spec:
+  selector:
+    app: key-image-store
+  ports:
+    - name: metrics
+      port: 8002
+      targetPort: 8002
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-watcher-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8003"
+spec:
+  selector:
+    app: key-image-store
+  ports:
+    - name: metrics
+      port: 8003
+      targetPort: 8003
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: explorer-ledger-sync-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8002"
+spec:
+  selector:
+    app: explorer
+  ports:
+    - name: metrics
+      port: 8002
+      targetPort: 8002
+  clusterIP: None
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: explorer-watcher-metrics
+  namespace: mobilecoin
+  annotations:
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "8003"
+spec:
+  selector:
+    app: explorer
+  ports:
+    - name: metrics
+      port: 8003
+      targetPort: 8003
+  clusterIP: None
+  publishNotReadyAddresses: true

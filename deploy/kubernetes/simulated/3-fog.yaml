@@ -1149,6 +1149,11 @@ spec:
               value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
             - name: MC_TX_SOURCE_URL
               value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_LEDGER_SYNC_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8002/
+          ports:
+            - name: admin-8002
+              containerPort: 8002
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -1184,6 +1189,11 @@ spec:
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-watcher://0.0.0.0:3227/
+            - name: MC_WATCHER_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8003/
+          ports:
+            - name: admin-8003
+              containerPort: 8003
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -1485,6 +1495,11 @@ spec:
               value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
             - name: MC_TX_SOURCE_URL
               value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_LEDGER_SYNC_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8002/
+          ports:
+            - name: admin-8002
+              containerPort: 8002
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -1520,6 +1535,11 @@ spec:
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-watcher://0.0.0.0:3227/
+            - name: MC_WATCHER_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8003/
+          ports:
+            - name: admin-8003
+              containerPort: 8003
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -1804,6 +1824,11 @@ spec:
               value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
             - name: MC_TX_SOURCE_URL
               value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_LEDGER_SYNC_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8002/
+          ports:
+            - name: admin-8002
+              containerPort: 8002
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -1839,6 +1864,11 @@ spec:
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-watcher://0.0.0.0:3227/
+            - name: MC_WATCHER_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8003/
+          ports:
+            - name: admin-8003
+              containerPort: 8003
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -2127,6 +2157,11 @@ spec:
               value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
             - name: MC_TX_SOURCE_URL
               value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_LEDGER_SYNC_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8002/
+          ports:
+            - name: admin-8002
+              containerPort: 8002
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -2162,6 +2197,11 @@ spec:
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-watcher://0.0.0.0:3227/
+            - name: MC_WATCHER_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8003/
+          ports:
+            - name: admin-8003
+              containerPort: 8003
           envFrom:
             - secretRef:
                 name: archive-reader

@@ -299,6 +299,11 @@ spec:
               value: mc://node1.example.com/,mc://node2.example.com/,mc://node3.example.com/
             - name: MC_TX_SOURCE_URL
               value: s3://blocks/node1?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node2?region=us-east-1&endpoint=http://object-store:8333,s3://blocks/node3?region=us-east-1&endpoint=http://object-store:8333
+            - name: MC_LEDGER_SYNC_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8002/
+          ports:
+            - name: admin-8002
+              containerPort: 8002
           envFrom:
             - secretRef:
                 name: archive-reader
@@ -334,6 +339,11 @@ spec:
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-watcher://0.0.0.0:3227/
+            - name: MC_WATCHER_ADMIN_LISTEN_URI
+              value: insecure-mca://0.0.0.0:8003/
+          ports:
+            - name: admin-8003
+              containerPort: 8003
           envFrom:
             - secretRef:
                 name: archive-reader

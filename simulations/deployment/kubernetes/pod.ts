@@ -62,8 +62,12 @@ export class Pod {
 
   /** Returns the number of a named container port, or undefined if the pod has no such port. */
   port(name: string): number | undefined {
-    const ports = containersOf(this.#template).flatMap((container) => container.ports);
-    return ports.find((port) => port.name === name)?.containerPort;
+    return this.ports.find((port) => port.name === name)?.containerPort;
+  }
+
+  /** The ports of all containers. */
+  get ports(): { readonly name: string; readonly containerPort: number }[] {
+    return containersOf(this.#template).flatMap((container) => container.ports);
   }
 
   /** Runs the init containers in order, then starts the main containers. A job's containers run to completion. */

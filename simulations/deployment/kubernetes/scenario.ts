@@ -56,11 +56,13 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
   yield [
     "every server pod serves its metrics",
     async () => {
-      for (const pod of cluster.pods.filter((candidate) => candidate.port("admin") !== undefined)) {
-        await sandbox.eventually(async () => {
-          const { ok, status } = await fetch(`http://${pod.address}:${pod.port("admin")}/metrics`);
-          if (!ok) throw new Error(`the metrics of ${pod.name} have status ${status}`);
-        });
+      for (const pod of cluster.pods) {
+        for (const { containerPort } of pod.ports.filter(({ name }) => name.startsWith("admin"))) {
+          await sandbox.eventually(async () => {
+            const { ok, status } = await fetch(`http://${pod.address}:${containerPort}/metrics`);
+            if (!ok) throw new Error(`the metrics of ${pod.name}:${containerPort} have status ${status}`);
+          });
+        }
       }
     },
   ];

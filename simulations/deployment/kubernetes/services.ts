@@ -60,10 +60,11 @@ export class Services {
     if (spec === undefined || target === undefined) return reject("no Service has this port");
     for (const pod of this.#pods) {
       if (!matches({ matchLabels: spec.selector, matchExpressions: [] }, pod.labels)) continue;
-      const port = pod.port(target);
+      const port = pod.ports.find(({ name, containerPort }) => target === name || target === containerPort);
       if (port === undefined) return reject(`${pod.name} has no port ${target}`);
-      if (!isAllowed(this.#objects, client, pod.labels, target)) return reject("no NetworkPolicy allows it");
-      if (pod.isReady || spec.publishNotReadyAddresses) endpoints.set(pod.name, { host: pod.address, port });
+      if (!isAllowed(this.#objects, client, pod.labels, port)) return reject("no NetworkPolicy allows it");
+      if (pod.isReady || spec.publishNotReadyAddresses)
+        endpoints.set(pod.name, { host: pod.address, port: port.containerPort });
     }
     return endpoints;
   }

@@ -26,12 +26,13 @@ function* privatePorts(pod: PodTemplate, objects: readonly Manifest[]): Iterable
   const { labels } = pod.metadata;
   const strangers: Client[] = [{ namespace: "other" }, { labels: { app: "other" } }];
   const neighbors = objects.flatMap((other) => templateOf(other)?.metadata ?? []);
-  for (const { name } of containersOf(pod).flatMap(({ ports }) => ports)) {
+  for (const port of containersOf(pod).flatMap(({ ports }) => ports)) {
+    const { name } = port;
     const controlsIngest = labels.app === "fog-ingest" && name === "client";
-    const isPrivate = name === "admin" || controlsIngest || labels.app === "wallet-service";
+    const isPrivate = name.startsWith("admin") || controlsIngest || labels.app === "wallet-service";
     const servers = neighbors.filter((other) => !controlsIngest || other.labels.app !== "fog-overseer");
     const clients = isPrivate ? [...strangers, ...servers, { namespace: INGRESS_NAMESPACE }] : strangers;
-    if (clients.some((client) => isAllowed(objects, client, labels, name))) yield `port ${name} is exposed`;
+    if (clients.some((client) => isAllowed(objects, client, labels, port))) yield `port ${name} is exposed`;
   }
 }
 

@@ -21,7 +21,12 @@ spec:
   ingress:
     - from:
         - {{ $monitoring }}
-      ports: [{ port: admin }]
+      ports:
+        - port: admin
+        {{- /* Not every network plugin resolves the port names of init containers. */}}
+        {{- range include "mobilecoin.sidecarPorts" $ | fromJson }}
+        - port: {{ int . }}
+        {{- end }}
 
 {{- $fog := .Values.fog }}
 {{- $databaseClients := list "fog-ingest" "fog-report" "fog-view-store" "fog-overseer" "recovery-database-migrations" "recovery-database-backup" }}

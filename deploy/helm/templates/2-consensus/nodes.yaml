@@ -51,6 +51,7 @@
           env:
             - { name: MC_LEDGER_PATH, value: /ledger }
             - { name: MC_DEST, value: {{ include "mobilecoin.archiveUrl" $pod | quote }} }
+          {{- include "mobilecoin.sidecarAdmin" (list "ledger-distribution" "MC_DISTRIBUTION_ADMIN_LISTEN_URI") | nindent 10 }}
           envFrom:
             - secretRef: { name: archive-writer }
         {{- include "mobilecoin.sidecars" $pod | nindent 8 }}
