@@ -1,5 +1,5 @@
 /** A Prometheus alerting rule and its runbook entry. */
-interface Alert {
+export interface Alert {
   readonly name: string;
   /** The PromQL expression. The alert is active while it returns any series. */
   readonly when: string;
@@ -9,6 +9,8 @@ interface Alert {
   readonly severity: "critical" | "warning";
   /** A one-sentence description of the problem. It may include labels, such as `{{ $labels.instance }}`. */
   readonly summary: string;
+  /** A template that Prometheus appends to the summary, and that the runbook omits. */
+  readonly details?: string;
   /**
    * The runbook entry in Markdown, which explains the alert and how to respond. Links are relative to `docs/operators`.
    */

@@ -1,3 +1,4 @@
+import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
 import type { AlertGroup } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
 import { expiryAlerts } from "./expiry-alerts.ts";
@@ -31,7 +32,7 @@ export function alertRules(): object {
         for: alert.lasting,
         labels: { severity: alert.severity },
         annotations: {
-          summary: alert.summary,
+          summary: `${alert.summary}${alert.details ?? ""}`,
           runbook_url: `${MANUAL}/alerts.md#${alert.name.toLowerCase()}`,
         },
       })),
@@ -82,6 +83,23 @@ Metrics do not cover the following conditions. Check them separately every hour:
 |---|---|
 | Run \`mobilecoin fog-report-cli\` with one of your users' addresses | If it fails, your users cannot be paid. Check the report server, then the active ingest server. |
 | Request \`GET /status\` from the overseer | If the overseer is disabled, enable it, unless the cluster is under maintenance. |
+
+## Find the component at fault
+
+One failure can delay several servers. If a server knows the cause, its alert's summary ends with \`waiting for: COMPONENT\`, which comes from
+the \`chain_waiting\` metric. Follow these components from server to server until you reach one that is down or names no other, and repair
+that one. The others then catch up automatically. [\`mobilecoin doctor\`](doctor.md) shows the same information for the admin ports that you pass.
+
+| Component | Action |
+|---|---|
+${Object.entries(COMPONENT_ACTIONS)
+  .map(
+    ([component, action]) =>
+      `| \`${component}\` | ${action.replace(/^./, (first) => first.toUpperCase())}. |`,
+  )
+  .join("\n")}
+
+Servers of release 0.6 and of the reference name no component, so read their logs.
 `;
 
 /** Returns the runbook page that the alerts link to. */

@@ -9,6 +9,22 @@ groups:
         annotations:
           summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#serverisdown"
+      - alert: ServerIsNotReady
+        expr: max without (reason) (chain_not_ready{role!~"validator|ledger-sync|wallet-service",reason=~"starting|firstSync|loading"})
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the server is not ready, because it has not caught up since it started{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#serverisnotready"
+      - alert: ServerCannotAnswer
+        expr: max without (reason) (chain_not_ready{role!~"validator|ledger-sync|wallet-service",reason!~"starting|firstSync|loading|loadingStopped|rangeEnded"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the server is not ready, because it cannot answer queries{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#servercannotanswer"
       - alert: CallsFail
         expr: sum by (network, job, instance) (rate({__name__=~".+_grpc_num_status_code",status_code=~"2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS"}[5m])) / sum by (network, job, instance) (rate({__name__=~".+_grpc_num_status_code"}[5m])) > 0.1
         for: 5m
@@ -118,20 +134,20 @@ groups:
           summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodehasnoquorum"
       - alert: NodeIsBehind
-        expr: max by (network) (consensus_scp_gauge{op="cur_slot_num"}) - on (network) group_right () consensus_scp_gauge{op="cur_slot_num"} > 5 unless on (network, instance) consensus_forked == 1
+        expr: ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"validator"}) > 5) or ((chain_network_blocks{role=~"validator"} - chain_served_blocks{role=~"validator"}) > 5)) or (((max by (network) (consensus_scp_gauge{op="cur_slot_num"}) - on (network) group_right () consensus_scp_gauge{op="cur_slot_num"}) > 5) unless on (network, job, instance) chain_served_blocks)) unless on (network, job, instance) (consensus_forked == 1)
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network"
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the node is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisbehind"
       - alert: NodeRefusesPayments
-        expr: consensus_scp_gauge{op="is_serving"} == 0 unless on (network, instance) consensus_scp_gauge{op="has_quorum"} == 0 unless on (network, instance) consensus_forked == 1
+        expr: ((consensus_scp_gauge{op="is_serving"} == 0) unless on (network, job, instance) (consensus_scp_gauge{op="has_quorum"} == 0)) unless on (network, job, instance) (consensus_forked == 1)
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} is not accepting transactions"
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the node is not accepting transactions{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noderefusespayments"
       - alert: PeersHaveUnknownKeys
         expr: consensus_scp_gauge{op="peers_with_unknown_keys"} > 0
@@ -200,12 +216,12 @@ groups:
           summary: Ingest created {{ $value }} invocations within a week, and phones will query each one forever
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestinvocationsaregrowing"
       - alert: IngestIsBehind
-        expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - 1 - on (network) max by (network) (fog_ingest_gauge{op="last_processed_block_index"}) > 5
+        expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-ingest"}) > 5) or (((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1)) > 5) * on (network) group_right () max without (op) (fog_ingest_gauge{op="mode_is_active"} == 1)) or on (network) ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1)) > 5)) unless on (network) chain_served_blocks{role=~"fog-ingest"})
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: Ingest is {{ $value }} blocks behind the ledger
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ingest is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestisbehind"
       - alert: RecoveryDatabaseIsUnreachable
         expr: fog_recovery_db_reachable == 0
@@ -248,21 +264,45 @@ groups:
           summary: The recovery database lost blocks that {{ $labels.instance }} had stored
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaselostblocks"
       - alert: ReportsRunOut
-        expr: max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - on (network) max by (network) (ledger_db_gauge{op="num_blocks"}) < 5
+        expr: ((((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks))) < 5) unless (((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks))) >= 2) and on (network) ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-ingest"} or (fog_ingest_gauge{op="last_processed_block_index"} + 1))) <= 0))) * on (network) group_right () max without (op) (fog_ingest_gauge{op="mode_is_active"} == 1)) or on (network) (((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks))) < 5) unless (((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks))) >= 2) and on (network) ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-ingest"} or (fog_ingest_gauge{op="last_processed_block_index"} + 1))) <= 0)))
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: The published ingress key expires in {{ $value }} blocks, after which your users cannot be paid
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the published ingress key expires in {{ $value }} blocks, after which your users cannot be paid{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#reportsrunout"
       - alert: ViewIsStuck
-        expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - on (network) group_right () fog_view_gauge{op="highest_processed_block_count"} > 5
+        expr: ((((chain_range_end_blocks{role=~"fog-view|fog-view-router"} - chain_served_blocks{role=~"fog-view|fog-view-router"}) < ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-view|fog-view-router"}) > 5)) or ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-view|fog-view-router"}) > 5)) > 5) or ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () fog_view_gauge{op="highest_processed_block_count"}) unless on (network, job, instance) chain_served_blocks) > 5) unless on (network, job, instance) (fog_view_gauge{op="range_is_complete"} == 1))
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value }} blocks behind, so users see payments late"
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog view is {{ $value }} blocks behind, so users see payments late{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewisstuck"
+      - alert: FogLedgerIsBehind
+        expr: (((chain_range_end_blocks{role=~"fog-ledger|fog-ledger-router"} - chain_served_blocks{role=~"fog-ledger|fog-ledger-router"}) < ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-ledger|fog-ledger-router"}) > 5)) or ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-ledger|fog-ledger-router"}) > 5)) > 5
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ledger is {{ $value }} blocks behind, so wallets show old balances or cannot sync{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogledgerisbehind"
+      - alert: LastBlockRangeEndsSoon
+        expr: ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router"}) * -1) <= (chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router"} * 0.25)) <= 20000) >= 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ends in {{ $value }} blocks{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#lastblockrangeendssoon"
+      - alert: LastBlockRangeHasEnded
+        expr: (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router"}) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ended {{ $value }} blocks ago, so wallets miss new payments or cannot sync{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#lastblockrangehasended"
       - alert: ViewRecordsAreQueued
         expr: min_over_time(fog_view_gauge{op="db_fetcher_num_queued_records"}[10m]) > 0
         for: 5m
@@ -321,6 +361,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot follow the ledger, so it misses new blocks"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncisstalled"
+      - alert: LedgerSyncIsBehind
+        expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"ledger-sync"}) > 10) unless on (network, job, instance) (ledger_sync_stalled == 1)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the ledger copy is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncisbehind"
       - alert: LedgerSyncPeerIsDown
         expr: ledger_sync_peer_up == 0
         for: 15m
@@ -330,12 +378,12 @@ groups:
           summary: "{{ $labels.instance }} is getting no response from one of the nodes that it follows"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncpeerisdown"
       - alert: ArchiveIsBehind
-        expr: ledger_db_gauge{op="num_blocks"} - on (network, instance) ledger_distribution_gauge{op="published_blocks"} > 5
+        expr: ((chain_source_blocks{role=~"distribution"} - chain_served_blocks{role=~"distribution"}) > 5) or (((ledger_db_gauge{op="num_blocks"} - on (network, job, instance) ledger_distribution_gauge{op="published_blocks"}) unless on (network, job, instance) chain_served_blocks) > 5)
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} unpublished blocks"
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}ledger distribution has {{ $value }} unpublished blocks{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archiveisbehind"
       - alert: ArchiveCannotBeRead
         expr: watcher_peer_gauge{op="is_readable"} == 0
@@ -343,33 +391,57 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The watcher cannot read {{ $labels.remote_responder_id }}
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher cannot read {{ $labels.remote_responder_id }}{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archivecannotberead"
+      - alert: WatcherReadsNoArchive
+        expr: max without (remote_responder_id) (watcher_peer_gauge{op="is_readable"}) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher can read no archive, so new blocks are not checked and get no timestamps{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherreadsnoarchive"
       - alert: WatcherIsBehind
-        expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - 1 - on (network) group_right () watcher_peer_gauge{op="watcher_blocks_synced"} > 10
+        expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () watcher_peer_gauge{op="watcher_blocks_synced"}) - 1) > 10
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: The watcher is {{ $value }} blocks behind on {{ $labels.remote_responder_id }}
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher is {{ $value }} blocks behind on {{ $labels.remote_responder_id }}{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherisbehind"
+      - alert: WatcherIsBehindOnAllArchives
+        expr: (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"watcher"}) > 5
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher is {{ $value }} blocks behind on every archive, so those blocks have no timestamps{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherisbehindonallarchives"
       - alert: ArchivesBreakARule
-        expr: increase(watcher{op="violations"}[15m]) > 0
+        expr: (increase(watcher{op="violations"}[15m]) > 0 or (watcher{op="violations"} unless watcher{op="violations"} offset 15m)) > 0
         for: 0m
         labels:
           severity: critical
         annotations:
-          summary: An archive contains data that an honest node would not publish
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher found a violation: an archive contains data that an honest node would not publish{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archivesbreakarule"
+      - alert: ArchivesHaveTwoChains
+        expr: watcher_gauge{op="has_block_mismatch"} == 1
+        for: 0m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher has recorded a violation that shows two different chains in its archives{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archiveshavetwochains"
   - name: mobilecoin-wallet-service
     rules:
       - alert: DepositsAreSeenLate
-        expr: wallet_service_network_blocks - wallet_service_local_blocks > 10
+        expr: (((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"wallet-service"}) > 10) unless on (network, job, instance) chain_not_ready{reason="scanning"}) or on (network, job, instance) ((wallet_service_network_blocks - wallet_service_local_blocks) > 10)
         for: 5m
         labels:
           severity: critical
         annotations:
-          summary: The wallet service {{ $labels.instance }} is {{ $value }} blocks behind, so deposits are detected late
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the wallet service is {{ $value }} blocks behind, so deposits are detected late{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#depositsareseenlate"
       - alert: WalletServiceIsNotReady
         expr: wallet_service_ready == 0
@@ -377,7 +449,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The wallet service {{ $labels.instance }} is not keeping up with the network: balances and deposits are out of date"
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the wallet service is not keeping up with the network, so balances and deposits are out of date{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#walletserviceisnotready"
       - alert: AccountIsNotServed
         expr: wallet_service_unserved_accounts > 0
@@ -472,20 +544,20 @@ groups:
   - name: mobilecoin-explorer
     rules:
       - alert: ExplorerIndexIsBehind
-        expr: explorer_ledger_blocks - explorer_blocks > 10
+        expr: (explorer_ledger_blocks - explorer_blocks) > 10
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: The index of the explorer {{ $labels.instance }} is {{ $value }} blocks behind its ledger
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the explorer's index is {{ $value }} blocks behind its ledger{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#explorerindexisbehind"
       - alert: ExplorerLedgerStandsStill
-        expr: max by (network) (ledger_db_gauge{op="num_blocks"}) - on (network) group_right () explorer_ledger_blocks > 10
+        expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () explorer_ledger_blocks) > 10) or ((max without (role) (chain_network_blocks{role=~"explorer"}) - explorer_ledger_blocks) > 10)
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: The ledger that the explorer {{ $labels.instance }} reads is {{ $value }} blocks behind
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the explorer's ledger is {{ $value }} blocks behind the network{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#explorerledgerstandsstill"
       - alert: ExplorerFails
         expr: increase(explorer_requests_total{status="500"}[10m]) > 0

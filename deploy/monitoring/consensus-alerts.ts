@@ -1,4 +1,5 @@
 import type { AlertGroup } from "./alert.ts";
+import { declareAlert } from "./declared-alert.ts";
 
 const gauge = (op: string, labels = "") => `consensus_scp_gauge{op="${op}"${labels}}`;
 
@@ -80,11 +81,7 @@ export const consensusAlerts: AlertGroup = {
       example: { [gauge("has_quorum", ',instance="a"')]: "0x30" },
     },
     {
-      name: "NodeIsBehind",
-      when: `max by (network) (${gauge("cur_slot_num")}) - on (network) group_right () ${gauge("cur_slot_num")} > 5 ${UNLESS_FORKED}`,
-      lasting: "5m",
-      severity: "warning",
-      summary: "{{ $labels.instance }} is {{ $value }} blocks behind the network",
+      ...declareAlert("NodeIsBehind"),
       todo: "The node rejects transactions until it has caught up from the archives in its `tx_source_urls`. Its height does not move during a [long sync](archives.md#the-first-sync), so wait if its log shows progress. Otherwise, check that those archives are reachable, that the node's disk is healthy, and whether `ArchiveIsBehind` is firing.",
       example: {
         [gauge("cur_slot_num", ',instance="a"')]: "100+1x30",
@@ -97,11 +94,7 @@ export const consensusAlerts: AlertGroup = {
       },
     },
     {
-      name: "NodeRefusesPayments",
-      when: `${gauge("is_serving")} == 0 unless on (network, instance) ${gauge("has_quorum")} == 0 ${UNLESS_FORKED}`,
-      lasting: "5m",
-      severity: "critical",
-      summary: "{{ $labels.instance }} is not accepting transactions",
+      ...declareAlert("NodeRefusesPayments"),
       todo: "The node is behind the network, consensus is stalled, or the network is advancing under keys that the node does not know. Remove it from the load balancer, unless health checks have already done so, and run `mobilecoin doctor` with its admin URI. If it has just restarted, it may be [waiting because of its stored votes](restarts.md#a-node-waits).",
       example: { [gauge("is_serving", ',instance="a"')]: "0x30", 'consensus_forked{instance="a"}': "0x30" },
       counterexample: {

@@ -1,4 +1,6 @@
+import { RANGE_RESERVE, REPORT_RESERVE } from "../../apps/cli/src/health/conditions.ts";
 import type { AlertGroup } from "./alert.ts";
+import { declareAlert } from "./declared-alert.ts";
 
 const ingest = (op: string, labels = "") => `fog_ingest_gauge{op="${op}"${labels}}`;
 const view = (op: string, labels = "") => `fog_view_gauge{op="${op}"${labels}}`;
@@ -7,8 +9,6 @@ const view = (op: string, labels = "") => `fog_view_gauge{op="${op}"${labels}}`;
 const inAnyStore = (query: (gauge: (op: string) => string) => string) =>
   ["fog_view", "fog_ledger"].map((group) => `(${query((op) => `${group}_gauge{op="${op}"}`)})`).join(" or ");
 
-/** A query for the network's block count, which is the highest count of any ledger. */
-export const NETWORK_BLOCKS = 'max by (network) (ledger_db_gauge{op="num_blocks"})';
 const ledger = (labels: string) => `ledger_db_gauge{op="num_blocks",${labels}}`;
 
 /**
@@ -27,7 +27,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "No ingest server is active, so users cannot see new payments",
-      todo: "[Fail over](tasks/04-fail-over.md) to the backup. If the backup does not have the ingress key, [recover from the lost key](tasks/07-lost-key.md).",
+      todo: "[Fail over](tasks/04-fail-over.md) to the backup. If the backup does not have the ingress key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
@@ -78,12 +78,8 @@ export const fogAlerts: AlertGroup = {
       example: { [ingest("invocation_count", ',instance="a"')]: "2x3 6x30" },
     },
     {
-      name: "IngestIsBehind",
-      when: `${NETWORK_BLOCKS} - 1 - on (network) max by (network) (${ingest("last_processed_block_index")}) > 5`,
-      lasting: "2m",
-      severity: "critical",
-      summary: "Ingest is {{ $value }} blocks behind the ledger",
-      todo: "Check the ingest server's log, its block source and the recovery database. [Log messages](messages.md#ingest-servers) explains how to respond to each message.",
+      ...declareAlert("IngestIsBehind"),
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault): its ledger, its watcher or the recovery database. If it names none, check the process that writes its ledger, and then the server's log. [Log messages](messages.md#ingest-servers) explains how to respond to each message.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_processed_block_index", ',instance="a"')]: "90x30",
@@ -146,28 +142,43 @@ export const fogAlerts: AlertGroup = {
       example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
     },
     {
-      name: "ReportsRunOut",
-      when: `max by (network) (${ingest("last_published_pubkey_expiry")}) - on (network) ${NETWORK_BLOCKS} < 5`,
-      lasting: "2m",
-      severity: "critical",
-      summary:
-        "The published ingress key expires in {{ $value }} blocks, after which your users cannot be paid",
-      todo: "The active ingest server is not publishing new reports. Check its log and the recovery database. The threshold of 5 blocks assumes an expiry window of 10, so raise it if you use a larger window.",
+      ...declareAlert("ReportsRunOut"),
+      todo: `No ingest server is publishing new reports. If \`IngestIsBehind\` or \`NoIngestServerIsActive\` is firing, resolve that alert. Otherwise, check the active server's log, its ledger, its watcher and the recovery database, and whether its key was retired without a replacement. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest has scanned every block, so that a short expiry window alone does not trigger it.`,
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_published_pubkey_expiry", ',instance="a"')]: "103x30",
       },
     },
     {
-      name: "ViewIsStuck",
-      when: `${NETWORK_BLOCKS} - on (network) group_right () ${view("highest_processed_block_count")} > 5`,
-      lasting: "2m",
-      severity: "critical",
-      summary: "{{ $labels.instance }} is {{ $value }} blocks behind, so users see payments late",
-      todo: "If ingest is up to date, a published key is not active on any ingest server, and the view server is waiting for blocks to be scanned with that key. The view server's log identifies the key. See [Recover from a lost key](tasks/07-lost-key.md).",
+      ...declareAlert("ViewIsStuck"),
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, a second published key is not being scanned: the view server's log identifies it, so [activate](tasks/04-fail-over.md) a server that holds it. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",
+      },
+    },
+    {
+      ...declareAlert("FogLedgerIsBehind"),
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault), which is usually the watcher or the ledger on its machine. If it names none, its own ledger may have stopped growing, so check `ledger-sync` or the node that writes it. The server catches up without a restart. Meanwhile, wallets miss spent outputs, and phones fail to sync once Fog view is far ahead.",
+      example: {
+        'chain_source_blocks{instance="a",role="fog-ledger"}': "100+1x30",
+        'chain_served_blocks{instance="a",role="fog-ledger"}': "90x30",
+      },
+    },
+    {
+      ...declareAlert("LastBlockRangeEndsSoon"),
+      todo: `[Add a store](tasks/08-scale.md) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
+      example: {
+        'chain_source_blocks{instance="r",role="fog-view-router"}': "380x30",
+        'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
+      },
+    },
+    {
+      ...declareAlert("LastBlockRangeHasEnded"),
+      todo: "No store of this router covers the latest blocks. [Add a store](tasks/08-scale.md) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
+      example: {
+        'chain_source_blocks{instance="r",role="fog-view-router"}': "401x30",
+        'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
       },
     },
     {

@@ -1,5 +1,5 @@
 import type { AlertGroup } from "./alert.ts";
-import { NETWORK_BLOCKS } from "./fog-alerts.ts";
+import { declareAlert } from "./declared-alert.ts";
 
 export const archiveAlerts: AlertGroup = {
   name: "archives",
@@ -15,6 +15,14 @@ export const archiveAlerts: AlertGroup = {
       example: { 'ledger_sync_stalled{instance="s",cause="noQuorum"}': "1x30" },
     },
     {
+      ...declareAlert("LedgerSyncIsBehind"),
+      todo: "This is expected during a [long sync](archives.md#the-first-sync), so wait if the log shows progress. Otherwise, check that its peers are current, that its archives are being published, and that its disk is healthy. Every server that reads this ledger is behind too.",
+      example: {
+        'chain_source_blocks{instance="a",role="ledger-sync"}': "100+1x30",
+        'chain_served_blocks{instance="a",role="ledger-sync"}': "90x30",
+      },
+    },
+    {
       name: "LedgerSyncPeerIsDown",
       when: "ledger_sync_peer_up == 0",
       lasting: "15m",
@@ -24,11 +32,7 @@ export const archiveAlerts: AlertGroup = {
       example: { 'ledger_sync_peer_up{instance="s",peer="node1:443"}': "0x30" },
     },
     {
-      name: "ArchiveIsBehind",
-      when: 'ledger_db_gauge{op="num_blocks"} - on (network, instance) ledger_distribution_gauge{op="published_blocks"} > 5',
-      lasting: "5m",
-      severity: "warning",
-      summary: "{{ $labels.instance }} has {{ $value }} unpublished blocks",
+      ...declareAlert("ArchiveIsBehind"),
       todo: "Lagging nodes and ledger copies depend on this archive to catch up. Check the `ledger-distribution` log for errors from the destination. The most common cause is expired credentials.",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="d",db_path="/l"}': "100+1x30",
@@ -36,22 +40,21 @@ export const archiveAlerts: AlertGroup = {
       },
     },
     {
-      name: "ArchiveCannotBeRead",
-      when: 'watcher_peer_gauge{op="is_readable"} == 0',
-      lasting: "10m",
-      severity: "warning",
-      summary: "The watcher cannot read {{ $labels.remote_responder_id }}",
+      ...declareAlert("ArchiveCannotBeRead"),
       todo: "The watcher's log gives the reason. Notify the archive's operator. While the archive is unreadable, blocks that only this node signed have no timestamps.",
       example: {
         'watcher_peer_gauge{op="is_readable",instance="w",remote_responder_id="https://one/"}': "0x30",
       },
     },
     {
-      name: "WatcherIsBehind",
-      when: `${NETWORK_BLOCKS} - 1 - on (network) group_right () watcher_peer_gauge{op="watcher_blocks_synced"} > 10`,
-      lasting: "10m",
-      severity: "warning",
-      summary: "The watcher is {{ $value }} blocks behind on {{ $labels.remote_responder_id }}",
+      ...declareAlert("WatcherReadsNoArchive"),
+      todo: "The watcher's log gives the reason for each archive. If all of them fail, the cause is usually on the watcher's side, such as its network or its credentials. Fog servers that use this watcher stop at the next block, and continue automatically.",
+      example: {
+        'watcher_peer_gauge{op="is_readable",instance="w",remote_responder_id="https://one/"}': "0x30",
+      },
+    },
+    {
+      ...declareAlert("WatcherIsBehind"),
       todo: "Either that node is not publishing blocks, or the watcher is still doing its initial sync. Fog ingest servers wait for the watcher's block timestamps, so this can delay them.",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="a"}': "100+1x30",
@@ -60,13 +63,22 @@ export const archiveAlerts: AlertGroup = {
       },
     },
     {
-      name: "ArchivesBreakARule",
-      when: 'increase(watcher{op="violations"}[15m]) > 0',
-      lasting: "0m",
-      severity: "critical",
-      summary: "An archive contains data that an honest node would not publish",
+      ...declareAlert("WatcherIsBehindOnAllArchives"),
+      todo: "Wait if the watcher's log shows progress in its first sync. Otherwise, no archive has the latest blocks: check that `ledger-distribution` is running on the nodes, and whether `ArchiveIsBehind` or `WatcherReadsNoArchive` is firing. Fog servers that use this watcher wait for it.",
+      example: {
+        'chain_source_blocks{instance="a",role="watcher"}': "100+1x30",
+        'chain_served_blocks{instance="a",role="watcher"}': "90x30",
+      },
+    },
+    {
+      ...declareAlert("ArchivesBreakARule"),
       todo: "Run `mobilecoin watcher report --watcher-db DIRECTORY` to list the block, the archive and the violated rule. An unattested signature or key may mean that a node's enclave has changed. If the archives contain two different chains, stop accepting payments and contact the other operators.",
       example: { 'watcher{op="violations",instance="w"}': "0x5 1x25" },
+    },
+    {
+      ...declareAlert("ArchivesHaveTwoChains"),
+      todo: "Stop accepting payments, and run `mobilecoin watcher report --watcher-db DIRECTORY` to list the blocks and archives. Check that every source belongs to this network. If so, contact the other operators, and follow [Recover from a fork](restarts.md#recover-from-a-fork). The record survives a restart, so once the archives agree again, start the watcher with a new database and keep the old one as evidence.",
+      example: { 'watcher_gauge{op="has_block_mismatch",instance="w"}': "1x30" },
     },
   ],
 };
@@ -76,12 +88,7 @@ export const walletAlerts: AlertGroup = {
   title: "Wallet service",
   alerts: [
     {
-      name: "DepositsAreSeenLate",
-      when: "wallet_service_network_blocks - wallet_service_local_blocks > 10",
-      lasting: "5m",
-      severity: "critical",
-      summary:
-        "The wallet service {{ $labels.instance }} is {{ $value }} blocks behind, so deposits are detected late",
+      ...declareAlert("DepositsAreSeenLate"),
       todo: "Request the service's `/health`, which names the nodes or archives that keep it from syncing. A service that starts with an empty data directory must first sync the whole ledger.",
       example: {
         'wallet_service_network_blocks{instance="s"}': "100+1x30",
@@ -89,12 +96,7 @@ export const walletAlerts: AlertGroup = {
       },
     },
     {
-      name: "WalletServiceIsNotReady",
-      when: "wallet_service_ready == 0",
-      lasting: "10m",
-      severity: "critical",
-      summary:
-        "The wallet service {{ $labels.instance }} is not keeping up with the network: balances and deposits are out of date",
+      ...declareAlert("WalletServiceIsNotReady"),
       todo: "Check `sync_status` in `get_wallet_status`. `scanning` is expected after an import or a rescan. If it persists, search the log for `could not sync an account`, which names the account. For `storeUnavailable`, free disk space or repair the database. Otherwise, check the nodes, the archives or Fog.",
       example: { 'wallet_service_ready{instance="s"}': "0x30" },
     },
@@ -185,11 +187,7 @@ export const explorerAlerts: AlertGroup = {
   title: "Explorer",
   alerts: [
     {
-      name: "ExplorerIndexIsBehind",
-      when: "explorer_ledger_blocks - explorer_blocks > 10",
-      lasting: "10m",
-      severity: "warning",
-      summary: "The index of the explorer {{ $labels.instance }} is {{ $value }} blocks behind its ledger",
+      ...declareAlert("ExplorerIndexIsBehind"),
       todo: "This is normal during the initial indexing. At any other time, check for a full or slow disk, and for errors in the explorer's log.",
       example: {
         'explorer_ledger_blocks{instance="e"}': "100+1x40",
@@ -197,11 +195,7 @@ export const explorerAlerts: AlertGroup = {
       },
     },
     {
-      name: "ExplorerLedgerStandsStill",
-      when: `${NETWORK_BLOCKS} - on (network) group_right () explorer_ledger_blocks > 10`,
-      lasting: "10m",
-      severity: "warning",
-      summary: "The ledger that the explorer {{ $labels.instance }} reads is {{ $value }} blocks behind",
+      ...declareAlert("ExplorerLedgerStandsStill"),
       todo: "The process that writes to the `--ledger-db` directory has stopped, or is in a [long sync](archives.md#the-first-sync). If its log shows progress, wait. Otherwise, restart `ledger-sync` or the consensus node.",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="a"}': "100+1x40",

@@ -1,4 +1,5 @@
 import type { AlertGroup } from "./alert.ts";
+import { declareAlert } from "./declared-alert.ts";
 
 const EVIDENCE =
   '{__name__=~"(consensus_scp|fog_ingest|fog_view|fog_ledger)_gauge",op="enclave_attestation_evidence_timestamp"}';
@@ -17,6 +18,16 @@ export const serverAlerts: AlertGroup = {
       summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
       todo: "Check whether the process is running, and read the end of its log. If it is running, either Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection.",
       example: { 'up{job="consensus",instance="a"}': "0x30" },
+    },
+    {
+      ...declareAlert("ServerIsNotReady"),
+      todo: "The summary gives the [reason](fog.md#readiness). A first sync or an initial load can take hours, so wait if the log shows progress, and send the server no traffic until it is ready. Otherwise, check the [component that it is waiting for](#find-the-component-at-fault).",
+      example: { 'chain_not_ready{instance="a",role="fog-ledger",reason="firstSync"}': "1x30" },
+    },
+    {
+      ...declareAlert("ServerCannotAnswer"),
+      todo: "The summary gives the [reason](fog.md#readiness). Check the [component that it is waiting for](#find-the-component-at-fault). The server becomes ready again automatically, so do not restart it. If every replica is affected, wallets cannot sync.",
+      example: { 'chain_not_ready{instance="a",role="fog-view-router",reason="storesUnavailable"}': "1x30" },
     },
     {
       name: "CallsFail",

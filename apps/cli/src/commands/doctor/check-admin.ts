@@ -2,9 +2,9 @@ import { createClient, type Transport } from "@connectrpc/connect";
 import { parseNetworkConfig, resolveNetworkConfig } from "@mobilecoin-ts/consensus";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
+import { MAX_LAG } from "../../health/conditions.ts";
 import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { checkMetrics } from "./check-metrics.ts";
-import { MAX_BEHIND } from "./compare-heights.ts";
 import { findPeerUri, type NodeInfo, parseNodeInfo } from "./node-info.ts";
 import { createReportedChain } from "./remote-chain.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
@@ -49,7 +49,9 @@ export function checkNodeInfo(
       : createReportedChain(BigInt(blockCount - 1), lastId, findPeerUri(info, host));
   if (chain === undefined)
     findings.skip(`the block ids of ${about}, because it does not report its latest block`);
-  if (behind <= MAX_BEHIND) return { ...state, chain, isUnready: status.waiting_reason !== undefined };
+  // Older nodes report their own lag only in their status.
+  if (behind <= MAX_LAG || state.height?.hasConditions)
+    return { ...state, chain, isUnready: status.waiting_reason !== undefined };
   findings.problem(
     about,
     `the node is ${behind} blocks behind the network`,

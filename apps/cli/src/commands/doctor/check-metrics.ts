@@ -1,3 +1,5 @@
+import { NETWORK_BLOCKS, selectFact } from "../../health/chain-queries.ts";
+import { parseSamples, type Sample } from "../../health/samples.ts";
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import { checkDiskSpace, checkExpiry } from "./check-files.ts";
 import { reportMissingKey } from "./check-ingest.ts";
@@ -13,20 +15,12 @@ const RESTORE_PEERS = "restore those peers before another one fails";
 const STORED_VOTES_ADVICE =
   "start every quorum set member, and see A node waits in docs/operators/restarts.md; do not delete the stored votes, because that can fork the chain";
 
-/** A server's metrics, parsed from the Prometheus text format. */
+/** Looks up values in a server's metrics. */
 class Metrics {
-  readonly #samples: readonly { name: string; labels: Record<string, string>; value: number }[];
+  readonly #samples: readonly Sample[];
 
-  constructor(text: string) {
-    this.#samples = [...text.matchAll(/^([a-z_]\w*)(?:\{(.*)\})? (\S+)$/gm)].map(
-      ([, name = "", labels = "", value]) => ({
-        name,
-        labels: Object.fromEntries(
-          [...labels.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, ...pair]) => pair),
-        ),
-        value: Number(value),
-      }),
-    );
+  constructor(samples: readonly Sample[]) {
+    this.#samples = samples;
   }
 
   /** Returns the value of a metric, or of its series with the given `op` label. */
@@ -54,13 +48,14 @@ interface Explanations {
   readonly status?: NodeStatus;
 }
 
-/** Reports the failures that a server's metrics show, and returns the height of its ledger if it has one. */
+/** Reports the failures that a server's metrics show, apart from the declared conditions, which need all servers' samples. */
 export function checkMetrics(
   check: ServerCheck,
   text: string,
   { stallReason, status }: Explanations = {},
 ): ServerState {
-  const metrics = new Metrics(text);
+  const samples = parseSamples(text);
+  const metrics = new Metrics(samples);
   checkResources(check, metrics);
   const isForked = checkFork(check, metrics, status);
   const isWaiting = checkStoredVotes(check, status);
@@ -70,12 +65,18 @@ export function checkMetrics(
   checkCertificates(check, metrics);
   const held = metrics.by("fog_ingest_key_held", "ingress_key");
   const heldKeys = new Map(held.map(([key, value]) => [key, value === 1]));
-  const blocks =
-    metrics.value("wallet_service_local_blocks") ?? metrics.value("ledger_db_gauge", "num_blocks") ?? 0;
-  if (!Number.isSafeInteger(blocks) || blocks === 0) return { heldKeys };
+  const walletBlocks = metrics.value("wallet_service_local_blocks");
+  const [known] = NETWORK_BLOCKS.evaluate(samples);
+  const blocks = walletBlocks ?? known?.value ?? 0;
+  if (!Number.isSafeInteger(blocks) || blocks <= 0) return { heldKeys, samples };
   const advice =
     "if the server has just started, wait for it to catch up; otherwise check its peers and archives, or the process that writes its ledger";
-  return { heldKeys, height: { subject: "the server", blockCount: BigInt(blocks), advice } };
+  const hasConditions = selectFact("servedBlocks").evaluate(samples).length > 0;
+  return {
+    heldKeys,
+    samples,
+    height: { subject: "the server", blockCount: BigInt(blocks), advice, hasConditions },
+  };
 }
 
 function checkResources({ findings, about }: ServerCheck, metrics: Metrics): void {

@@ -5,11 +5,13 @@ import { agreedHeaders, findHeaderError } from "@mobilecoin-ts/ledger-sync/inter
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { peersOf, trackQuorum } from "../../network/block-sources.ts";
 import { FORK_ADVICE } from "./compare-chains.ts";
-import { MAX_BEHIND } from "./compare-heights.ts";
 import type { Findings } from "./findings.ts";
 import { type CheckedServer, type NetworkCheck, runStep, skipStep } from "./network-step.ts";
 import { openTransport } from "./open-transport.ts";
 import { reportFailure } from "./report-failure.ts";
+
+/** The number of blocks before the latest one that are compared too, because nodes respond at different times. */
+const EARLIER_BLOCKS = 2n;
 
 const ABOUT = "quorum";
 const NAME = "the quorum's latest block";
@@ -51,7 +53,7 @@ export async function checkQuorum(
       `${nodes.length} of ${uris.length} nodes reported a height, and the threshold is ${threshold}`,
     );
 
-  const first = last > MAX_BEHIND ? last - MAX_BEHIND : 0n;
+  const first = last > EARLIER_BLOCKS ? last - EARLIER_BLOCKS : 0n;
   const responses = new Map<string, readonly Block[]>();
   await Promise.all(
     nodes.map(async (node) => {

@@ -1,5 +1,6 @@
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
+import { findMatches, reportMatches, reportNetworkMatches } from "./check-conditions.ts";
 import { compareRules } from "./check-consensus.ts";
 import { checkHttpServer } from "./check-http.ts";
 import { compareIngestServers } from "./check-ingest.ts";
@@ -37,19 +38,29 @@ export async function checkServersWith<Result extends ServerResult>(
   const first = await Promise.all(checks.map((check) => check()));
   // The servers respond at different times. Keep this height as the target, so that new blocks cannot make one look slow.
   const blockCount = networkBlockCount(first.map(({ state }) => state));
+  const suspects = new Set(findMatches(first, blockCount).map(({ server }) => server));
   const results = await Promise.all(
     first.map(async (result, i) => {
-      if (result.state.isUnready !== true && !isBehind(result.state, blockCount)) return result;
+      const { state } = result;
+      if (state.isUnready !== true && !isBehind(state, blockCount) && !suspects.has(i)) return result;
       await pause(systemClock, CATCH_UP_MS, settings.signal);
       return checks[i]!();
     }),
   );
-  for (const { about, state, findings: own } of results) {
+  // A server that was not checked again would look behind those that were.
+  const matches = Map.groupBy(
+    findMatches(results, blockCount).filter(({ server }) => suspects.has(server)),
+    ({ server }) => server,
+  );
+  for (const [i, result] of results.entries()) {
+    const { about, state, findings: own } = result;
+    reportMatches(result, matches.get(i) ?? []);
     const hasResult = !own.isHealthy || (state.height ?? state.reportExpiries) !== undefined;
     if (hasResult || settings.signal?.aborted !== true) findings.checked(about);
     findings.merge(own);
-    checkHeight(findings, about, state, blockCount);
+    if (own.isHealthy || !matches.has(i)) checkHeight(findings, about, state, blockCount);
   }
+  reportNetworkMatches(findings, matches.get(undefined) ?? []);
   compareRules(findings, results);
   reportSkipped(findings, results, settings, blockCount);
   compareIngestServers(findings, results);

@@ -1,8 +1,7 @@
+import { MAX_LAG } from "../../health/conditions.ts";
 import type { Findings } from "./findings.ts";
 import type { ServerState } from "./server-check.ts";
 
-/** The number of blocks by which a healthy server can lag. */
-export const MAX_BEHIND = 2n;
 /** The time that a server gets to process a new block before it is checked again. */
 export const CATCH_UP_MS = 2_000;
 
@@ -15,14 +14,14 @@ export function networkBlockCount(states: readonly ServerState[]): bigint {
 
 /** Returns whether a server lags behind the network or publishes an expired report. */
 export function isBehind(state: ServerState, blockCount: bigint): boolean {
-  return lagOf(state, blockCount) > MAX_BEHIND || expiredReports(state, blockCount).length > 0;
+  return lagOf(state, blockCount) > MAX_LAG || expiredReports(state, blockCount).length > 0;
 }
 
 /** Reports a server that lags behind a network with `blockCount` blocks, or that publishes an expired report. */
 export function checkHeight(findings: Findings, about: string, state: ServerState, blockCount: bigint): void {
   const { height, reportExpiries } = state;
   const lag = lagOf(state, blockCount);
-  if (height !== undefined && lag > MAX_BEHIND) {
+  if (height !== undefined && lag > MAX_LAG) {
     findings.problem(
       about,
       `${height.subject} is ${lag} blocks behind the others, at block ${height.blockCount - 1n}`,
@@ -42,7 +41,7 @@ export function checkHeight(findings: Findings, about: string, state: ServerStat
 }
 
 function lagOf({ height }: ServerState, blockCount: bigint): bigint {
-  return blockCount - (height?.blockCount ?? blockCount);
+  return height === undefined || height.hasConditions ? 0n : blockCount - height.blockCount;
 }
 
 function expiredReports({ reportExpiries }: ServerState, blockCount: bigint): [string, bigint][] {

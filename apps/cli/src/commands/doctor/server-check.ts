@@ -1,6 +1,7 @@
 import type { LastBlockInfo } from "@mobilecoin-ts/connection";
 import type { Network } from "@mobilecoin-ts/sdk";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import type { Sample } from "../../health/samples.ts";
 import type { Findings } from "./findings.ts";
 import type { Protocol } from "./observations.ts";
 import type { Secrets } from "./secrets.ts";
@@ -46,6 +47,8 @@ export interface ServerResult {
 /** The properties of a server that are compared with those of other servers. */
 export interface ServerState {
   readonly height?: Height;
+  /** The metrics of an admin port, on which the declared conditions are evaluated. */
+  readonly samples?: readonly Sample[];
   readonly chain?: Chain | undefined;
   readonly lastBlock?: LastBlockInfo;
   /** Whether no call to the service succeeded. */
@@ -84,6 +87,8 @@ export interface Height {
   readonly knownBlockCount?: bigint;
   /** The suggested fix if the server is behind. */
   readonly advice: string;
+  /** Whether the server reports its position in metrics, so that the declared conditions judge its lag. */
+  readonly hasConditions?: boolean;
 }
 
 /** An ingest server's role and keys. Keys are in hex. */

@@ -1,0 +1,60 @@
+/** The queries that compare servers with the chain. Servers of release 0.6 and of the reference have no `chain_` metrics. */
+import { CHAIN_METRICS, type ChainRole } from "@mobilecoin-ts/service/internal";
+import { Query } from "./query.ts";
+
+/** The labels that identify a network, and a server. */
+export const NETWORK = ["network"] as const;
+export const SERVER = ["network", "job", "instance"] as const;
+
+/** Selects a fact that servers report about their position on the chain. */
+export function selectFact(fact: keyof typeof CHAIN_METRICS, ...roles: ChainRole[]): Query {
+  return Query.select(CHAIN_METRICS[fact].name, roles.length === 0 ? {} : { role: { oneOf: roles } });
+}
+
+/** Selects an operation of one of the reference's gauges. */
+export function selectGauge(group: string, op: string): Query {
+  return Query.select(`${group}_gauge`, { op });
+}
+
+/** Returns the higher value of two queries, or the only one that exists. */
+function takeHigher(a: Query, b: Query): Query {
+  return a.apply(">", b).or(b).or(a);
+}
+
+export const LEDGER_BLOCKS = selectGauge("ledger_db", "num_blocks");
+
+/**
+ * The network's height: the most that any server has, or that a follower knows to exist. Validators and explorers repeat the
+ * claim of a single peer, so their view of the network does not count against other servers.
+ */
+export const NETWORK_BLOCKS = LEDGER_BLOCKS.or(
+  takeHigher(selectFact("sourceBlocks"), selectFact("networkBlocks", "ledger-sync", "wallet-service")),
+).maxBy(...NETWORK);
+
+/** Returns the number of blocks by which each height is below the network's. */
+export function measureDistance(heights: Query): Query {
+  return NETWORK_BLOCKS.applyToEach("-", heights, NETWORK);
+}
+
+/** Returns the servers that are more than `limit` blocks behind their source or the network. */
+export function findLagging(limit: number, ...roles: ChainRole[]): Query {
+  return measureDistance(selectFact("servedBlocks", ...roles)).apply(">", limit);
+}
+
+/** Returns the stores and routers that are more than `limit` blocks behind the lower of the network and their range's end. */
+export function findLaggingInRange(limit: number, ...roles: ChainRole[]): Query {
+  const lag = findLagging(limit, ...roles);
+  const remaining = selectFact("rangeEnd", ...roles).apply("-", selectFact("servedBlocks", ...roles));
+  return remaining.apply("<", lag).or(lag).apply(">", limit);
+}
+
+/** Drops the servers that report `chain_` metrics from a query over older metrics. */
+export function keepOlderServers(query: Query): Query {
+  return query.unless(selectFact("servedBlocks"), SERVER);
+}
+
+/** Labels a result for a whole network with its active ingest servers, if it has any. */
+export function attributeToIngest(query: Query): Query {
+  const active = selectGauge("fog_ingest", "mode_is_active").apply("==", 1).maxWithout("op");
+  return query.applyToEach("*", active, NETWORK).or(query, NETWORK);
+}

@@ -1,0 +1,15 @@
+import type { ChainDependency } from "@mobilecoin-ts/service/internal";
+
+/** The action for each `component` of `chain_waiting`, which `doctor` prints and the runbook lists. */
+export const COMPONENT_ACTIONS = {
+  validators: "check that a quorum of the server's consensus nodes is running and reachable from its machine",
+  archives:
+    "check that the archives are reachable, and that ledger-distribution is running and can write to them",
+  ledger:
+    "check the process that writes the server's ledger (ledger-sync, mobilecoind or a consensus node), and wait if its log shows a long sync",
+  watcher:
+    "check that the watcher on the server's machine is running and can read an archive, because Fog needs each block's timestamp",
+  database: "check from the server's machine that its database responds and that no standby is behind",
+  ingest: "check that an ingest server is active and current for each published key",
+  stores: "check that each block range in the router's --shard-uris has a store that is running and ready",
+} as const satisfies Record<ChainDependency, string>;

@@ -1,0 +1,301 @@
+/**
+ * The conditions under which a server that follows the chain is unhealthy. `deploy/monitoring` turns each one into the alert
+ * of the same name, and `doctor` evaluates the same query on the metrics that it reads.
+ */
+import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
+import {
+  attributeToIngest,
+  findLagging,
+  findLaggingInRange,
+  keepOlderServers,
+  LEDGER_BLOCKS,
+  measureDistance,
+  NETWORK,
+  NETWORK_BLOCKS,
+  SERVER,
+  selectFact,
+  selectGauge,
+} from "./chain-queries.ts";
+import { Query } from "./query.ts";
+
+export interface Condition {
+  /** The query that returns a series for each affected server. */
+  readonly query: Query;
+  /** The time for which the condition must hold before the alert fires. */
+  readonly lasting: string;
+  readonly severity: "critical" | "warning";
+  /** The description, in which `{value}` and `{LABEL}` stand for the value and the labels of the query's result. */
+  readonly what: string;
+  /** The action that `doctor` suggests if the server names no component that it is waiting for. */
+  readonly advice: string;
+  /** How `doctor` reports the condition. The default is a problem, and a `fallback` is one only if no other explains it. */
+  readonly finding?: "warning" | "fallback";
+}
+
+/** The number of blocks by which a healthy server can lag. */
+export const MAX_LAG = 5;
+/** The limit for servers that poll less often, or that read another operator's archive. */
+const MAX_POLLING_LAG = 10;
+/** The last block range ends soon if no more than this share of its end, and this number of blocks, remain. */
+export const RANGE_RESERVE = { share: 0.25, blocks: 20_000 } as const;
+/** A report must stay valid for this many blocks, or for `whileCurrent` if ingest has scanned every block. */
+export const REPORT_RESERVE = { blocks: 5, whileCurrent: 2 } as const;
+
+const STARTUP_REASONS = ["starting", "firstSync", "loading"];
+/** The reasons that `FogStoreIsFull` and `LastBlockRangeHasEnded` report. */
+const REASONS_WITH_ALERTS = ["loadingStopped", "rangeEnded"];
+/** The roles whose readiness has a dedicated alert, which also works for older servers. */
+const ROLES_WITH_ALERTS = ["validator", "ledger-sync", "wallet-service"];
+
+const WAIT_OR_READ_LOG = "if the server has just started, wait for it to catch up; otherwise read its log";
+const ADD_RANGE = "start a store for the next block range, and add it to --shard-uris on every router";
+
+// A reason changes while a server starts. As a label of the alert, it would restart the alert's timer.
+const findUnready = (reason: { oneOf: string[] } | { noneOf: string[] }) =>
+  Query.select(CHAIN_METRICS.notReadyReason.name, { role: { noneOf: ROLES_WITH_ALERTS }, reason }).maxWithout(
+    "reason",
+  );
+const findOwnLag = (fact: "sourceBlocks" | "networkBlocks", role: "validator" | "distribution") =>
+  selectFact(fact, role).apply("-", selectFact("servedBlocks", role)).apply(">", MAX_LAG);
+
+const forked = Query.select("consensus_forked").apply("==", 1);
+const slot = selectGauge("consensus_scp", "cur_slot_num");
+const scannedBlocks = selectGauge("fog_ingest", "last_processed_block_index").apply("+", 1);
+const reportBlocksLeft = selectGauge("fog_ingest", "last_published_pubkey_expiry")
+  .maxBy(...NETWORK)
+  .apply("-", NETWORK_BLOCKS);
+const currentIngest = measureDistance(selectFact("servedBlocks", "fog-ingest").or(scannedBlocks)).apply(
+  "<=",
+  0,
+);
+// Only a router knows which range is the last one.
+const lastRangeEnd = selectFact("rangeEnd", "fog-view-router", "fog-ledger-router");
+const blocksPastRange = measureDistance(lastRangeEnd);
+const archiveIsReadable = selectGauge("watcher_peer", "is_readable");
+const explorerLedger = Query.select("explorer_ledger_blocks");
+
+const DECLARATIONS = {
+  ServerIsNotReady: {
+    query: findUnready({ oneOf: STARTUP_REASONS }),
+    lasting: "15m",
+    severity: "warning",
+    what: "the server is not ready, because it has not caught up since it started",
+    advice: "send it no traffic yet, and wait if its log shows progress",
+  },
+  ServerCannotAnswer: {
+    query: findUnready({ noneOf: [...STARTUP_REASONS, ...REASONS_WITH_ALERTS] }),
+    lasting: "2m",
+    severity: "critical",
+    what: "the server is not ready, because it cannot answer queries",
+    advice: "look up the reason under Readiness in docs/operators/fog.md",
+  },
+  NodeIsBehind: {
+    query: findLagging(MAX_LAG, "validator")
+      .or(findOwnLag("networkBlocks", "validator"))
+      .or(
+        keepOlderServers(
+          slot
+            .maxBy(...NETWORK)
+            .applyToEach("-", slot, NETWORK)
+            .apply(">", MAX_LAG),
+        ),
+      )
+      .unless(forked, SERVER),
+    lasting: "5m",
+    severity: "warning",
+    what: "the node is {value} blocks behind the network",
+    advice:
+      "if the node has just started, wait for it to catch up; otherwise check that it can reach the archives in tx_source_urls",
+  },
+  NodeRefusesPayments: {
+    query: selectGauge("consensus_scp", "is_serving")
+      .apply("==", 0)
+      .unless(selectGauge("consensus_scp", "has_quorum").apply("==", 0), SERVER)
+      .unless(forked, SERVER),
+    lasting: "5m",
+    severity: "critical",
+    what: "the node is not accepting transactions",
+    advice: WAIT_OR_READ_LOG,
+    finding: "fallback",
+  },
+  IngestIsBehind: {
+    query: findLagging(MAX_LAG, "fog-ingest").or(
+      attributeToIngest(measureDistance(scannedBlocks.maxBy(...NETWORK)).apply(">", MAX_LAG)).unless(
+        selectFact("servedBlocks", "fog-ingest"),
+        NETWORK,
+      ),
+    ),
+    lasting: "2m",
+    severity: "critical",
+    what: "Fog ingest is {value} blocks behind the network",
+    advice: "check the active server's log, its ledger, its watcher and the recovery database",
+  },
+  ReportsRunOut: {
+    query: attributeToIngest(
+      reportBlocksLeft
+        .apply("<", REPORT_RESERVE.blocks)
+        .unless(reportBlocksLeft.apply(">=", REPORT_RESERVE.whileCurrent).and(currentIngest, NETWORK)),
+    ),
+    lasting: "2m",
+    severity: "critical",
+    what: "the published ingress key expires in {value} blocks, after which your users cannot be paid",
+    advice: "check that an ingest server is active and current, and that its key is not retired",
+  },
+  ViewIsStuck: {
+    query: findLaggingInRange(MAX_LAG, "fog-view", "fog-view-router").or(
+      keepOlderServers(measureDistance(selectGauge("fog_view", "highest_processed_block_count")))
+        .apply(">", MAX_LAG)
+        .unless(selectGauge("fog_view", "range_is_complete").apply("==", 1), SERVER),
+    ),
+    lasting: "2m",
+    severity: "critical",
+    what: "Fog view is {value} blocks behind, so users see payments late",
+    advice: "check that an ingest server is active and current, and then read this server's log",
+  },
+  FogLedgerIsBehind: {
+    query: findLaggingInRange(MAX_LAG, "fog-ledger", "fog-ledger-router"),
+    lasting: "2m",
+    severity: "critical",
+    what: "Fog ledger is {value} blocks behind, so wallets show old balances or cannot sync",
+    advice: "check the process that writes the server's ledger, and then read this server's log",
+  },
+  LastBlockRangeEndsSoon: {
+    query: blocksPastRange
+      .apply("*", -1)
+      .apply("<=", lastRangeEnd.apply("*", RANGE_RESERVE.share))
+      .apply("<=", RANGE_RESERVE.blocks)
+      .apply(">=", 0),
+    lasting: "2m",
+    severity: "warning",
+    what: "the router's last block range ends in {value} blocks",
+    advice: ADD_RANGE,
+  },
+  LastBlockRangeHasEnded: {
+    query: blocksPastRange.apply(">", 0),
+    lasting: "1m",
+    severity: "critical",
+    what: "the router's last block range ended {value} blocks ago, so wallets miss new payments or cannot sync",
+    advice: ADD_RANGE,
+  },
+  LedgerSyncIsBehind: {
+    query: findLagging(MAX_POLLING_LAG, "ledger-sync").unless(
+      Query.select("ledger_sync_stalled").apply("==", 1),
+      SERVER,
+    ),
+    lasting: "5m",
+    severity: "warning",
+    what: "the ledger copy is {value} blocks behind the network",
+    advice: "wait if the log shows a long sync; otherwise check its peers, its archives and its disk",
+  },
+  ArchiveIsBehind: {
+    query: findOwnLag("sourceBlocks", "distribution").or(
+      keepOlderServers(
+        LEDGER_BLOCKS.apply("-", selectGauge("ledger_distribution", "published_blocks"), SERVER),
+      ).apply(">", MAX_LAG),
+    ),
+    lasting: "5m",
+    severity: "warning",
+    what: "ledger distribution has {value} unpublished blocks",
+    advice: "check its log for errors from the destination, such as expired credentials",
+  },
+  ArchiveCannotBeRead: {
+    query: archiveIsReadable.apply("==", 0),
+    lasting: "10m",
+    severity: "warning",
+    what: "the watcher cannot read {remote_responder_id}",
+    advice: "read the reason in the watcher's log, and notify the archive's operator",
+    finding: "warning",
+  },
+  WatcherReadsNoArchive: {
+    query: archiveIsReadable.maxWithout("remote_responder_id").apply("==", 0),
+    lasting: "2m",
+    severity: "critical",
+    what: "the watcher can read no archive, so new blocks are not checked and get no timestamps",
+    advice: "read the reasons in the watcher's log, and check its network and credentials",
+  },
+  WatcherIsBehind: {
+    query: measureDistance(selectGauge("watcher_peer", "watcher_blocks_synced"))
+      .apply("-", 1)
+      .apply(">", MAX_POLLING_LAG),
+    lasting: "10m",
+    severity: "warning",
+    what: "the watcher is {value} blocks behind on {remote_responder_id}",
+    advice: "wait if this is the watcher's first sync; otherwise notify the archive's operator",
+    finding: "warning",
+  },
+  WatcherIsBehindOnAllArchives: {
+    query: findLagging(MAX_LAG, "watcher"),
+    lasting: "5m",
+    severity: "warning",
+    what: "the watcher is {value} blocks behind on every archive, so those blocks have no timestamps",
+    advice: "wait if this is the watcher's first sync; otherwise check ledger-distribution and the archives",
+  },
+  ArchivesBreakARule: {
+    query: Query.select("watcher", { op: "violations" }).increase("15m").apply(">", 0),
+    lasting: "0m",
+    severity: "critical",
+    what: "the watcher found a violation: an archive contains data that an honest node would not publish",
+    advice: "list the violations with mobilecoin watcher report --watcher-db DIRECTORY",
+  },
+  ArchivesHaveTwoChains: {
+    query: selectGauge("watcher", "has_block_mismatch").apply("==", 1),
+    lasting: "0m",
+    severity: "critical",
+    what: "the watcher has recorded a violation that shows two different chains in its archives",
+    advice:
+      "stop accepting payments, and list the blocks with mobilecoin watcher report --watcher-db DIRECTORY",
+  },
+  DepositsAreSeenLate: {
+    query: findLagging(MAX_POLLING_LAG, "wallet-service")
+      // An import or a rescan lowers the height, but does not delay the deposits of other accounts.
+      .unless(Query.select(CHAIN_METRICS.notReadyReason.name, { reason: "scanning" }), SERVER)
+      .or(
+        Query.select("wallet_service_network_blocks")
+          .apply("-", Query.select("wallet_service_local_blocks"))
+          .apply(">", MAX_POLLING_LAG),
+        SERVER,
+      ),
+    lasting: "5m",
+    severity: "critical",
+    what: "the wallet service is {value} blocks behind, so deposits are detected late",
+    advice: "request its /health, which names the nodes or archives that keep it from syncing",
+  },
+  WalletServiceIsNotReady: {
+    query: Query.select("wallet_service_ready").apply("==", 0),
+    lasting: "10m",
+    severity: "critical",
+    what: "the wallet service is not keeping up with the network, so balances and deposits are out of date",
+    advice: "check sync_status in get_wallet_status",
+    finding: "fallback",
+  },
+  ExplorerIndexIsBehind: {
+    query: explorerLedger.apply("-", Query.select("explorer_blocks")).apply(">", MAX_POLLING_LAG),
+    lasting: "10m",
+    severity: "warning",
+    what: "the explorer's index is {value} blocks behind its ledger",
+    advice: WAIT_OR_READ_LOG,
+  },
+  ExplorerLedgerStandsStill: {
+    query: measureDistance(explorerLedger)
+      .apply(">", MAX_POLLING_LAG)
+      .or(
+        selectFact("networkBlocks", "explorer")
+          .maxWithout("role")
+          .apply("-", explorerLedger)
+          .apply(">", MAX_POLLING_LAG),
+      ),
+    lasting: "10m",
+    severity: "warning",
+    what: "the explorer's ledger is {value} blocks behind the network",
+    advice: "check the process that writes to its --ledger-db directory",
+  },
+} satisfies Record<string, Condition>;
+
+export type ConditionName = keyof typeof DECLARATIONS;
+
+export const CONDITIONS: Readonly<Record<ConditionName, Condition>> = DECLARATIONS;
+
+/** Returns a condition's description, with each placeholder replaced by the result of `fill`. */
+export function describeCondition({ what }: Condition, fill: (placeholder: string) => string): string {
+  return what.replace(/\{(\w+)\}/g, (_, placeholder: string) => fill(placeholder));
+}

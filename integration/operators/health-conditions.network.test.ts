@@ -1,0 +1,225 @@
+/** Gives the same metrics to the shipped alert rules and to `doctor`, which must name the same conditions. */
+
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { z } from "zod";
+import { CONDITIONS, type ConditionName } from "../../apps/cli/src/health/conditions.ts";
+import { ALERTS } from "../../deploy/monitoring/alerts.ts";
+import { toYaml } from "../../deploy/yaml.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
+import { AlertObserver, hasPromtool } from "../failures/observer.ts";
+
+/** One server's metrics. */
+type Server = readonly string[];
+
+const gauge = (group: string, op: string, value: number, labels = "") =>
+  `${group}_gauge{op="${op}"${labels}} ${value}`;
+const fact = (name: string, role: string, value: number) => `chain_${name}_blocks{role="${role}"} ${value}`;
+const at = (role: string, served: number, source = served) => [
+  fact("served", role, served),
+  fact("source", role, source),
+];
+const inRange = (role: string, served: number, end: number) => [
+  ...at(role, served),
+  fact("range_end", role, end),
+];
+const unready = (role: string, reason: string) => `chain_not_ready{role="${role}",reason="${reason}"} 1`;
+const ledger = (blocks: number) => [gauge("ledger_db", "num_blocks", blocks)];
+const archive = (name: string, op: string, value: number) =>
+  gauge("watcher_peer", op, value, `,remote_responder_id="${name}"`);
+const oldIngest = (blocks: number, expiry = 200) => [
+  gauge("fog_ingest", "mode_is_active", 1),
+  gauge("fog_ingest", "last_processed_block_index", blocks - 1),
+  gauge("fog_ingest", "last_published_pubkey_expiry", expiry),
+];
+const oldView = (blocks: number) => [gauge("fog_view", "highest_processed_block_count", blocks)];
+const oldNode = (blocks: number) => [gauge("consensus_scp", "cur_slot_num", blocks)];
+const oldWallet = (blocks: number) => [
+  "wallet_service_network_blocks 100",
+  `wallet_service_local_blocks ${blocks}`,
+];
+const explorer = (indexed: number, blocks: number) => [
+  `explorer_blocks ${indexed}`,
+  `explorer_ledger_blocks ${blocks}`,
+];
+const NODE = ledger(100);
+
+/** A condition, servers that meet it, and the closest servers that meet no condition. */
+type Boundary = readonly [name: ConditionName, title: string, unhealthy: Server[], healthy: Server[]];
+
+function atLimit(name: ConditionName, title: string, last: number, build: (n: number) => Server[]): Boundary {
+  return [name, title, build(last - 1), build(last)];
+}
+
+const FOLLOWERS = [
+  ["NodeIsBehind", "validator", 95],
+  ["IngestIsBehind", "fog-ingest", 95],
+  ["ViewIsStuck", "fog-view", 95],
+  ["ViewIsStuck", "fog-view-router", 95],
+  ["FogLedgerIsBehind", "fog-ledger", 95],
+  ["FogLedgerIsBehind", "fog-ledger-router", 95],
+  ["WatcherIsBehindOnAllArchives", "watcher", 95],
+  ["LedgerSyncIsBehind", "ledger-sync", 90],
+  ["DepositsAreSeenLate", "wallet-service", 90],
+] as const;
+
+const BOUNDARIES: readonly Boundary[] = [
+  ...FOLLOWERS.flatMap(([name, role, last]) => [
+    atLimit(name, `${role} behind its source`, last, (n) => [at(role, n, 100)]),
+    atLimit(name, `${role} behind the network`, last, (n) => [NODE, at(role, n)]),
+  ]),
+  atLimit("ViewIsStuck", "the end of a range", 45, (n) => [
+    NODE,
+    [...inRange("fog-view", n, 50), ...oldView(n)],
+  ]),
+  atLimit("FogLedgerIsBehind", "the end of a range", 45, (n) => [NODE, inRange("fog-ledger", n, 50)]),
+  atLimit("FogLedgerIsBehind", "inside a range", 95, (n) => [NODE, inRange("fog-ledger", n, 500)]),
+  atLimit("FogLedgerIsBehind", "a height that only ledger sync knows", 95, (n) => [
+    [...at("ledger-sync", n), fact("network", "ledger-sync", 100)],
+    at("fog-ledger", n),
+  ]),
+  atLimit("NodeIsBehind", "a peer's claim counts only against the node", 95, (n) => [
+    [...at("validator", n), fact("network", "validator", 100)],
+    at("fog-view", n),
+  ]),
+  atLimit("NodeIsBehind", "an older node", 95, (n) => [oldNode(100), oldNode(n)]),
+  atLimit("IngestIsBehind", "an older server", 95, (n) => [NODE, oldIngest(n)]),
+  atLimit("ViewIsStuck", "an older server beside a newer one", 95, (n) => [at("fog-view", 100), oldView(n)]),
+  atLimit("DepositsAreSeenLate", "an older service", 90, (n) => [oldWallet(n)]),
+  atLimit("ArchiveIsBehind", "its ledger", 95, (n) => [at("distribution", n, 100)]),
+  atLimit("ArchiveIsBehind", "an older server", 95, (n) => [
+    [...NODE, gauge("ledger_distribution", "published_blocks", n)],
+  ]),
+  atLimit("WatcherIsBehind", "one archive", 89, (n) => [NODE, [archive("a", "watcher_blocks_synced", n)]]),
+  atLimit("ExplorerIndexIsBehind", "its ledger", 90, (n) => [explorer(n, 100)]),
+  atLimit("ExplorerLedgerStandsStill", "another server", 90, (n) => [NODE, explorer(n, n)]),
+  atLimit("ExplorerLedgerStandsStill", "its nodes", 90, (n) => [
+    [...explorer(n, n), fact("network", "explorer", 100)],
+  ]),
+  atLimit("ReportsRunOut", "ingest is current", 102, (n) => [NODE, oldIngest(100, n)]),
+  atLimit("ReportsRunOut", "ingest is late", 105, (n) => [NODE, oldIngest(99, n)]),
+  atLimit("LastBlockRangeEndsSoon", "a short chain", 401, (n) => [inRange("fog-view-router", 300, n)]),
+  atLimit("LastBlockRangeEndsSoon", "a long chain", 4_020_001, (n) => [
+    inRange("fog-ledger-router", 4_000_000, n),
+  ]),
+  [
+    "LastBlockRangeHasEnded",
+    "only a router has a last range",
+    [NODE, inRange("fog-view-router", 99, 99)],
+    [NODE, inRange("fog-view", 99, 99)],
+  ],
+  [
+    "ViewIsStuck",
+    "an older store",
+    [NODE, oldView(3)],
+    [NODE, [...oldView(3), gauge("fog_view", "range_is_complete", 1)]],
+  ],
+  [
+    "DepositsAreSeenLate",
+    "a rescan",
+    [at("wallet-service", 3, 100)],
+    [[...at("wallet-service", 3, 100), unready("wallet-service", "scanning")]],
+  ],
+  ["ServerIsNotReady", "a first sync", [[unready("fog-ledger", "firstSync")]], [at("fog-ledger", 8)]],
+  [
+    "ServerCannotAnswer",
+    "no store",
+    [[unready("fog-view-router", "storesUnavailable")]],
+    [at("fog-view-router", 8)],
+  ],
+  [
+    "NodeRefusesPayments",
+    "not serving",
+    [[gauge("consensus_scp", "is_serving", 0)]],
+    [[gauge("consensus_scp", "is_serving", 1)]],
+  ],
+  atLimit("WalletServiceIsNotReady", "not ready", 1, (n) => [[`wallet_service_ready ${n}`]]),
+  atLimit("ArchiveCannotBeRead", "one of two", 1, (n) => [
+    [archive("a", "is_readable", n), archive("b", "is_readable", 1)],
+  ]),
+  atLimit("WatcherReadsNoArchive", "the only one", 1, (n) => [[archive("a", "is_readable", n)]]),
+  atLimit("ArchivesBreakARule", "before the first scrape", 1, (n) => [[`watcher{op="violations"} ${1 - n}`]]),
+  atLimit("ArchivesHaveTwoChains", "after a restart", 1, (n) => [
+    [gauge("watcher", "has_block_mismatch", 1 - n)],
+  ]),
+];
+
+const Report = z.object({ findings: z.array(z.object({ what: z.string(), advice: z.string() })) });
+
+/** Serves the metrics, and returns the alerts that fire within `minutes` and doctor's result. */
+async function observe(servers: readonly Server[], minutes: number) {
+  await using http = createServer(({ url = "" }, response) => {
+    const metrics = servers[Number(/^\/(\d+)\/metrics$/.exec(url)?.[1])];
+    response.writeHead(metrics === undefined ? 404 : 200, { connection: "close" }).end(metrics?.join("\n"));
+  }).listen(0, "127.0.0.1");
+  await once(http, "listening");
+  const { port } = z.object({ port: z.number() }).parse(http.address());
+  const urls = servers.map((_, i) => `http://127.0.0.1:${port}/${i}/`);
+  const [alerts, { status, out }] = await Promise.all([
+    new AlertObserver(urls.map((url) => ({ job: "test", url: `${url}metrics` }))).firingAfter(minutes),
+    mobilecoinHere(["doctor", "--json", "--timeout", "60", ...urls]),
+  ]);
+  return { alerts, status, findings: Report.parse(JSON.parse(out)).findings };
+}
+
+test("every declared condition is an alert and has a test", () => {
+  const names = Object.keys(CONDITIONS);
+  expect(new Set(BOUNDARIES.map(([name]) => name))).toEqual(new Set(names));
+  expect(ALERTS.flatMap(({ alerts }) => alerts.map(({ name }) => name))).toEqual(
+    expect.arrayContaining(names),
+  );
+});
+
+test("only the alert for a missing key leads to the lost-key procedure", () => {
+  const leading = ALERTS.flatMap(({ alerts }) => alerts).filter(({ todo }) => todo.includes("lost-key"));
+  expect(leading.map(({ name }) => name)).toEqual(["IngressKeyIsMissing"]);
+});
+
+describe.skipIf(!hasPromtool())("alerts and doctor", () => {
+  test.concurrent.for(BOUNDARIES)("agree on %s: %s", async ([name, , unhealthy, healthy], { expect }) => {
+    const minutes = name === "ArchivesBreakARule" ? 2 : 17;
+    const expected = name === "WatcherReadsNoArchive" ? ["ArchiveCannotBeRead", name] : [name];
+    const { alerts, status, findings } = await observe(unhealthy, minutes);
+    expect(alerts).toEqual(expected);
+    expect(findings.map(({ advice }) => /see (\w+) in/.exec(advice)?.[1])).toEqual(expected);
+    expect(status).toBe(CONDITIONS[name].finding === "warning" ? 0 : 3);
+    expect(await observe(healthy, minutes)).toEqual({ alerts: [], status: 0, findings: [] });
+  });
+
+  test("both name the component that a server is waiting for", async () => {
+    const server = [...at("fog-ledger", 50, 100), 'chain_waiting{role="fog-ledger",component="watcher"} 1'];
+    const what =
+      "Fog ledger is 50 blocks behind, so wallets show old balances or cannot sync; waiting for: watcher";
+    expect((await observe([server], 5)).findings).toEqual([
+      { what, advice: expect.stringMatching(/^check that the watcher/) },
+    ]);
+
+    using directory = mkdtempDisposableSync(join(tmpdir(), "alerts-"));
+    const file = join(directory.path, "test.yaml");
+    const input = server.map((line) => {
+      const [series, value] = line.replace("{", '{instance="a",').split(" ");
+      return { series, values: `${value}x5` };
+    });
+    const alert = {
+      exp_labels: { instance: "a", role: "fog-ledger", severity: "critical" },
+      exp_annotations: { summary: `a: ${what}`, runbook_url: "docs/operators/alerts.md#fogledgerisbehind" },
+    };
+    const check = { alertname: "FogLedgerIsBehind", eval_time: "5m", exp_alerts: [alert] };
+    const rules = fileURLToPath(new URL("../../deploy/monitoring/alerts.yaml", import.meta.url));
+    writeFileSync(
+      file,
+      toYaml({
+        rule_files: [rules],
+        tests: [{ interval: "1m", input_series: input, alert_rule_test: [check] }],
+      }),
+    );
+    const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
+    expect(status, `${stdout}${stderr}`).toBe(0);
+  });
+});
