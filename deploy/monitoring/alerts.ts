@@ -99,7 +99,7 @@ ${Object.entries(COMPONENT_ACTIONS)
   )
   .join("\n")}
 
-Servers of release 0.6 and of the reference name no component, so read their logs.
+A server without the \`chain_\` metrics, such as the reference, names no component, so read its log.
 `;
 
 /** Returns the runbook page that the alerts link to. */

@@ -32,13 +32,16 @@ ask 4671 build_and_submit_transaction "{\"account_id\":\"$PHONE\",\"recipient_pu
 until ask 4671 get_account_status "{\"account_id\":\"$PHONE\"}" | grep '"unspent":"499600000000"'; do sleep 0.5; done
 `;
 
-/** Replaces the manual's ports, 4600 to 4799, with free ones. In loops, a port's last digit is `$N`. */
+/** Replaces the manual's ports, 4600 to 4799 and 8600 to 8799, with free ones. In loops, a port's last digit is `$N`. */
 async function useFreePorts(steps: readonly Step[]): Promise<Step[]> {
-  const ports = await freePorts(200);
-  const replace = (port: string) => `\${PORTS[${port} - 4600]}`;
+  const ports = await freePorts(400);
+  const replace = (port: string) => `\${PORTS[${port} - ${port.startsWith("4") ? 4600 : 8400}]}`;
   return [
     { isServer: false, commands: `PORTS=(${ports.join(" ")})` },
-    ...steps.map((step) => ({ ...step, commands: step.commands.replace(/\b4[67]\d(\d|\$N)\b/g, replace) })),
+    ...steps.map((step) => ({
+      ...step,
+      commands: step.commands.replace(/\b[48][67]\d(\d|\$N)\b/g, replace),
+    })),
   ];
 }
 

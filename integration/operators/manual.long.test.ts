@@ -17,6 +17,7 @@ import {
   Terminal,
   UPGRADE_PAGES,
 } from "../../testkit/cli/terminal.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "../failures/observer.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
@@ -232,6 +233,19 @@ describe.skipIf(databases === undefined)("an ingest server on another machine", 
 
   test.each(listFirstHour(manual))("%s", first.carryOut);
 
+  test("every admin port that the first hour opens is healthy, and no alert fires", async () => {
+    const page = readFileSync(join(manual, "monitoring.md"), "utf8");
+    const ports = /for PORT in ([\d ]+);/.exec(page)?.[1]?.split(" ") ?? [];
+    expect(ports).toHaveLength(12);
+    const urls = ports.map((port) => `http://127.0.0.1:${port}/`);
+    const findProblems = async () => (await doctorFindings(...urls)).filter((line) => /^problem/.test(line));
+    await expect.poll(findProblems, { timeout: 30_000 }).toEqual([]);
+    if (!hasPromtool()) return;
+    const alerts = new AlertObserver(urls.map((url) => ({ job: "tutorial", url: `${url}metrics` })));
+    // The free disk space depends on the test machine.
+    expect((await alerts.firingAfter(30)).filter((name) => name !== "DiskNearlyFull")).toEqual([]);
+  });
+
   test(REMOTE_INGEST_PAGE, async () => {
     await using resources = new AsyncDisposableStack();
     const directory = mkdtempSync(join(tmpdir(), "remote-ingest-"));
@@ -241,7 +255,7 @@ describe.skipIf(databases === undefined)("an ingest server on another machine", 
     resources.defer(() => terminal.close());
 
     const serve = async (node: string) => resources.use(await serveArchive(first.at(`${node}/archive`))).url;
-    const [peerPort, clientPort, watcherPort] = await freePorts(3);
+    const [peerPort, clientPort, watcherPort, ...adminPorts] = await freePorts(6);
     const addresses = Object.entries({
       "mc://node1.example": "insecure-mc://localhost:4711",
       "mc://node2.example": "insecure-mc://localhost:4712",
@@ -256,6 +270,9 @@ describe.skipIf(databases === undefined)("an ingest server on another machine", 
       "ingest2.internal:3226": `localhost:${clientPort}`,
       "10.0.0.32:8090": `127.0.0.1:${peerPort}`,
       "10.0.0.32:3226": `127.0.0.1:${clientPort}`,
+      "10.0.0.32:8001": `127.0.0.1:${adminPorts[0]}`,
+      "10.0.0.32:8002": `127.0.0.1:${adminPorts[1]}`,
+      "10.0.0.32:8003": `127.0.0.1:${adminPorts[2]}`,
       "127.0.0.1:3227": `127.0.0.1:${watcherPort}`,
     });
     const run = (commands: string) => {
