@@ -35,7 +35,7 @@ export const expiryAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "A certificate in {{ $labels.source }} on {{ $labels.instance }} has expired or expires within a day",
-      todo: "[Renew it](monitoring.md#certificate-expiry) immediately. With an expired report chain, your users cannot be paid. With an expired TLS certificate or CA, new connections fail.",
+      todo: "[Renew it](monitoring.md#certificate-expiry) immediately. With an expired report chain, your users can neither send nor receive payments. With an expired TLS certificate or CA, new connections fail.",
     },
     {
       name: "CollateralExpiresSoon",

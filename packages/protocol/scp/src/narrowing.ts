@@ -1,13 +1,6 @@
 import { type Ballot, ballotSet, compatible } from "./ballot.ts";
 import type { CounterRange, Message } from "./message.ts";
-import {
-  type Compare,
-  compareSequences,
-  groupByMembership,
-  hasValue,
-  intersection,
-  type ValueSet,
-} from "./value-set.ts";
+import { type Compare, groupByMembership, hasValue, intersection, type ValueSet } from "./value-set.ts";
 
 /**
  * A stateful predicate. Each message that satisfies it narrows its state (04 section 2.2).
@@ -111,11 +104,4 @@ export function rangeIn<V>(
       return theirs !== undefined && theirs.low <= low && low <= theirs.high;
     },
   };
-}
-
-/** Returns a predicate that accepts statements that externalize exactly these values. */
-export function externalizing<V>(values: readonly V[], compare: Compare<V>): Narrow<V, true> {
-  return when(
-    ({ topic }) => topic.kind === "externalize" && compareSequences(topic.c.values, values, compare) === 0,
-  );
 }
