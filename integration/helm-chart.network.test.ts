@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
 import { z } from "zod";
 import { hasHelm, RENDERED, renderChart, renderedFiles } from "../deploy/chart.ts";
-import { isAllowed } from "../simulations/deployment/kubernetes/network-policy.ts";
 import { ofKind, readExample, templateOf } from "../testkit/kubernetes/manifests.ts";
+import { isAllowed } from "../testkit/kubernetes/network-policy.ts";
 import { containersOf, podTemplate } from "../testkit/kubernetes/pod-schema.ts";
 
 const root = join(import.meta.dirname, "..");

@@ -7,6 +7,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import { CONDITIONS, type ConditionName } from "../../apps/cli/src/health/conditions.ts";
@@ -152,6 +153,9 @@ const BOUNDARIES: readonly Boundary[] = [
 
 const Report = z.object({ findings: z.array(z.object({ what: z.string(), advice: z.string() })) });
 
+/** Commands in this process share its exit status, so they must not overlap. */
+const doctorQueue = new TaskQueue();
+
 /** Serves the metrics, and returns the alerts that fire within `minutes` and doctor's result. */
 async function observe(servers: readonly Server[], minutes: number) {
   await using http = createServer(({ url = "" }, response) => {
@@ -163,7 +167,7 @@ async function observe(servers: readonly Server[], minutes: number) {
   const urls = servers.map((_, i) => `http://127.0.0.1:${port}/${i}/`);
   const [alerts, { status, out }] = await Promise.all([
     new AlertObserver(urls.map((url) => ({ job: "test", url: `${url}metrics` }))).firingAfter(minutes),
-    mobilecoinHere(["doctor", "--json", "--timeout", "60", ...urls]),
+    doctorQueue.run(() => mobilecoinHere(["doctor", "--json", "--timeout", "60", ...urls])),
   ]);
   return { alerts, status, findings: Report.parse(JSON.parse(out)).findings };
 }

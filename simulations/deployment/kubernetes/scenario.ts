@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
+import { INGRESS_NAMESPACE } from "../../../testkit/kubernetes/network-policy.ts";
 import type { Image } from "../images/image.ts";
 import { mobilecoinImage, precompile, SERVICE_USER } from "../images/mobilecoin-image.ts";
 import { postgresImage, seaweedImage } from "../images/stand-ins.ts";
@@ -12,7 +13,6 @@ import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Cluster } from "./cluster.ts";
 import { checkExplorer, checkOverseer, checkWalletService, readGatewayNetwork } from "./http-checks.ts";
 import { kubectl } from "./kubectl.ts";
-import { INGRESS_NAMESPACE } from "./network-policy.ts";
 import { Storage } from "./storage.ts";
 
 /** The capacities of Fog stores and ingest. Only these values differ from the manifests, which need over 20 GB. */

@@ -1,9 +1,9 @@
 import { connect, createServer } from "node:net";
 import { pipeline } from "node:stream";
 import { type Manifest, type ManifestOf, ofKind } from "../../../testkit/kubernetes/manifests.ts";
+import { type Client, isAllowed } from "../../../testkit/kubernetes/network-policy.ts";
 import { matches } from "../../../testkit/kubernetes/pod-schema.ts";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import { type Client, isAllowed } from "./network-policy.ts";
 import type { Pod } from "./pod.ts";
 
 export interface Endpoint {

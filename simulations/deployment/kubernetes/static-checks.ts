@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { gramineManifest } from "@mobilecoin-ts/enclave";
 import { EXAMPLES } from "../../../deploy/chart.ts";
 import { type Manifest, ofKind, readExample, templateOf } from "../../../testkit/kubernetes/manifests.ts";
+import { type Client, INGRESS_NAMESPACE, isAllowed } from "../../../testkit/kubernetes/network-policy.ts";
 import { containersOf, type PodTemplate, type Probe } from "../../../testkit/kubernetes/pod-schema.ts";
 import { readStages } from "../../../testkit/package/containerfile.ts";
 import type { Checks } from "../sandbox/sandbox.ts";
-import { type Client, INGRESS_NAMESPACE, isAllowed } from "./network-policy.ts";
 
 /** Yields a description of each way in which a pod breaks a rule. */
 type PodRule = (pod: PodTemplate, objects: readonly Manifest[]) => Iterable<string>;

@@ -7,7 +7,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type BlockData, sampleLedger } from "@mobilecoin-ts/ledger";
 import { type ContentsSource, Watcher, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { Command } from "commander";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { addWatcherCommands } from "./command.ts";
 
 let directory: string;
@@ -24,6 +24,10 @@ beforeAll(async () => {
   // Only one of the archives is synced with --store-block-data.
   await new Watcher({ db, sources: [archive("a/")], storeBlockData: true }).syncOnce();
   await new Watcher({ db, sources: [archive("b/")] }).syncOnce();
+});
+// Test files share a worker, and an earlier one may have left a status behind.
+beforeEach(() => {
+  process.exitCode = 0;
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -54,7 +58,7 @@ test("rejects a block that was not stored and explains how to store it", async (
 
 test.for([[[]], [["--json"]]] as const)("report %j exits with 3 only after a violation", async ([flags]) => {
   await run("report", "--watcher-db", directory, ...flags);
-  expect(process.exitCode ?? 0).toBe(0);
+  expect(process.exitCode).toBe(0);
   const forked = join(directory, `forked${flags.length}`);
   {
     const recipients = [AccountKey.random().defaultSubaddress];

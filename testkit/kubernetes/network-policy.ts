@@ -1,5 +1,5 @@
-import { type Manifest, ofKind } from "../../../testkit/kubernetes/manifests.ts";
-import { type Labels, matches } from "../../../testkit/kubernetes/pod-schema.ts";
+import { type Manifest, ofKind } from "./manifests.ts";
+import { type Labels, matches } from "./pod-schema.ts";
 
 /** The namespace in which the test's ingress controller runs. */
 export const INGRESS_NAMESPACE = "haproxy-controller";
