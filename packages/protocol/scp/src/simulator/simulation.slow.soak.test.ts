@@ -34,11 +34,11 @@ describe("simulated networks", () => {
     expect(simulate(11)).not.toEqual({ ...simulate(12), seed: 11 });
   });
 
-  test("detect a divergence if nodes externalize invalid values", () => {
+  test("detect a divergence if nodes externalize an invalid list of values", () => {
     const rules = {
       compare: (a: number, b: number) => a - b,
       isValid: () => true,
-      combine: (values: readonly number[]) => values.map((value) => -value).sort((a, b) => a - b),
+      combine: () => [],
     };
     expect(simulate(2, { rules }).divergences).toBeGreaterThan(0);
   });
