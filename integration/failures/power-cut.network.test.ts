@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Devnet, devnetAccount, type NodePlan } from "@mobilecoin-ts/devnet";
+import { Devnet, devnetAccount, type NodePlan, peerResponderId } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -120,6 +120,29 @@ test.each([
   await payUntilPowerCut();
   await restart(devnet.plan.nodes);
   await using ledger = await NetworkAccess.open(devnet.plan);
+  await payOnAllNodes(ledger);
+});
+
+test("each node in turn can be partitioned during the recovery from a power cut", async () => {
+  cutPowerAtVote("c");
+  await payUntilPowerCut();
+  const { nodes } = devnet.plan;
+  await restart(nodes);
+  await using ledger = await NetworkAccess.open(devnet.plan);
+  const addresses = nodes.map(peerResponderId);
+  for (const [isolated, payer] of [
+    [2, 0],
+    [1, 2],
+  ] as const) {
+    const others = addresses.filter((_, at) => at !== isolated);
+    await Promise.all(
+      restarted.map((host, at) =>
+        host.cutOff(at === isolated ? others : addresses.slice(isolated, isolated + 1)),
+      ),
+    );
+    await ledger.propose(await prepare(ledger, payer));
+  }
+  await Promise.all(restarted.map((host) => host.cutOff([])));
   await payOnAllNodes(ledger);
 });
 
