@@ -84,7 +84,7 @@ function removeEnding(path: string): string {
 
 const MAX_LISTED_NAMES = 5;
 
-/** Returns the lines that tell a contributor what has changed, which tests were selected and which were not. */
+/** Returns the lines that report the changed files, the selected tests and the omitted tests. */
 export function formatChangedTests(
   { base, modified, deleted }: Changes,
   { selected, omitted, untested }: ChangedTests,

@@ -1,4 +1,4 @@
-/** A withdrawal whose cancellation is rejected goes on to pay, so only a name that could restrict it may prevent it. */
+/** A withdrawal can still be paid if its cancellation is rejected, so only a name that could restrict the call is an error. */
 import {
   describesPayment,
   isIdempotencyKeyName,

@@ -146,7 +146,7 @@ describe("a restarted node", () => {
     expect(listSent().map(({ slotIndex }) => slotIndex)).toEqual([3n]);
   });
 
-  test("fetches a block that its peer has decided, if nobody can supply its transactions", async () => {
+  test("fetches a block that its peer has decided, if no peer has its transactions", async () => {
     say(COMMIT);
     node.catchUp.mockRejectedValue(new Error("no peer has the block yet"));
     await inTime(() => expect(node.catchUp).toHaveBeenCalled());

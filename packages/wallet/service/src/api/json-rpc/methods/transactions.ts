@@ -153,7 +153,7 @@ export const transactionMethods = [
   }),
   method("cancel_transaction", "submit", {
     spends: "existing",
-    // The method is not strict, because a payment whose cancellation is rejected goes on to pay.
+    // The method is not strict, because a payment whose cancellation is rejected can still be paid.
     accepts: [
       ...WHOLE_OBJECTS,
       {
