@@ -34,7 +34,7 @@ groups:
           summary: "{{ $labels.job }} {{ $labels.instance }} is failing {{ $value | humanizePercentage }} of requests"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#callsfail"
       - alert: OpenFilesNearLimit
-        expr: process_open_fds / process_max_fds > 0.8
+        expr: (process_open_fds / process_max_fds) > 0.8
         for: 2m
         labels:
           severity: warning
@@ -42,7 +42,7 @@ groups:
           summary: "{{ $labels.job }} {{ $labels.instance }} is using {{ $value | humanizePercentage }} of its open-file limit"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#openfilesnearlimit"
       - alert: DiskNearlyFull
-        expr: disk_available_bytes / disk_size_bytes < 0.1
+        expr: (disk_available_bytes / disk_size_bytes) < 0.1
         for: 5m
         labels:
           severity: warning

@@ -1,3 +1,4 @@
+import { FAULTS } from "../../apps/cli/src/health/faults.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
@@ -73,7 +74,7 @@ export const consensusAlerts: AlertGroup = {
     },
     {
       name: "NodeHasNoQuorum",
-      when: `${gauge("has_quorum")} == 0`,
+      when: FAULTS.noQuorum.promql,
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions",

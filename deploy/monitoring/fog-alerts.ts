@@ -1,4 +1,5 @@
 import { RANGE_RESERVE, REPORT_RESERVE } from "../../apps/cli/src/health/conditions.ts";
+import { FAULTS } from "../../apps/cli/src/health/faults.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
@@ -87,7 +88,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       name: "RecoveryDatabaseIsUnreachable",
-      when: "fog_recovery_db_reachable == 0",
+      when: FAULTS.databaseUnreachable.promql,
       lasting: "1m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
@@ -105,7 +106,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       name: "RecoveryDatabaseReplicationIsUnsafe",
-      when: "fog_recovery_db_replication_unsafe == 1",
+      when: FAULTS.replicationUnsafe.promql,
       lasting: "5m",
       severity: "warning",
       summary:
@@ -115,7 +116,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       name: "RecoveryDatabaseStandbyIsBehind",
-      when: "fog_recovery_db_slot_wait_seconds >= 10 or ignoring (slot) fog_recovery_db_replication_wait_seconds >= 10",
+      when: `${FAULTS.slotBehind.promql} or ignoring (slot) ${FAULTS.standbyBehind.promql}`,
       lasting: "1m",
       severity: "critical",
       summary:

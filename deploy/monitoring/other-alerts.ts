@@ -1,3 +1,4 @@
+import { FAULTS } from "../../apps/cli/src/health/faults.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
@@ -7,7 +8,7 @@ export const archiveAlerts: AlertGroup = {
   alerts: [
     {
       name: "LedgerSyncIsStalled",
-      when: "ledger_sync_stalled == 1",
+      when: FAULTS.syncStalled.promql,
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot follow the ledger, so it misses new blocks",
@@ -24,7 +25,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       name: "LedgerSyncPeerIsDown",
-      when: "ledger_sync_peer_up == 0",
+      when: FAULTS.syncPeerDown.promql,
       lasting: "15m",
       severity: "warning",
       summary: "{{ $labels.instance }} is getting no response from one of the nodes that it follows",

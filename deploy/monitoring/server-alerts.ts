@@ -1,9 +1,10 @@
+import { FAULTS } from "../../apps/cli/src/health/faults.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
 const EVIDENCE =
   '{__name__=~"(consensus_scp|fog_ingest|fog_view|fog_ledger)_gauge",op="enclave_attestation_evidence_timestamp"}';
-const FAULTS = "2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS";
+const FAULT_CODES = "2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS";
 const STATUSES = '__name__=~".+_grpc_num_status_code"';
 
 export const serverAlerts: AlertGroup = {
@@ -31,7 +32,7 @@ export const serverAlerts: AlertGroup = {
     },
     {
       name: "CallsFail",
-      when: `sum by (network, job, instance) (rate({${STATUSES},status_code=~"${FAULTS}"}[5m])) / sum by (network, job, instance) (rate({${STATUSES}}[5m])) > 0.1`,
+      when: `sum by (network, job, instance) (rate({${STATUSES},status_code=~"${FAULT_CODES}"}[5m])) / sum by (network, job, instance) (rate({${STATUSES}}[5m])) > 0.1`,
       lasting: "5m",
       severity: "warning",
       summary:
@@ -44,7 +45,7 @@ export const serverAlerts: AlertGroup = {
     },
     {
       name: "OpenFilesNearLimit",
-      when: "process_open_fds / process_max_fds > 0.8",
+      when: FAULTS.openFilesNearLimit.promql,
       lasting: "2m",
       severity: "warning",
       summary:
@@ -54,7 +55,7 @@ export const serverAlerts: AlertGroup = {
     },
     {
       name: "DiskNearlyFull",
-      when: "disk_available_bytes / disk_size_bytes < 0.1",
+      when: FAULTS.diskNearlyFull.promql,
       lasting: "5m",
       severity: "warning",
       summary:

@@ -16,6 +16,7 @@ import {
   selectFact,
   selectGauge,
 } from "./chain-queries.ts";
+import { FAULTS } from "./faults.ts";
 import { Query } from "./query.ts";
 
 export interface Condition {
@@ -110,7 +111,7 @@ const DECLARATIONS = {
   NodeRefusesPayments: {
     query: selectGauge("consensus_scp", "is_serving")
       .apply("==", 0)
-      .unless(selectGauge("consensus_scp", "has_quorum").apply("==", 0), SERVER)
+      .unless(FAULTS.noQuorum, SERVER)
       .unless(forked, SERVER),
     lasting: "5m",
     severity: "critical",
@@ -178,10 +179,7 @@ const DECLARATIONS = {
     advice: ADD_RANGE,
   },
   LedgerSyncIsBehind: {
-    query: findLagging(MAX_POLLING_LAG, "ledger-sync").unless(
-      Query.select("ledger_sync_stalled").apply("==", 1),
-      SERVER,
-    ),
+    query: findLagging(MAX_POLLING_LAG, "ledger-sync").unless(FAULTS.syncStalled, SERVER),
     lasting: "5m",
     severity: "warning",
     what: "the ledger copy is {value} blocks behind the network",

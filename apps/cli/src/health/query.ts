@@ -17,6 +17,7 @@ const OPERATORS = {
   "+": (a, b) => a + b,
   "-": (a, b) => a - b,
   "*": (a, b) => a * b,
+  "/": (a, b) => a / b,
   "==": (a, b) => (a === b ? a : undefined),
   "<": (a, b) => (a < b ? a : undefined),
   "<=": (a, b) => (a <= b ? a : undefined),

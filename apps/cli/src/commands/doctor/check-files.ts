@@ -5,16 +5,16 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { checkKeyPair } from "@mobilecoin-ts/service";
+import { EXPIRY_DAYS } from "../../health/faults.ts";
 import type { Findings } from "./findings.ts";
 
 export const RENEW_TLS =
   "renew the certificate and replace the old file; servers reload TLS certificates automatically";
 
 const DAY_MS = 86_400_000;
-const RENEW_DAYS = 30;
 /**
- * The minimum free disk space, in bytes. With less space, databases fail within hours. The `doctor` command warns if
- * less than ten times this amount is free.
+ * The minimum free disk space, in bytes. With less space, databases fail within hours. Before a server starts, `doctor`
+ * warns if less than ten times this amount is free.
  */
 const MIN_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;
@@ -75,9 +75,13 @@ export function checkDirectory(findings: Findings, about: string, directory: str
   checkDiskSpace(findings, about, existing, bavail * bsize);
 }
 
-/** Reports low disk space. @param free The number of free bytes on the directory's disk. */
+/** Checks that a server has room to start. @param free The number of free bytes on the directory's disk. */
 export function checkDiskSpace(findings: Findings, about: string, directory: string, free: number): void {
-  if (free >= 10 * MIN_FREE_BYTES) return;
+  if (free < 10 * MIN_FREE_BYTES) reportLowDiskSpace(findings, about, directory, free);
+}
+
+/** Records low disk space as a warning, or as a problem if the disk is about to be full. */
+export function reportLowDiskSpace(findings: Findings, about: string, directory: string, free: number): void {
   const message = `the disk that holds ${directory} has ${Math.floor(free / 1_000_000)} MB free`;
   const advice = "free up space, or stop the server and move the directory to a larger disk";
   if (free < MIN_FREE_BYTES) findings.problem(about, message, advice);
@@ -110,18 +114,25 @@ function checkCertificates(findings: Findings, about: string, pem: string): void
   }
 }
 
+/** Reports a certificate or attestation collateral that expires within the limits of its alerts. */
 export function checkExpiry(
   findings: Findings,
   about: string,
-  { subject, validTo }: { readonly subject: string; readonly validTo: string },
+  {
+    subject,
+    validTo,
+    kind = "certificate",
+  }: { readonly subject: string; readonly validTo: string; readonly kind?: keyof typeof EXPIRY_DAYS },
   advice: string,
   now = Date.now(),
 ): void {
   const days = Math.floor((Date.parse(validTo) - now) / DAY_MS);
-  if (days >= RENEW_DAYS) return;
-  const name = subject.replaceAll("\n", ", ");
-  if (days < 0) findings.problem(about, `the certificate of ${name} expired on ${validTo}`, advice);
-  else findings.warning(about, `the certificate of ${name} expires in ${days} days`, advice);
+  const { warning, critical } = EXPIRY_DAYS[kind];
+  if (days >= warning) return;
+  const name = `the ${kind} of ${subject.replaceAll("\n", ", ")}`;
+  if (days < 0) findings.problem(about, `${name} expired on ${validTo}`, advice);
+  else if (days < critical) findings.problem(about, `${name} expires on ${validTo}`, advice);
+  else findings.warning(about, `${name} expires in ${days} days`, advice);
 }
 
 function statOf(path: string): Stats | undefined {

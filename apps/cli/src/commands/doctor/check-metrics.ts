@@ -1,16 +1,14 @@
 import { NETWORK_BLOCKS, selectFact } from "../../health/chain-queries.ts";
+import { EXPIRY_METRIC, FAULTS } from "../../health/faults.ts";
+import type { Query } from "../../health/query.ts";
 import { parseSamples, type Sample } from "../../health/samples.ts";
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
-import { checkDiskSpace, checkExpiry } from "./check-files.ts";
+import { checkExpiry, reportLowDiskSpace } from "./check-files.ts";
 import { reportMissingKey } from "./check-ingest.ts";
 import { FORK_ADVICE, FORK_RUNBOOK } from "./compare-chains.ts";
 import type { NodeStatus } from "./node-info.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
-/** The share of the open-file limit that a healthy server stays below. */
-const MAX_OPEN_FILES_SHARE = 0.8;
-/** The share of a disk that must be free for its space not to be checked. */
-const MIN_FREE_DISK_SHARE = 0.1;
 const RESTORE_PEERS = "restore those peers before another one fails";
 const STORED_VOTES_ADVICE =
   "start every quorum set member, and see A node waits in docs/operators/restarts.md; do not delete the stored votes, because that can fork the chain";
@@ -33,6 +31,16 @@ class Metrics {
     return this.#samples
       .filter((sample) => sample.name === name)
       .map(({ labels, value }) => [labels[label] ?? "", value]);
+  }
+
+  /** Returns whether the metrics show a fault. */
+  shows(fault: Query): boolean {
+    return fault.evaluate(this.#samples).length > 0;
+  }
+
+  /** Returns the values of a label for the series that show a fault. */
+  findAffected(fault: Query, label: string): string[] {
+    return fault.evaluate(this.#samples).map(({ labels }) => labels[label] ?? "");
   }
 
   /** Returns the values of a label for the series that have the given value. */
@@ -80,32 +88,29 @@ export function checkMetrics(
 }
 
 function checkResources({ findings, about }: ServerCheck, metrics: Metrics): void {
-  const [open = 0, limit = Number.POSITIVE_INFINITY] = [
-    metrics.value("process_open_fds"),
-    metrics.value("process_max_fds"),
-  ];
-  if (open / limit > MAX_OPEN_FILES_SHARE) {
+  if (metrics.shows(FAULTS.openFilesNearLimit)) {
+    const [open, limit] = [metrics.value("process_open_fds"), metrics.value("process_max_fds")];
     findings.problem(
       about,
       `the server is running out of file descriptors: ${open} are open, and the open-file limit is ${limit}`,
       "raise the limit (LimitNOFILE= in systemd, or ulimit -n), or find the clients that hold connections open: ss -tn",
     );
   }
-  const sizes = new Map(metrics.by("disk_size_bytes", "path"));
+  const nearlyFull = metrics.findAffected(FAULTS.diskNearlyFull, "path");
   for (const [path, free] of metrics.by("disk_available_bytes", "path")) {
-    if (free < MIN_FREE_DISK_SHARE * (sizes.get(path) ?? 0)) checkDiskSpace(findings, about, path, free);
+    if (nearlyFull.includes(path)) reportLowDiskSpace(findings, about, path, free);
   }
 }
 
 function checkCertificates({ findings, about }: ServerCheck, metrics: Metrics): void {
-  const name = "certificate_expiry_timestamp_seconds";
+  const { name, collateralKind } = EXPIRY_METRIC;
   const kinds = metrics.by(name, "kind");
   for (const [i, [subject, seconds]] of metrics.by(name, "source").entries()) {
     const date = new Date(seconds * 1000);
-    // Attestation collateral is always short-lived, and the server renews it.
-    if (kinds[i]?.[0] === "attestation_collateral" || Number.isNaN(date.getTime())) continue;
+    if (Number.isNaN(date.getTime())) continue;
+    const kind = kinds[i]?.[0] === collateralKind ? "collateral" : "certificate";
     const advice = "renew it as described in Certificate expiry in docs/operators/monitoring.md";
-    checkExpiry(findings, about, { subject, validTo: date.toISOString() }, advice);
+    checkExpiry(findings, about, { subject, validTo: date.toISOString(), kind }, advice);
   }
 }
 
@@ -153,7 +158,7 @@ function checkQuorum(check: ServerCheck, metrics: Metrics, isStallExplained: boo
     .where("consensus_peer_reachable", "peer", 0)
     .filter((peer) => !rejected.includes(peer))
     .join(", ");
-  const hasQuorum = metrics.value("consensus_scp_gauge", "has_quorum") !== 0;
+  const hasQuorum = !metrics.shows(FAULTS.noQuorum);
   if (rejected.length > 0) {
     findings.problem(
       about,
@@ -227,8 +232,8 @@ function checkLedgerSync(
   metrics: Metrics,
   reason: string | undefined,
 ): void {
-  const down = metrics.where("ledger_sync_peer_up", "peer", 0).join(", ");
-  const [cause] = metrics.where("ledger_sync_stalled", "cause", 1);
+  const down = metrics.findAffected(FAULTS.syncPeerDown, "peer").join(", ");
+  const [cause] = metrics.findAffected(FAULTS.syncStalled, "cause");
   if (cause !== undefined) {
     const [what, advice] = STALL_CAUSES[cause] ?? [cause, "read the reason in the server's log"];
     const details = reason ?? (down === "" ? what : `${what}; no response from ${down}`);
@@ -240,25 +245,25 @@ function checkFog(check: ServerCheck, metrics: Metrics): void {
   const { findings, about } = check;
   const countKeys = (held: number) => metrics.where("fog_ingest_key_held", "ingress_key", held).length;
   if (countKeys(0) > 0 && countKeys(1) === 0) reportMissingKey(check);
-  if (metrics.value("fog_recovery_db_reachable") === 0) {
+  if (metrics.shows(FAULTS.databaseUnreachable)) {
     findings.problem(
       about,
       "the server cannot reach the recovery database",
       "check the database from the server's machine: mobilecoin doctor $DATABASE_URL",
     );
   }
-  if (metrics.value("fog_recovery_db_replication_unsafe") === 1) {
+  if (metrics.shows(FAULTS.replicationUnsafe)) {
     findings.warning(
       about,
       "the recovery database's replication is unsafe, so a failover could make phones count a payment twice",
       "find the reason with mobilecoin doctor $DATABASE_URL",
     );
   }
-  const waitSeconds = metrics.value("fog_recovery_db_replication_wait_seconds") ?? 0;
-  if (waitSeconds >= 10) {
+  if (metrics.shows(FAULTS.standbyBehind)) {
+    const waitSeconds = metrics.value("fog_recovery_db_replication_wait_seconds");
     const slots = metrics
-      .by("fog_recovery_db_slot_wait_seconds", "slot")
-      .map(([slot]) => `, and replication slot "${slot}" is behind`);
+      .findAffected(FAULTS.slotBehind, "slot")
+      .map((slot) => `, and replication slot "${slot}" is behind`);
     findings.problem(
       about,
       `new records and reports have been waiting for a database standby for ${waitSeconds} s${slots.join("")}`,

@@ -316,8 +316,31 @@ test("reports an expired certificate from a server's metrics", async () => {
   const expiry = (kind: string) =>
     `certificate_expiry_timestamp_seconds{kind="${kind}",source="chain.pem"} 1`;
   expect(await doctor(await serveMetrics(expiry("attestation_collateral"), expiry("report_chain")))).toEqual([
+    expect.stringMatching(/^problem: the collateral of chain.pem expired on 1970/),
     expect.stringMatching(/^problem: the certificate of chain.pem expired on 1970/),
   ]);
+});
+
+test.for([
+  ["tls", 14.5, undefined],
+  ["tls", 13.5, "warning"],
+  ["tls", 0.5, "problem"],
+  ["attestation_collateral", 7.5, undefined],
+  ["attestation_collateral", 6.5, "warning"],
+  ["attestation_collateral", 0.5, "problem"],
+] as const)("judges %s with %d days left by the limits of the alerts", async ([kind, days, expected]) => {
+  const seconds = Math.round(Date.now() / 1000 + days * 86_400);
+  const server = await serveMetrics(
+    `certificate_expiry_timestamp_seconds{kind="${kind}",source="s"} ${seconds}`,
+  );
+  expect(await doctor(server)).toEqual(expected ? [expect.stringMatching(`^${expected}: .* expires`)] : []);
+});
+
+test("reports a large disk as nearly full at the same share as the alert", async () => {
+  const check = async (free: number) =>
+    doctor(await serveMetrics(`disk_available_bytes{path="/l"} ${free}`, 'disk_size_bytes{path="/l"} 1e12'));
+  expect(await check(99e9)).toEqual(["warning: the disk that holds /l has 99000 MB free"]);
+  expect(await check(100e9)).toEqual([]);
 });
 
 test("reports an unreachable database without its password", async () => {
