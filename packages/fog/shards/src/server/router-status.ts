@@ -12,7 +12,7 @@ import type { ReplicaSet } from "./replica-set.ts";
 export interface RouterLedger {
   /** The number of visible blocks. */
   readonly blockCount: bigint;
-  /** The number of visible and deferred blocks, or undefined if the ledger has not been read yet. */
+  /** The number of visible blocks and of those that a long sync has yet to add, or undefined if the ledger has not been read yet. */
   readonly sourceBlocks: bigint | undefined;
   readonly isStalled: boolean;
 }
@@ -93,12 +93,18 @@ export class RouterStatus {
   #findFirstLag({ missing, height }: Stores): string | undefined {
     const ledger = this.#ledger;
     if (this.#hasCaughtUp) return undefined;
-    if (missing.some(({ blocks = ALL_BLOCKS }) => blocks.startBlock <= height)) return "storesUnavailable";
+    if (missing.some((store) => mayHaveBlocks(store, height))) return "storesUnavailable";
     if (ledger === undefined) return undefined;
     if (ledger.sourceBlocks === undefined) return "starting";
     if (ledger.sourceBlocks > ledger.blockCount) return "firstSync";
     return ledger.blockCount + MAX_LAG < height ? "firstSync" : undefined;
   }
+}
+
+/** Returns whether a store that is not ready may have blocks that follow the first `height` ones. */
+function mayHaveBlocks({ blocks = ALL_BLOCKS, blockCount }: Replica, height: bigint): boolean {
+  // A view store is not ready until its range has a block. If the chain ends where that range starts, it reports that height.
+  return blocks.startBlock < height || (blocks.startBlock === height && blockCount !== height);
 }
 
 function greatest(values: readonly bigint[]): bigint {

@@ -377,6 +377,15 @@ test("is ready on an empty chain, although the store of a future range is not", 
   await expectStatus({ servedBlocks: 0n, waitingFor: undefined });
 });
 
+test("is ready if it starts when the chain ends exactly at the end of a range", async () => {
+  const { router, expectStatus } = await startProbing();
+  odd.blockCount = 100n;
+  even.script = NOT_READY;
+  await expect.poll(() => router.chainStatus?.notReadyReason).toBe("storesUnavailable");
+  even.blockCount = 100n;
+  await expectStatus({ servedBlocks: 100n, sourceBlocks: 100n, waitingFor: undefined });
+});
+
 test("with a ledger, is ready from the end of the first sync for as long as it can answer", async () => {
   const ledger = { blockCount: 8n, sourceBlocks: 150n, isStalled: false };
   const { expectStatus } = await startProbing(ledger);
