@@ -67,6 +67,8 @@ export interface BlockProvider extends AsyncDisposable {
   blockCount(): Promise<bigint>;
   /** @internal Returns the number of blocks that an unfinished sync has downloaded, but not made visible. */
   deferredBlockCount?(): Promise<bigint>;
+  /** @internal Returns the number of blocks that a long sync has yet to make visible, whether or not it has downloaded them. */
+  pendingBlockCount?(): Promise<bigint>;
   latestBlock(): Promise<Block>;
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks>;
   /** Returns only the key images and timestamps of blocks. Implement it if that is faster than `blocks`. */

@@ -83,6 +83,14 @@ class LedgerBlocks implements BlockProvider {
     return reading(() => this.#ledger.deferred.count());
   }
 
+  async pendingBlockCount(): Promise<bigint> {
+    return reading(() => {
+      const ledger = this.#ledger;
+      const target = ledger.syncTarget.read();
+      return target > ledger.deferred.storedCount() ? target - ledger.blockCount() : ledger.deferred.count();
+    });
+  }
+
   async latestBlock(): Promise<Block> {
     return reading(() => this.#ledger.latestBlock());
   }

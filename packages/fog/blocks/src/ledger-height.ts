@@ -29,7 +29,7 @@ export class LedgerHeight implements Disposable {
     return this.#blockCount;
   }
 
-  /** The number of visible and deferred blocks at the last successful poll, or undefined before the first one. */
+  /** The number of visible and pending blocks at the last successful poll, or undefined before the first one. */
   get sourceBlocks(): bigint | undefined {
     return this.#sourceBlocks;
   }
@@ -48,11 +48,11 @@ export class LedgerHeight implements Disposable {
     this.#isPolling = true;
     const provider = this.#provider;
     try {
-      const [visible, deferred = 0n] = await this.#watch.track(() =>
-        Promise.all([provider.blockCount(), provider.deferredBlockCount?.()]),
+      const [visible, pending = 0n] = await this.#watch.track(() =>
+        Promise.all([provider.blockCount(), provider.pendingBlockCount?.()]),
       );
       this.#blockCount = visible;
-      this.#sourceBlocks = visible + deferred;
+      this.#sourceBlocks = visible + pending;
     } catch (error) {
       this.#log.error({ err: error }, "Unexpected error when checking for block data");
     } finally {

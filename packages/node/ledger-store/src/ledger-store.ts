@@ -24,6 +24,7 @@ import type {
 import { DeferredBlocks } from "./append/deferred-blocks.ts";
 import { type PreparedBlock, prepareBlock } from "./append/prepared-block.ts";
 import { type RangeResult, RangeWriter } from "./append/range-writer.ts";
+import { SyncTarget } from "./append/sync-target.ts";
 import { readBlockCount } from "./count-keys.ts";
 import { DATA_FILE } from "./data-file.ts";
 import { hasEnvironment } from "./environment.ts";
@@ -106,6 +107,8 @@ export class LedgerStore {
   readonly absoluteFolder: string;
   /** @internal The blocks of a long sync that are stored, but not visible yet. */
   readonly deferred: DeferredBlocks;
+  /** @internal The block count that an unfinished long sync is heading for. */
+  readonly syncTarget: SyncTarget;
   readonly #dataFile: string;
   readonly #inode: bigint | undefined;
   readonly #tables: LedgerTables;
@@ -133,6 +136,7 @@ export class LedgerStore {
     this.#metadata = new MetadataStore(tables);
     this.#writer = new RangeWriter(tables);
     this.deferred = new DeferredBlocks(tables, this);
+    this.syncTarget = new SyncTarget(tables.absoluteDirectory, this);
   }
 
   /**

@@ -34,7 +34,7 @@ async function syntheticBlocks(
   return Object.assign(provider, {
     keyImages: undefined,
     blockCount: async () => state.blockCount,
-    deferredBlockCount: async () => state.deferredCount ?? 0n,
+    pendingBlockCount: async () => state.deferredCount ?? 0n,
     timestamp: async (index: bigint) => timestampOf(index),
     blocks: async (indices: readonly bigint[]) => ({
       latestBlock: { ...latestBlock, index: state.blockCount - 1n },
@@ -165,6 +165,17 @@ test("a ledger with only its origin block does not count as having caught up", a
   await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
   state.deferredCount = 500n;
   await eventually(() => expect(running.chainStatus.notReadyReason).toBe("firstSync"));
+});
+
+test("waits for a long sync that has not deferred a block yet, but not for a routine one", async () => {
+  await using ledger = new TestLedger(2);
+  ledger.store.syncTarget.update(103n);
+  const { running, calls } = feed(blocksOf(ledger));
+  const waiting = { servedBlocks: 2n, sourceBlocks: 103n, waitingFor: "ledger", notReadyReason: "firstSync" };
+  await eventually(() => expect(running.chainStatus).toEqual(waiting));
+  expect(calls).not.toContain("finish");
+  ledger.store.syncTarget.update(102n);
+  await eventually(() => expect(running.chainStatus).toEqual({ servedBlocks: 2n, sourceBlocks: 2n }));
 });
 
 test("retries a failed read with fewer blocks", async () => {

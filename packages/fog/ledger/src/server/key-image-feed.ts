@@ -38,7 +38,7 @@ export class KeyImageFeed implements AsyncDisposable {
   #next: bigint;
   /** The index after the last block that is both in the ledger and in the store's range, as of the latest read. */
   #end: bigint;
-  /** Whether a sync had deferred blocks that the store needs, as of the latest read. */
+  /** Whether a sync had pending blocks that the store needs, as of the latest read. */
   #awaitsSync = false;
   #awaitsTimestamp = false;
   #hasCaughtUp = false;
@@ -137,16 +137,16 @@ export class KeyImageFeed implements AsyncDisposable {
       signal.throwIfAborted();
       const indices = Array.from({ length: size }, (_, i) => this.#next + BigInt(i));
       try {
-        // Count the deferred blocks first, so that the store cannot miss those that become visible in between.
-        const [deferred = 0n, provided] = await this.#reads.track(() =>
+        // Count the pending blocks first, so that the store cannot miss those that become visible in between.
+        const [pending = 0n, provided] = await this.#reads.track(() =>
           Promise.all([
-            provider.deferredBlockCount?.(),
+            provider.pendingBlockCount?.(),
             provider.keyImages?.(indices) ?? provider.blocks(indices),
           ]),
         );
         const blockCount = provided.latestBlock.index + 1n;
         this.#end = blockCount < blocks.endBlock ? blockCount : blocks.endBlock;
-        this.#awaitsSync = deferred > 0n && blockCount < blocks.endBlock;
+        this.#awaitsSync = pending > 0n && blockCount < blocks.endBlock;
         return provided;
       } catch (error) {
         log.error({ block: this.#next, err: error }, "Unexpected error when checking for block data");
@@ -165,7 +165,7 @@ export class KeyImageFeed implements AsyncDisposable {
       if (batch.length > 0) await this.#add(batch, size, latestBlock);
       batch = [];
       size = 0;
-      // The initial load is much faster than later ones, so it must include the deferred blocks.
+      // The initial load is much faster than later ones, so it must include the pending blocks.
       if (this.#isNearEnd && !this.#awaitsSync && !status.isLoaded)
         await status.finishLoading(enclave, signal);
     };

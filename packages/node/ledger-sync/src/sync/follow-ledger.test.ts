@@ -195,3 +195,28 @@ test("a single catch-up indexes an interrupted download although no peer respond
   ).rejects.toMatchObject({ code: "NoSafeBlocks" });
   expect(store.blockCount()).toBe(4n);
 });
+
+test("records the height of a distant network before it has stored a block, until it has caught up", async () => {
+  const long = sampleChain(120);
+  const archives: ContentsSource[] = [fakeArchive("archive", [])];
+  const { store, wait } = follow(
+    NAMES.map(() => fakePeer("", long)),
+    archives,
+  );
+  await wait(3);
+  expect([store.blockCount(), store.syncTarget.read()]).toEqual([1n, 120n]);
+  archives[0] = fakeArchive("archive", long);
+  await wait(60);
+  await expect.poll(() => [store.blockCount(), store.syncTarget.read()]).toEqual([120n, 0n]);
+});
+
+test("does not record the height of another chain", async () => {
+  const other = [childOf(chain[1]!, chain[2]!.contents)];
+  while (other.length < 120) other.push(childOf(other.at(-1)!, chain[2]!.contents));
+  const peers: PolledBlockSource[] = [down, down, down];
+  const { store, wait } = follow(peers);
+  store.appendBlock(fork[1]!);
+  peers.fill(fakePeer("", [chain[0]!, chain[1]!, ...other]));
+  await wait(20);
+  expect([store.blockCount(), store.syncTarget.read()]).toEqual([2n, 0n]);
+});

@@ -122,6 +122,7 @@ export class LedgerSync {
       if (stored === visible || network.isBehind(stored - 1n)) {
         const [clock, log, latest] = [this.#clock, this.#log, deferred.latestStored()];
         using headers = await HeaderFeed.open({ peers, network, latest, limit, clock, random, log, signal });
+        this.#recordTarget();
         this.#reporter.start();
         await this.#append(headers, limit, signal);
         targetBlockIndex = headers.end - 1n;
@@ -132,6 +133,7 @@ export class LedgerSync {
       throw error;
     }
     await this.#publishIfDue(deferred.storedCount() === stored, signal);
+    this.#recordTarget();
     const appended = deferred.count() > 0n ? deferred.storedCount() - stored : store.blockCount() - visible;
     return { appended: Number(appended), targetBlockIndex };
   }
@@ -149,6 +151,12 @@ export class LedgerSync {
   #isStuck(): boolean {
     const { rejected } = this.#options.store.deferred;
     return rejected !== undefined || this.#clock.now() - this.#storedAt > MAX_DEFERRED_IDLE_MS;
+  }
+
+  /** Records the network's height for the ledger's readers. Call it only once the peers are known to share the chain. */
+  #recordTarget(): void {
+    const { store, network } = this.#options;
+    store.syncTarget.update((network.highestBlockIndex() ?? -1n) + 1n);
   }
 
   /** Returns the number of the network's blocks that are not stored. */
