@@ -150,6 +150,8 @@ export interface EngineHeights {
    * served to any account.
    */
   readonly local: BlockCount;
+  /** The block count of the local ledger including deferred blocks. It is set only while a long sync has such blocks. */
+  readonly stored?: BlockCount;
 }
 
 export type EngineEvent =

@@ -127,7 +127,7 @@ function readChainStatus({ syncStatus, heights }: WalletEngine): ChainStatus {
   const waitingFor = STATE_DEPENDENCIES[state];
   return {
     servedBlocks: syncedBlockCount,
-    sourceBlocks: heights.local,
+    sourceBlocks: heights.stored ?? heights.local,
     networkBlocks: waitingFor === "validators" ? undefined : networkBlockCount,
     waitingFor,
     // A service whose heights match can still be failing to process blocks.
