@@ -9,6 +9,9 @@ import { Operator } from "../sandbox/operator.ts";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Machine } from "./machine.ts";
 
+/** The admin ports that the manual lists. */
+const ADMIN_PORTS = [8001, 8002, 7222, 7225, 7226, 7227, 7228, 7229];
+
 /** Starts the systemd example as the manual describes, and uses the network. */
 export function* systemdScenario(sandbox: Sandbox): Checks {
   const directory = sandbox.newDirectory();
@@ -32,7 +35,18 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
   yield ["a Fog account receives a payment", () => payments.fromTreasury()];
   yield ["phones find it through one Fog URL", () => payments.checkPhones("insecure-fog://localhost:3220")];
   yield ["that account pays another Fog account", () => payments.fromFogAccount()];
+  yield ["every server serves its metrics on loopback", () => scrapeServers(sandbox)];
   yield ["every unit stops gracefully", () => machine.shutDown()];
+}
+
+/** Requests the metrics of every server. @throws if an admin port does not serve them. */
+async function scrapeServers(sandbox: Sandbox): Promise<void> {
+  for (const port of ADMIN_PORTS) {
+    await sandbox.eventually(async () => {
+      const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+      if (!metrics.includes("# TYPE")) throw new Error(`port ${port} does not serve metrics`);
+    });
+  }
 }
 
 /** Starts HAProxy, which exits with the sandbox. */
