@@ -20,6 +20,7 @@ export const messages = defineMessages("network", {
   lastSeen: "last seen",
   notMonitored: "Not monitored",
   behind: "Behind",
+  forked: "Forked",
   atBlock: "Latest block",
   phases: {
     nominate: (slot: string) => `Nominating block ${slot}`,

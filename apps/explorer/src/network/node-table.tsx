@@ -60,6 +60,7 @@ function stateOf({ isReachable, progress, heardAt }: Api.NetworkNode) {
       </>
     );
   }
+  if (progress?.isForked) return <span class="node-failed">{messages.forked}</span>;
   if (progress?.isBehind) return <span class="node-lagging">{messages.behind}</span>;
   const { phase = null, lastSlot = null } = progress ?? {};
   if (phase === null || lastSlot === null || !(phase in messages.phases)) return messages.reachable;

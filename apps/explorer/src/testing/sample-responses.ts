@@ -269,6 +269,7 @@ export const network: Api.Network = {
         lastSlot: `${NEWEST}`,
         phase: i % 3 === 0 ? "externalize" : "nominate",
         isBehind: i === 4,
+        isForked: false,
         blockVersion: 3,
         minimumFees: [{ tokenId: "0", value: "400000000" }],
       },

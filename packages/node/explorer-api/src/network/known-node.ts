@@ -21,6 +21,8 @@ export interface KnownNode {
   /** The node's latest SCP phase in the current slot. */
   readonly phase?: string | undefined;
   readonly isBehind?: boolean | undefined;
+  /** Whether the node has stopped voting because its blocks differ from those of its peers. */
+  readonly isForked?: boolean | undefined;
   readonly blockVersion?: number | undefined;
   /** The minimum transaction fee by token, in the token's smallest unit. */
   readonly minimumFees?: ReadonlyMap<bigint, bigint> | undefined;

@@ -47,7 +47,8 @@ export function readNodeInfo(id: string, json: string): KnownNode {
     responderId: parseResponderId(id),
     nodeKey: config && decodeEd25519PublicDer(base64url.decode(config.messageKey)),
     blockCount: status.blockCount,
-    isBehind: status.syncStatus !== "synced",
+    isBehind: status.syncStatus !== "synced" && status.syncStatus !== "forked",
+    isForked: status.syncStatus === "forked",
     quorumSet:
       network === undefined ? undefined : quorumSetOf(parseNetworkConfig(formatJson(network), "json")),
   };

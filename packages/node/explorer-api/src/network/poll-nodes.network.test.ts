@@ -20,14 +20,14 @@ const network = parseNetworkConfig(
 );
 
 /** Starts an admin server that responds like a reference node's. */
-const startNode = () =>
+const startNode = (syncStatus = "catchup") =>
   startAdminServer(new ServiceUri("admin", "insecure-mca://127.0.0.1:0/"), {
     name: "Consensus Service",
     id: "node.example:8443",
     config: () => ({
       config: { message_pubkey: base64url.encode(encodeEd25519PublicDer(KEY)) },
       network: JSON.parse(formatNetworkConfig(network)),
-      status: { block_height: 12, sync_status: "catchup" },
+      status: { block_height: 12, sync_status: syncStatus },
     }),
     metrics: new MetricsRegistry(),
     logger: createLogger({ name: "test", level: "error" }),
@@ -45,6 +45,14 @@ test("reads a node's quorum set from its admin port, and keeps the last known st
   expect(status).toMatchObject({ ...identity, isReachable: true, blockCount: 12n, isBehind: true });
   await node.close({ graceMs: 0 });
   expect(await nodes.ask()).toEqual([{ ...status, isReachable: false }]);
+});
+
+test("reports a forked node as forked, and not as behind", async () => {
+  const node = await startNode("forked");
+  using nodes = new AskedNodes({ uris: [node.uri] });
+  const statuses = await nodes.ask();
+  await node.close({ graceMs: 0 });
+  expect(statuses).toMatchObject([{ isForked: true, isBehind: false }]);
 });
 
 test("does not wait for an unresponsive node", async () => {

@@ -77,6 +77,7 @@ function describeNode(node: KnownNode): Api.NetworkNode {
             lastSlot: node.lastSlot?.toString() ?? null,
             phase: node.phase ?? null,
             isBehind: node.isBehind ?? null,
+            isForked: node.isForked ?? null,
             blockVersion: node.blockVersion ?? null,
             minimumFees: minimumFees
               ? [...minimumFees].map(([tokenId, value]) => ({ tokenId: `${tokenId}`, value: `${value}` }))
