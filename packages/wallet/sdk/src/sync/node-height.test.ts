@@ -55,11 +55,18 @@ describe.each(["spending", "view-only"])("a %s wallet over Fog", (kind) => {
     const outdated = Promise.withResolvers<bigint>();
     queries.mockReturnValueOnce(outdated.promise).mockResolvedValueOnce(1_000n).mockResolvedValueOnce(0n);
     await syncAfter(0);
-    expect(await syncAfter(10_000)).toMatchObject({ isLagging: true });
-    expect(await syncAfter(10_000)).toMatchObject({ known: 1n, isLagging: false });
+    expect(await syncAfter(10_000)).toMatchObject({
+      ledger: 1n,
+      known: 1_000n,
+      behind: 999n,
+      isLagging: true,
+    });
+    expect(wallet.blockCount).toBe(1n);
+    const current = { ledger: 1n, known: 1n, behind: 0n, isLagging: false };
+    expect(await syncAfter(10_000)).toMatchObject(current);
     outdated.resolve(1_000n);
     await setImmediate();
-    expect(wallet.snapshot.freshness.isLagging).toBe(false);
+    expect(wallet.snapshot.freshness).toMatchObject(current);
   });
 
   test("queries the node every ten seconds, whether or not it is paid", async () => {

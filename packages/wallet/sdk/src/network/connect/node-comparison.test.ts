@@ -9,6 +9,7 @@ import {
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
 import { connectNetwork } from "./connect-network.ts";
 
 /** Alters a node's response, or throws to simulate an error. */
@@ -57,6 +58,7 @@ function connect(behaviors: readonly Behavior[]) {
   random.mockRestore();
   onTestFinished(() => connection.close());
   return {
+    connection,
     lastBlockInfo: () => connection.lastBlockInfo(),
     readNodeBlockCount: () => connection.readNodeBlockCount(),
     /** Returns the node that receives the next proposal. */
@@ -126,7 +128,26 @@ test.each([
   ["lags", reporting({ index: 0n })],
   ["is down", failing(Code.Unavailable)],
 ])("the height for the comparison with Fog is right if one node %s", async (_, faulty) => {
-  expect(await connect([faulty, honest, honest, honest]).readNodeBlockCount()).toBe(3n);
+  for (const position of [0, 1, 2]) {
+    const behavior = vi.fn(faulty);
+    const nodes = connect([honest, honest, honest].with(position, behavior));
+    expect(await nodes.readNodeBlockCount()).toBe(3n);
+    expect(behavior).toHaveBeenCalled();
+  }
+});
+
+test.each([
+  ["lies", reporting({ index: 1_000n })],
+  ["lags", reporting({ index: 0n })],
+])("a wallet reports how far a stalled Fog is behind if one node %s", async (_, faulty) => {
+  const ahead = reporting({ index: 22n });
+  const { connection } = connect([faulty, ahead, ahead]);
+  const account = AccountKey.random(undefined, memory.reports.fogAt("insecure-fog://localhost"));
+  await using wallet = await openWallet({ account, network: connection });
+  await wallet.sync();
+  await expect
+    .poll(() => wallet.snapshot.freshness)
+    .toMatchObject({ ledger: 3n, known: 23n, behind: 20n, isLagging: true });
 });
 
 test("the comparison with Fog uses the same three nodes until one fails", async () => {
