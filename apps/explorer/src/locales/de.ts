@@ -268,6 +268,7 @@ export const catalog = {
     unreachable: "Nicht erreichbar",
     lastSeen: "zuletzt online",
     notMonitored: "Nicht überwacht",
+    forked: "Abgespalten",
     behind: "Im Rückstand",
     atBlock: "Neuester Block",
     phases: {

@@ -269,6 +269,7 @@ export const catalog = {
     unreachable: "Inaccesible",
     lastSeen: "última conexión:",
     notMonitored: "Sin supervisar",
+    forked: "Bifurcado",
     behind: "Con retraso",
     atBlock: "Último bloque",
     phases: {

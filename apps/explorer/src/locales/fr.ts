@@ -275,6 +275,7 @@ export const catalog = {
     unreachable: "Inaccessible",
     lastSeen: "dernier contact",
     notMonitored: "Non surveillé",
+    forked: "A bifurqué",
     behind: "En retard",
     atBlock: "Dernier bloc",
     phases: {

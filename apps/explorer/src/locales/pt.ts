@@ -263,6 +263,7 @@ export const catalog = {
     unreachable: "Inacessível",
     lastSeen: "visto pela última vez",
     notMonitored: "Não monitorado",
+    forked: "Bifurcado",
     behind: "Atrasado",
     atBlock: "Último bloco",
     phases: {
