@@ -318,9 +318,11 @@ export const nodeProgress = named("NodeProgress", "The state that a node last re
   lastSlot: nullable(decimal, "The last slot that the node decided; fetched blocks do not count"),
   phase: nullable(text, "`nominate`, `prepare`, `commit` or `externalize`"),
   isBehind: z.nullable(z.boolean()),
-  isForked: nullable(
-    z.boolean(),
-    "Whether the node has stopped voting because its blocks differ from those of its peers",
+  isForked: z.optional(
+    nullable(
+      z.boolean(),
+      "Whether the node has stopped voting because its blocks differ from those of its peers",
+    ),
   ),
   blockVersion: z.nullable(count),
   minimumFees: z.nullable(z.array(amount)),
