@@ -12,8 +12,8 @@ import { StateFile } from "../packages/fog/ingest/src/server/state-file.ts";
 import { FogUser } from "../packages/fog/ingest/src/testing/fog-user.ts";
 import { makePeers, TestCluster } from "../packages/fog/ingest/src/testing/test-cluster.ts";
 import { TEST_AUTHORITY, testSite } from "../packages/fog/view/src/testing/test-site.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "../testkit/monitoring/observer.ts";
 import { hasPostgres, temporaryPostgres } from "../testkit/postgres/temporary-postgres.ts";
-import { AlertObserver, doctorFindings, hasPromtool } from "./failures/observer.ts";
 
 const VERSION = 2;
 

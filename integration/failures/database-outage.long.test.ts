@@ -13,9 +13,9 @@ import { REPORT_CHAIN_FILE } from "../../packages/devnet/src/fog/fog-info.ts";
 import { loadOrCreateReportSigner } from "../../packages/devnet/src/fog/report-signer-file.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { startRelay } from "../../testkit/network/relay.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
-import { AlertObserver, doctorFindings, hasPromtool } from "./observer.ts";
 
 const PASSWORD = "hunter2";
 

@@ -24,7 +24,7 @@ import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin
 import { afterEach, expect, test, vi } from "vitest";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { installCommand, stepsOf } from "../../testkit/cli/terminal.ts";
-import { hasPromtool } from "./observer.ts";
+import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { alertsOf, healthOf } from "./validator.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));

@@ -12,7 +12,7 @@ import { Wallet } from "@mobilecoin-ts/sdk";
 import { describe, expect, test } from "vitest";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../testkit/cli/validator-command.ts";
-import { hasPromtool } from "./observer.ts";
+import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { alertsOf, diagnosisOf, planSingleNode } from "./validator.ts";
 
 const MAIN = fileURLToPath(new URL("../../apps/cli/src/main.ts", import.meta.url));

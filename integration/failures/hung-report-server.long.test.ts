@@ -11,8 +11,8 @@ import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
-import { AlertObserver, hasPromtool } from "./observer.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;
 

@@ -8,7 +8,7 @@ import { Wallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { fogUrisOf, openFog, readFogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
-import { AlertObserver, hasPromtool } from "./observer.ts";
+import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
 
 /** One block more than the alert tolerates. */
 const LAG = 6;

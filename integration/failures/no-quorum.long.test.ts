@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
-import { hasPromtool } from "./observer.ts";
+import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { alertsOf, diagnosisOf, healthOf } from "./validator.ts";
 
 test.skipIf(!hasPromtool())("a node on an idle network is not serving while it has no quorum", async () => {

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../testkit/cli/validator-command.ts";
-import { hasPromtool } from "./observer.ts";
+import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { alertsOf, diagnosisOf, healthOf, planSingleNode } from "./validator.ts";
 
 const hasPrlimit = spawnSync("prlimit", ["--version"]).status === 0;

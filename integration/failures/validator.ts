@@ -6,7 +6,7 @@ import {
   Health,
   HealthCheckResponse_ServingStatus as ServingStatus,
 } from "@mobilecoin-ts/wire/gen/health_pb";
-import { AlertObserver, doctorFindings } from "./observer.ts";
+import { AlertObserver, doctorFindings } from "../../testkit/monitoring/observer.ts";
 
 /** Writes the files of a single-node network, for `validatorCommand`. */
 export async function planSingleNode(dataDir: string): Promise<{ plan: NetworkPlan; node: NodePlan }> {

@@ -10,7 +10,7 @@ import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
-import { AlertObserver, doctorFindings, hasPromtool } from "./observer.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { describeDevnet, startWalletServiceProcess } from "./wallet-service-process.ts";
 
 const PATIENTLY = { timeout: 120_000, interval: 500 };

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
-import { AlertObserver, doctorFindings, hasPromtool } from "./observer.ts";
 
 test("a standby with its own directory takes over, and both services survive a database outage", async ({
   skip,

@@ -14,7 +14,7 @@ import { CONDITIONS, type ConditionName } from "../../apps/cli/src/health/condit
 import { ALERTS } from "../../deploy/monitoring/alerts.ts";
 import { toYaml } from "../../deploy/yaml.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
-import { AlertObserver, hasPromtool } from "../failures/observer.ts";
+import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
 
 /** One server's metrics. */
 type Server = readonly string[];

@@ -17,7 +17,7 @@ import {
   Terminal,
   UPGRADE_PAGES,
 } from "../../testkit/cli/terminal.ts";
-import { AlertObserver, doctorFindings, hasPromtool } from "../failures/observer.ts";
+import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;

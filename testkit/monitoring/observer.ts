@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { z } from "zod";
 import { toYaml } from "../../deploy/yaml.ts";
-import { mobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { mobilecoin } from "../cli/mobilecoin.ts";
 
 const RULES = fileURLToPath(new URL("../../deploy/monitoring/alerts.yaml", import.meta.url));
 const SCRAPE_TIMEOUT_MS = 20_000;
@@ -30,35 +30,71 @@ interface Period {
   readonly minutes: number;
 }
 
+/** An alert that is firing. */
+export interface FiringAlert {
+  readonly name: string;
+  /** The metrics URL of the server, or undefined if the alert is about the whole network. */
+  readonly instance: string | undefined;
+  /** The component that the alert's summary says the server is waiting for. */
+  readonly waitingFor: string | undefined;
+}
+
 /** Evaluates the shipped alert rules on metrics from running servers, in simulated time. */
 export class AlertObserver {
   readonly #targets: readonly Target[];
+  readonly #scrapeTimeoutMs: number;
   readonly #history: Period[] = [];
 
-  constructor(targets: readonly Target[]) {
+  constructor(targets: readonly Target[], scrapeTimeoutMs = SCRAPE_TIMEOUT_MS) {
     this.#targets = targets;
+    this.#scrapeTimeoutMs = scrapeTimeoutMs;
   }
 
   /**
-   * Scrapes every target, lets the values hold for `minutes` after those of earlier calls, and returns the names of the
-   * alerts that are then firing. A target that does not respond has `up == 0`.
+   * Scrapes every target, and lets the values hold for `minutes` after those of earlier calls. A target that does not
+   * respond has `up == 0`.
    */
+  async record(minutes: number): Promise<void> {
+    const scrapes = await Promise.all(this.#targets.map((target) => scrape(target, this.#scrapeTimeoutMs)));
+    this.#history.push({ samples: new Map(scrapes.flat()), minutes });
+  }
+
+  /** Calls `record`, and returns the names of the alerts that are then firing. */
   async firingAfter(minutes: number): Promise<string[]> {
-    this.#history.push({ samples: new Map((await Promise.all(this.#targets.map(scrape))).flat()), minutes });
+    await this.record(minutes);
+    return [...new Set((await this.listFiring()).map(({ name }) => name))].sort();
+  }
+
+  /** Returns the alerts that fired at any time in the last `minutes` of the recorded history. */
+  async listFiring(minutes = 1): Promise<FiringAlert[]> {
     await using directory = await mkdtempDisposable(join(tmpdir(), "alerts-"));
     const file = join(directory.path, "test.yaml");
-    await writeFile(file, toYaml(expectNoAlert(this.#history)));
+    await writeFile(file, toYaml(expectNoAlert(this.#history, minutes)));
     // promtool can only compare a query with an expected result, so read the firing alerts from its list of differences.
     const { failed, output } = await promtool("test", "rules", file);
-    const names = [...output.matchAll(/alertname="(\w+)"/g)].map(([, name = ""]) => name);
-    if (failed && names.length === 0) throw new Error(`promtool failed:\n${output}`);
-    return [...new Set(names)].sort();
+    const labelSets = new Set(output.match(/\{alertname="[^}]*\}/g));
+    if (failed && labelSets.size === 0) throw new Error(`promtool failed:\n${output}`);
+    const latest = [...(this.#history.at(-1)?.samples.keys() ?? [])];
+    const waiting = latest.filter((series) => series.startsWith("chain_waiting{"));
+    return [...labelSets].map((labels) => {
+      const isSameServer = (series: string) =>
+        ["instance", "role"].every((name) => readLabel(series, name) === readLabel(labels, name));
+      return {
+        name: readLabel(labels, "alertname") ?? "",
+        instance: readLabel(labels, "instance"),
+        waitingFor: readLabel(waiting.find(isSameServer) ?? "", "component"),
+      };
+    });
   }
 }
 
-async function scrape({ job, url }: Target): Promise<[series: string, value: string][]> {
+function readLabel(series: string, name: string): string | undefined {
+  return new RegExp(`\\b${name}="([^"]*)"`).exec(series)?.[1];
+}
+
+async function scrape({ job, url }: Target, timeoutMs: number): Promise<[series: string, value: string][]> {
   const labels = `network="test",job="${job}",instance="${url}"`;
-  const text = await fetch(url, { signal: AbortSignal.timeout(SCRAPE_TIMEOUT_MS) }).then(
+  const text = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) }).then(
     (response) => (response.ok ? response.text() : undefined),
     () => undefined,
   );
@@ -75,8 +111,8 @@ async function scrape({ job, url }: Target): Promise<[series: string, value: str
   ];
 }
 
-/** Returns a promtool test with one sample per minute, which expects no alert at the end of the history. */
-function expectNoAlert(history: readonly Period[]): object {
+/** Returns a promtool test with one sample per minute, which expects no alert in the last `lastMinutes`. */
+function expectNoAlert(history: readonly Period[], lastMinutes: number): object {
   const allSeries = new Set(history.flatMap(({ samples }) => [...samples.keys()]));
   const valuesOf = (series: string) =>
     history.flatMap(({ samples, minutes }) => Array<string>(minutes).fill(samples.get(series) ?? "stale"));
@@ -90,7 +126,7 @@ function expectNoAlert(history: readonly Period[]): object {
         input_series: [...allSeries].map((series) => ({ series, values: valuesOf(series).join(" ") })),
         promql_expr_test: [
           {
-            expr: 'count by (alertname) (ALERTS{alertstate="firing"})',
+            expr: `count by (alertname, instance, role) (last_over_time(ALERTS{alertstate="firing"}[${lastMinutes * 60 - 1}s]))`,
             eval_time: `${end}m`,
             exp_samples: [],
           },
@@ -112,11 +148,17 @@ const DoctorReport = z.object({
   findings: z.array(z.object({ kind: z.enum(["problem", "warning"]), about: z.string(), what: z.string() })),
 });
 
-/** Runs `mobilecoin doctor` and returns one line for each finding: `KIND: SUBJECT: DESCRIPTION`. */
-export async function doctorFindings(...words: string[]): Promise<string[]> {
+/** Runs `mobilecoin doctor` and returns its exit status and its findings. */
+export async function runDoctor(
+  ...words: string[]
+): Promise<z.infer<typeof DoctorReport> & { status: number | null }> {
   const { status, out, err } = await mobilecoin(["doctor", ...words, "--json"]);
   if (out === "") throw new Error(`doctor exited with status ${status}:\n${err}`);
-  return DoctorReport.parse(JSON.parse(out)).findings.map(
-    ({ kind, about, what }) => `${kind}: ${about}: ${what}`,
-  );
+  return { status, findings: DoctorReport.parse(JSON.parse(out)).findings };
+}
+
+/** Runs `mobilecoin doctor` and returns one line for each finding: `KIND: SUBJECT: DESCRIPTION`. */
+export async function doctorFindings(...words: string[]): Promise<string[]> {
+  const { findings } = await runDoctor(...words);
+  return findings.map(({ kind, about, what }) => `${kind}: ${about}: ${what}`);
 }
