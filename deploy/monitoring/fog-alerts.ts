@@ -144,7 +144,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ReportsRunOut"),
-      todo: `No ingest server is publishing new reports. If \`IngestIsBehind\` or \`NoIngestServerIsActive\` is firing, resolve that alert. Otherwise, check the active server's log, its ledger, its watcher and the recovery database, and whether its key was retired without a replacement. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest has scanned every block, so that a short expiry window alone does not trigger it.`,
+      todo: `No ingest server is publishing new reports. If \`IngestIsBehind\` or \`NoIngestServerIsActive\` is firing, resolve that alert. Otherwise, check the active server's log, its ledger, its watcher and the recovery database, and whether its key was retired without a replacement. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest is at most ${REPORT_RESERVE.currentLag} blocks behind, so that a short expiry window alone does not trigger it.`,
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_published_pubkey_expiry", ',instance="a"')]: "103x30",

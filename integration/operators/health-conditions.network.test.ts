@@ -104,7 +104,8 @@ const BOUNDARIES: readonly Boundary[] = [
     [...explorer(n, n), fact("network", "explorer", 100)],
   ]),
   atLimit("ReportsRunOut", "ingest is current", 102, (n) => [NODE, oldIngest(100, n)]),
-  atLimit("ReportsRunOut", "ingest is late", 105, (n) => [NODE, oldIngest(99, n)]),
+  atLimit("ReportsRunOut", "ingest follows a busy network", 102, (n) => [NODE, oldIngest(98, n)]),
+  atLimit("ReportsRunOut", "ingest is late", 105, (n) => [NODE, oldIngest(97, n)]),
   atLimit("LastBlockRangeEndsSoon", "a short chain", 401, (n) => [inRange("fog-view-router", 300, n)]),
   atLimit("LastBlockRangeEndsSoon", "a long chain", 4_020_001, (n) => [
     inRange("fog-ledger-router", 4_000_000, n),

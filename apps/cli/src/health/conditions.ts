@@ -39,8 +39,11 @@ export const MAX_LAG = 5;
 const MAX_POLLING_LAG = 10;
 /** The last block range ends soon if no more than this share of its end, and this number of blocks, remain. */
 export const RANGE_RESERVE = { share: 0.25, blocks: 20_000 } as const;
-/** A report must stay valid for this many blocks, or for `whileCurrent` if ingest has scanned every block. */
-export const REPORT_RESERVE = { blocks: 5, whileCurrent: 2 } as const;
+/**
+ * A report must stay valid for this many blocks, or for `whileCurrent` if ingest is at most `currentLag` blocks behind. On a
+ * busy network, a healthy ingest server is nearly always waiting for the latest block to reach its ledger.
+ */
+export const REPORT_RESERVE = { blocks: 5, whileCurrent: 2, currentLag: 2 } as const;
 
 const STARTUP_REASONS = ["starting", "firstSync", "loading"];
 /** The reasons that `FogStoreIsFull` and `LastBlockRangeHasEnded` report. */
@@ -67,7 +70,7 @@ const reportBlocksLeft = selectGauge("fog_ingest", "last_published_pubkey_expiry
   .apply("-", NETWORK_BLOCKS);
 const currentIngest = measureDistance(selectFact("servedBlocks", "fog-ingest").or(scannedBlocks)).apply(
   "<=",
-  0,
+  REPORT_RESERVE.currentLag,
 );
 // Only a router knows which range is the last one.
 const lastRangeEnd = selectFact("rangeEnd", "fog-view-router", "fog-ledger-router");
