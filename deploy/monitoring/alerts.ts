@@ -86,8 +86,8 @@ Metrics do not cover the following conditions. Check them separately every hour:
 
 ## Find the component at fault
 
-One failure can delay several servers. If a server knows the cause, its alert's summary ends with \`waiting for: COMPONENT\`, which comes from
-the \`chain_waiting\` metric. Follow these components from server to server until you reach one that is down or names no other, and repair
+One failure can delay several servers, so resolve \`ServerIsDown\` first. Other alerts' summaries end with \`waiting for: COMPONENT\` if the
+server reports a cause in \`chain_waiting\`, or if a Fog server has every block of a source that is itself behind. Follow these components from server to server until you reach one that is down or names no other, and repair
 that one. The others then catch up automatically. [\`mobilecoin doctor\`](doctor.md) shows the same information for the admin ports that you pass.
 
 | Component | Action |

@@ -15,7 +15,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the server is not ready, because it has not caught up since it started{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the server is not ready, because it has not caught up since it started{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#serverisnotready"
       - alert: ServerCannotAnswer
         expr: max without (reason) (chain_not_ready{role!~"validator|ledger-sync|wallet-service",reason!~"starting|firstSync|loading|loadingStopped|rangeEnded"})
@@ -23,7 +23,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the server is not ready, because it cannot answer queries{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the server is not ready, because it cannot answer queries{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#servercannotanswer"
       - alert: CallsFail
         expr: sum by (network, job, instance) (rate({__name__=~".+_grpc_num_status_code",status_code=~"2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS"}[5m])) / sum by (network, job, instance) (rate({__name__=~".+_grpc_num_status_code"}[5m])) > 0.1
@@ -139,7 +139,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the node is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the node is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#nodeisbehind"
       - alert: NodeRefusesPayments
         expr: ((consensus_scp_gauge{op="is_serving"} == 0) unless on (network, job, instance) (consensus_scp_gauge{op="has_quorum"} == 0)) unless on (network, job, instance) (consensus_forked == 1)
@@ -147,7 +147,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the node is not accepting transactions{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the node is not accepting transactions{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noderefusespayments"
       - alert: PeersHaveUnknownKeys
         expr: consensus_scp_gauge{op="peers_with_unknown_keys"} > 0
@@ -176,13 +176,21 @@ groups:
   - name: mobilecoin-fog
     rules:
       - alert: NoIngestServerIsActive
-        expr: sum by (network) (fog_ingest_gauge{op="mode_is_active"}) == 0
+        expr: max by (network) (fog_ingest_gauge{op="mode_is_active"}) == 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: No ingest server is active, so users cannot see new payments
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}no ingest server is active, so users cannot see new payments{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingestserverisactive"
+      - alert: NoIngressKeyIsPublished
+        expr: max without (server) (fog_ingest_publishable_keys) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}every ingress key is retired or lost, so your users cannot be paid once the last report expires{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingresskeyispublished"
       - alert: TwoIngestServersAreActive
         expr: sum by (network) (fog_ingest_gauge{op="mode_is_active"}) > 1
         for: 5m
@@ -221,7 +229,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ingest is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ingest is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ else }}{{ with printf "chain_served_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q} >= chain_source_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ if eq $labels.role "fog-ingest" }}ledger{{ end }}{{ if eq $labels.role "fog-view" }}ingest{{ end }}{{ if eq $labels.role "fog-view-router" }}stores{{ end }}{{ if eq $labels.role "fog-ledger" }}ledger{{ end }}{{ if eq $labels.role "fog-ledger-router" }}ledger{{ end }}{{ end }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestisbehind"
       - alert: RecoveryDatabaseIsUnreachable
         expr: fog_recovery_db_reachable == 0
@@ -269,7 +277,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the published ingress key expires in {{ $value }} blocks, after which your users cannot be paid{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the published ingress key has {{ $value }} blocks left, and your users cannot be paid at 0 or below{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#reportsrunout"
       - alert: ViewIsStuck
         expr: ((((chain_range_end_blocks{role=~"fog-view|fog-view-router"} - chain_served_blocks{role=~"fog-view|fog-view-router"}) < ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-view|fog-view-router"}) > 5)) or ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-view|fog-view-router"}) > 5)) > 5) or ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () fog_view_gauge{op="highest_processed_block_count"}) unless on (network, job, instance) chain_served_blocks) > 5) unless on (network, job, instance) (fog_view_gauge{op="range_is_complete"} == 1))
@@ -277,7 +285,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog view is {{ $value }} blocks behind, so users see payments late{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog view is {{ $value }} blocks behind, so users see payments late{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ else }}{{ with printf "chain_served_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q} >= chain_source_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ if eq $labels.role "fog-ingest" }}ledger{{ end }}{{ if eq $labels.role "fog-view" }}ingest{{ end }}{{ if eq $labels.role "fog-view-router" }}stores{{ end }}{{ if eq $labels.role "fog-ledger" }}ledger{{ end }}{{ if eq $labels.role "fog-ledger-router" }}ledger{{ end }}{{ end }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewisstuck"
       - alert: FogLedgerIsBehind
         expr: (((chain_range_end_blocks{role=~"fog-ledger|fog-ledger-router"} - chain_served_blocks{role=~"fog-ledger|fog-ledger-router"}) < ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-ledger|fog-ledger-router"}) > 5)) or ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"fog-ledger|fog-ledger-router"}) > 5)) > 5
@@ -285,7 +293,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ledger is {{ $value }} blocks behind, so wallets show old balances or cannot sync{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ledger is {{ $value }} blocks behind, so wallets show old balances or cannot sync{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ else }}{{ with printf "chain_served_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q} >= chain_source_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ if eq $labels.role "fog-ingest" }}ledger{{ end }}{{ if eq $labels.role "fog-view" }}ingest{{ end }}{{ if eq $labels.role "fog-view-router" }}stores{{ end }}{{ if eq $labels.role "fog-ledger" }}ledger{{ end }}{{ if eq $labels.role "fog-ledger-router" }}ledger{{ end }}{{ end }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogledgerisbehind"
       - alert: LastBlockRangeEndsSoon
         expr: ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router"}) * -1) <= (chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router"} * 0.25)) <= 20000) >= 0
@@ -293,7 +301,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ends in {{ $value }} blocks{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ends in {{ $value }} blocks{{ with printf \"chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#lastblockrangeendssoon"
       - alert: LastBlockRangeHasEnded
         expr: (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router"}) > 0
@@ -301,7 +309,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ended {{ $value }} blocks ago, so wallets miss new payments or cannot sync{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ended {{ $value }} blocks ago, so wallets miss new payments or cannot sync{{ with printf \"chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#lastblockrangehasended"
       - alert: ViewRecordsAreQueued
         expr: min_over_time(fog_view_gauge{op="db_fetcher_num_queued_records"}[10m]) > 0
@@ -359,7 +367,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} cannot follow the ledger, so it misses new blocks"
+          summary: "{{ $labels.instance }} cannot follow the ledger ({{ $labels.cause }}), so it misses new blocks"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncisstalled"
       - alert: LedgerSyncIsBehind
         expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"ledger-sync"}) > 10) unless on (network, job, instance) (ledger_sync_stalled == 1)
@@ -367,7 +375,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the ledger copy is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the ledger copy is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncisbehind"
       - alert: LedgerSyncPeerIsDown
         expr: ledger_sync_peer_up == 0
@@ -375,7 +383,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} is getting no response from one of the nodes that it follows"
+          summary: "{{ $labels.instance }} is getting no response from the node {{ $labels.peer }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ledgersyncpeerisdown"
       - alert: ArchiveIsBehind
         expr: ((chain_source_blocks{role=~"distribution"} - chain_served_blocks{role=~"distribution"}) > 5) or (((ledger_db_gauge{op="num_blocks"} - on (network, job, instance) ledger_distribution_gauge{op="published_blocks"}) unless on (network, job, instance) chain_served_blocks) > 5)
@@ -383,7 +391,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}ledger distribution has {{ $value }} unpublished blocks{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}ledger distribution has {{ $value }} unpublished blocks{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archiveisbehind"
       - alert: ArchiveCannotBeRead
         expr: watcher_peer_gauge{op="is_readable"} == 0
@@ -391,7 +399,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher cannot read {{ $labels.remote_responder_id }}{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher cannot read {{ $labels.remote_responder_id }}{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archivecannotberead"
       - alert: WatcherReadsNoArchive
         expr: max without (remote_responder_id) (watcher_peer_gauge{op="is_readable"}) == 0
@@ -399,7 +407,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher can read no archive, so new blocks are not checked and get no timestamps{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher can read no archive, so new blocks are not checked and get no timestamps{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherreadsnoarchive"
       - alert: WatcherIsBehind
         expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () watcher_peer_gauge{op="watcher_blocks_synced"}) - 1) > 10
@@ -407,7 +415,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher is {{ $value }} blocks behind on {{ $labels.remote_responder_id }}{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher is {{ $value }} blocks behind on {{ $labels.remote_responder_id }}{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherisbehind"
       - alert: WatcherIsBehindOnAllArchives
         expr: (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () chain_served_blocks{role=~"watcher"}) > 5
@@ -415,7 +423,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher is {{ $value }} blocks behind on every archive, so those blocks have no timestamps{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher is {{ $value }} blocks behind on every archive, so those blocks have no timestamps{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#watcherisbehindonallarchives"
       - alert: ArchivesBreakARule
         expr: (increase(watcher{op="violations"}[15m]) > 0 or (watcher{op="violations"} unless watcher{op="violations"} offset 15m)) > 0
@@ -423,7 +431,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher found a violation: an archive contains data that an honest node would not publish{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher found a violation: an archive contains data that an honest node would not publish{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archivesbreakarule"
       - alert: ArchivesHaveTwoChains
         expr: watcher_gauge{op="has_block_mismatch"} == 1
@@ -431,7 +439,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher has recorded a violation that shows two different chains in its archives{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the watcher has recorded a violation that shows two different chains in its archives{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#archiveshavetwochains"
   - name: mobilecoin-wallet-service
     rules:
@@ -441,7 +449,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the wallet service is {{ $value }} blocks behind, so deposits are detected late{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the wallet service is {{ $value }} blocks behind, so deposits are detected late{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#depositsareseenlate"
       - alert: WalletServiceIsNotReady
         expr: wallet_service_ready == 0
@@ -449,7 +457,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the wallet service is not keeping up with the network, so balances and deposits are out of date{{ with printf "chain_not_ready{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%q,job=%q,instance=%q,role=%q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
+          summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the wallet service is not keeping up with the network, so balances and deposits are out of date{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label "reason" }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label "component" }}{{ end }}'
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#walletserviceisnotready"
       - alert: AccountIsNotServed
         expr: wallet_service_unserved_accounts > 0
@@ -549,7 +557,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the explorer's index is {{ $value }} blocks behind its ledger{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the explorer's index is {{ $value }} blocks behind its ledger{{ with printf \"chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#explorerindexisbehind"
       - alert: ExplorerLedgerStandsStill
         expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_network_blocks{role=~"ledger-sync|wallet-service"}) or chain_source_blocks)) - on (network) group_right () explorer_ledger_blocks) > 10) or ((max without (role) (chain_network_blocks{role=~"explorer"}) - explorer_ledger_blocks) > 10)
@@ -557,7 +565,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the explorer's ledger is {{ $value }} blocks behind the network{{ with printf \"chain_not_ready{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%q,job=%q,instance=%q,role=%q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
+          summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the explorer's ledger is {{ $value }} blocks behind the network{{ with printf \"chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; not ready: {{ . | first | label \"reason\" }}{{ end }}{{ with printf \"chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}\" $labels.network $labels.job $labels.instance $labels.role | query }}; waiting for: {{ . | first | label \"component\" }}{{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#explorerledgerstandsstill"
       - alert: ExplorerFails
         expr: increase(explorer_requests_total{status="500"}[10m]) > 0

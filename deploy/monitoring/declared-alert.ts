@@ -1,17 +1,35 @@
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
+import { SOURCE_COMPONENTS } from "../../apps/cli/src/health/components.ts";
 import { CONDITIONS, type ConditionName, describeCondition } from "../../apps/cli/src/health/conditions.ts";
 import type { Alert } from "./alert.ts";
 
-/** Returns a template that appends a fact of the alert's server. A label would restart the alert whenever it changes. */
-function appendFact(title: string, { name, label }: { name: string; label: string }): string {
-  const selector = `${name}{network=%q,job=%q,instance=%q,role=%q}`;
-  return `{{ with printf "${selector}" $labels.network $labels.job $labels.instance $labels.role | query }}; ${title}: {{ . | first | label "${label}" }}{{ end }}`;
+const SERVER = "{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}";
+
+/** Opens a template block that runs if a query about the alert's server has a result. */
+function openQuery(query: string): string {
+  return `{{ with printf "${query}" $labels.network $labels.job $labels.instance $labels.role | query }}`;
 }
+
+/** Returns a template that appends a fact of the alert's server. A label would restart the alert whenever it changes. */
+function appendFact(title: string, { name, label }: { name: string; label: string }, otherwise = ""): string {
+  const fact = `; ${title}: {{ . | first | label "${label}" }}`;
+  return `${openQuery(`${name}${SERVER}`)}${fact}${otherwise && `{{ else }}${otherwise}`}{{ end }}`;
+}
+
+/** A template that names the server's source if the server has all of its blocks. */
+const WAITING_FOR_SOURCE = [
+  openQuery(`${CHAIN_METRICS.servedBlocks.name}${SERVER} >= ${CHAIN_METRICS.sourceBlocks.name}${SERVER}`),
+  "; waiting for: ",
+  ...Object.entries(SOURCE_COMPONENTS).map(
+    ([role, component]) => `{{ if eq $labels.role "${role}" }}${component}{{ end }}`,
+  ),
+  "{{ end }}",
+].join("");
 
 /** Returns the rule for a condition that `doctor` also checks. The caller adds the runbook entry and the samples. */
 export function declareAlert(name: ConditionName): Omit<Alert, "todo" | "example"> {
   const condition = CONDITIONS[name];
-  const { query, lasting, severity } = condition;
+  const { query, lasting, severity, isFogLag } = condition;
   const what = describeCondition(condition, (placeholder) =>
     placeholder === "value" ? "{{ $value }}" : `{{ $labels.${placeholder} }}`,
   );
@@ -21,6 +39,6 @@ export function declareAlert(name: ConditionName): Omit<Alert, "todo" | "example
     lasting,
     severity,
     summary: `{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}${what}`,
-    details: `${appendFact("not ready", CHAIN_METRICS.notReadyReason)}${appendFact("waiting for", CHAIN_METRICS.waitingFor)}`,
+    details: `${appendFact("not ready", CHAIN_METRICS.notReadyReason)}${appendFact("waiting for", CHAIN_METRICS.waitingFor, isFogLag && WAITING_FOR_SOURCE)}`,
   };
 }

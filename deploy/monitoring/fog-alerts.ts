@@ -23,13 +23,14 @@ export const fogAlerts: AlertGroup = {
   title: "Fog",
   alerts: [
     {
-      name: "NoIngestServerIsActive",
-      when: `sum by (network) (${ingest("mode_is_active")}) == 0`,
-      lasting: "1m",
-      severity: "critical",
-      summary: "No ingest server is active, so users cannot see new payments",
-      todo: "[Fail over](tasks/04-fail-over.md) to the backup. If the backup does not have the ingress key, restart the server that was active, with its state file.",
+      ...declareAlert("NoIngestServerIsActive"),
+      todo: "If `NoIngressKeyIsPublished` is firing, resolve that alert. Otherwise, [fail over](tasks/04-fail-over.md) to the backup. If the backup does not have the ingress key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
+    },
+    {
+      ...declareAlert("NoIngressKeyIsPublished"),
+      todo: "This is expected only if you are shutting down Fog. To resume with a retired key, run `fog-ingest-client unretire` and then `activate` on a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](tasks/03-new-cluster.md) with a new key.",
+      example: { 'fog_ingest_publishable_keys{instance="a"}': "0x30" },
     },
     {
       name: "TwoIngestServersAreActive",
@@ -61,7 +62,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "10m",
       severity: "warning",
       summary: "A published ingress key has no copy on a second ingest server",
-      todo: "[Add a backup](tasks/05-add-backup.md) immediately. Until then, do not restart or update the server that holds the key, because the key would be lost with it.",
+      todo: "If an ingest server is down, follow `ServerIsDown`, because only servers that respond are counted. Otherwise, [add a backup](tasks/05-add-backup.md) immediately. Until then, do not restart or update the remaining server that holds the key, because the key could be lost with it.",
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "1x30",
@@ -80,7 +81,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("IngestIsBehind"),
-      todo: "Check the [component that it is waiting for](#find-the-component-at-fault): its ledger, its watcher or the recovery database. If it names none, check the process that writes its ledger, and then the server's log. [Log messages](messages.md#ingest-servers) explains how to respond to each message.",
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault): its ledger, its watcher or the recovery database. If it names none, read the server's log. [Log messages](messages.md#ingest-servers) explains how to respond to each message.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_processed_block_index", ',instance="a"')]: "90x30",
@@ -144,7 +145,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ReportsRunOut"),
-      todo: `No ingest server is publishing new reports. If \`IngestIsBehind\` or \`NoIngestServerIsActive\` is firing, resolve that alert. Otherwise, check the active server's log, its ledger, its watcher and the recovery database, and whether its key was retired without a replacement. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest is at most ${REPORT_RESERVE.currentLag} blocks behind, so that a short expiry window alone does not trigger it.`,
+      todo: `No ingest server is publishing new reports. If \`NoIngressKeyIsPublished\`, \`NoIngestServerIsActive\` or \`IngestIsBehind\` is firing, resolve that alert. Otherwise, check the active server's log, its ledger, its watcher and the recovery database. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest is at most ${REPORT_RESERVE.currentLag} blocks behind, so that a short expiry window alone does not trigger it.`,
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_published_pubkey_expiry", ',instance="a"')]: "103x30",
@@ -152,7 +153,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ViewIsStuck"),
-      todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, a second published key is not being scanned: the view server's log identifies it, so [activate](tasks/04-fail-over.md) a server that holds it. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, read the view server's log. If it is `blocked on an ingress key`, [activate](tasks/04-fail-over.md) a server that holds that key. Otherwise, the view server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",
@@ -160,7 +161,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("FogLedgerIsBehind"),
-      todo: "Check the [component that it is waiting for](#find-the-component-at-fault), which is usually the watcher or the ledger on its machine. If it names none, its own ledger may have stopped growing, so check `ledger-sync` or the node that writes it. The server catches up without a restart. Meanwhile, wallets miss spent outputs, and phones fail to sync once Fog view is far ahead.",
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault), which is usually the watcher or the ledger on its machine. If it names none, look for `FogStoreIsFull`, and read its log. The server catches up without a restart. Meanwhile, wallets miss spent outputs, and phones fail to sync once Fog view is far ahead.",
       example: {
         'chain_source_blocks{instance="a",role="fog-ledger"}': "100+1x30",
         'chain_served_blocks{instance="a",role="fog-ledger"}': "90x30",

@@ -11,8 +11,9 @@ export const archiveAlerts: AlertGroup = {
       when: FAULTS.syncStalled.promql,
       lasting: "2m",
       severity: "critical",
-      summary: "{{ $labels.instance }} cannot follow the ledger, so it misses new blocks",
-      todo: "The `cause` label gives the cause, and the log message `the ledger cannot follow the network` names the peers or archives. See [A ledger copy is stalled](archives.md#a-ledger-copy-is-stalled). Syncing resumes automatically once the cause is removed.",
+      summary:
+        "{{ $labels.instance }} cannot follow the ledger ({{ $labels.cause }}), so it misses new blocks",
+      todo: "The log message `the ledger cannot follow the network` names the peers or archives. See [A ledger copy is stalled](archives.md#a-ledger-copy-is-stalled). Syncing resumes automatically once the cause is removed.",
       example: { 'ledger_sync_stalled{instance="s",cause="noQuorum"}': "1x30" },
     },
     {
@@ -28,8 +29,8 @@ export const archiveAlerts: AlertGroup = {
       when: FAULTS.syncPeerDown.promql,
       lasting: "15m",
       severity: "warning",
-      summary: "{{ $labels.instance }} is getting no response from one of the nodes that it follows",
-      todo: "The `peer` label names the node. Syncing continues while the other nodes form a [quorum](archives.md#the-quorum), but it now tolerates one failure fewer. Check the route to the node, and notify its operator. If the node was retired, replace it with another validator.",
+      summary: "{{ $labels.instance }} is getting no response from the node {{ $labels.peer }}",
+      todo: "Syncing continues while the other nodes form a [quorum](archives.md#the-quorum), but it now tolerates one failure fewer. Check the route to the node, and notify its operator. If the node was retired, replace it with another validator.",
       example: { 'ledger_sync_peer_up{instance="s",peer="node1:443"}': "0x30" },
     },
     {
@@ -65,7 +66,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("WatcherIsBehindOnAllArchives"),
-      todo: "Wait if the watcher's log shows progress in its first sync. Otherwise, no archive has the latest blocks: check that `ledger-distribution` is running on the nodes, and whether `ArchiveIsBehind` or `WatcherReadsNoArchive` is firing. Fog servers that use this watcher wait for it.",
+      todo: "Wait if the watcher's log shows progress in its first sync. Otherwise, no archive has the latest blocks: check the addresses in the watcher's `--sources-path`, that `ledger-distribution` is running on the nodes, and whether `ArchiveIsBehind` or `WatcherReadsNoArchive` is firing. Fog servers that use this watcher wait for it.",
       example: {
         'chain_source_blocks{instance="a",role="watcher"}': "100+1x30",
         'chain_served_blocks{instance="a",role="watcher"}': "90x30",

@@ -17,7 +17,7 @@ export const serverAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
-      todo: "Check whether the process is running, and read the end of its log. If it is running, either Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection.",
+      todo: "Resolve this alert first, because servers that depend on this one raise alerts too. Run `mobilecoin doctor` with the server's admin port on the server's own machine. If the connection is refused, read the end of its log, and start it. If it times out, the process is frozen or overloaded, so check the machine's memory and disk, and restart the process. If it responds, Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection.",
       example: { 'up{job="consensus",instance="a"}': "0x30" },
     },
     {
@@ -37,7 +37,7 @@ export const serverAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "{{ $labels.job }} {{ $labels.instance }} is failing {{ $value | humanizePercentage }} of requests",
-      todo: "The dashboard breaks the failures down by method and status. `UNAVAILABLE` means that the server is starting or behind. `INTERNAL` means an unexpected error, whose cause is in the [log](messages.md#all-servers).",
+      todo: "The dashboard breaks the failures down by method and status. `UNAVAILABLE` means that the server is starting or behind. `INTERNAL` means an unexpected error, whose cause is in the [log](messages.md#all-servers). An ingest server returns the cause to the operator's command instead.",
       example: {
         'fog_view_router_grpc_num_status_code{instance="v",method="m",status_code="0-OK"}': "0+10x30",
         'fog_view_router_grpc_num_status_code{instance="v",method="m",status_code="13-INTERNAL"}': "0+10x30",

@@ -10,6 +10,7 @@ import { fileURLToPath } from "node:url";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { describe, expect, test } from "vitest";
 import { z } from "zod";
+import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
 import { CONDITIONS, type ConditionName } from "../../apps/cli/src/health/conditions.ts";
 import { ALERTS } from "../../deploy/monitoring/alerts.ts";
 import { toYaml } from "../../deploy/yaml.ts";
@@ -141,6 +142,13 @@ const BOUNDARIES: readonly Boundary[] = [
     [[gauge("consensus_scp", "is_serving", 0)]],
     [[gauge("consensus_scp", "is_serving", 1)]],
   ],
+  atLimit("NoIngestServerIsActive", "two servers", 1, (n) => [
+    [gauge("fog_ingest", "mode_is_active", 0)],
+    [gauge("fog_ingest", "mode_is_active", n)],
+  ]),
+  atLimit("NoIngressKeyIsPublished", "a retired key", 1, (n) => [
+    [`fog_ingest_publishable_keys{server="a"} ${n}`],
+  ]),
   atLimit("WalletServiceIsNotReady", "not ready", 1, (n) => [[`wallet_service_ready ${n}`]]),
   atLimit("ArchiveCannotBeRead", "one of two", 1, (n) => [
     [archive("a", "is_readable", n), archive("b", "is_readable", 1)],
@@ -197,12 +205,18 @@ describe.skipIf(!hasPromtool())("alerts and doctor", () => {
     expect(await observe(healthy, minutes)).toEqual({ alerts: [], status: 0, findings: [] });
   });
 
-  test("both name the component that a server is waiting for", async () => {
-    const server = [...at("fog-ledger", 50, 100), 'chain_waiting{role="fog-ledger",component="watcher"} 1'];
-    const what =
-      "Fog ledger is 50 blocks behind, so wallets show old balances or cannot sync; waiting for: watcher";
+  test.for([
+    ["watcher", [...at("fog-ledger", 50), 'chain_waiting{role="fog-ledger",component="watcher"} 1']],
+    ["ledger", at("fog-ledger", 50)],
+    [undefined, at("fog-ledger", 50, 51)],
+  ] as const)("both name the component that a server is waiting for: %s", async ([component, lines]) => {
+    const server = [...lines, ...NODE];
+    const lag = "Fog ledger is 50 blocks behind, so wallets show old balances or cannot sync";
+    const what = component === undefined ? lag : `${lag}; waiting for: ${component}`;
+    const action =
+      component === undefined ? CONDITIONS.FogLedgerIsBehind.advice : COMPONENT_ACTIONS[component];
     expect((await observe([server], 5)).findings).toEqual([
-      { what, advice: expect.stringMatching(/^check that the watcher/) },
+      { what, advice: expect.stringContaining(action) },
     ]);
 
     using directory = mkdtempDisposableSync(join(tmpdir(), "alerts-"));

@@ -1,4 +1,4 @@
-import type { ChainDependency } from "@mobilecoin-ts/service/internal";
+import type { ChainDependency, ChainRole } from "@mobilecoin-ts/service/internal";
 
 /** The action for each `component` of `chain_waiting`, which `doctor` prints and the runbook lists. */
 export const COMPONENT_ACTIONS = {
@@ -10,6 +10,19 @@ export const COMPONENT_ACTIONS = {
   watcher:
     "check that the watcher on the server's machine is running and can read an archive, because Fog needs each block's timestamp",
   database: "check from the server's machine that its database responds and that no standby is behind",
-  ingest: "check that an ingest server is active and current for each published key",
+  ingest:
+    "check that an ingest server is active and current for each published key, and if so, that this server has the same DATABASE_URL",
   stores: "check that each block range in the router's --shard-uris has a store that is running and ready",
 } as const satisfies Record<ChainDependency, string>;
+
+/**
+ * The component that supplies each Fog role's blocks. A server that has every block of its source names no component,
+ * because it cannot see that the source is behind the network. If it lags, it is waiting for this one.
+ */
+export const SOURCE_COMPONENTS = {
+  "fog-ingest": "ledger",
+  "fog-view": "ingest",
+  "fog-view-router": "stores",
+  "fog-ledger": "ledger",
+  "fog-ledger-router": "ledger",
+} as const satisfies Partial<Record<ChainRole, ChainDependency>>;

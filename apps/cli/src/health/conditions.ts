@@ -31,6 +31,8 @@ export interface Condition {
   readonly advice: string;
   /** How `doctor` reports the condition. The default is a problem, and a `fallback` is one only if no other explains it. */
   readonly finding?: "warning" | "fallback";
+  /** Whether the condition is a Fog server's lag, which `SOURCE_COMPONENTS` can explain. */
+  readonly isFogLag?: true;
 }
 
 /** The number of blocks by which a healthy server can lag. */
@@ -122,6 +124,24 @@ const DECLARATIONS = {
     advice: WAIT_OR_READ_LOG,
     finding: "fallback",
   },
+  NoIngestServerIsActive: {
+    query: selectGauge("fog_ingest", "mode_is_active")
+      .maxBy(...NETWORK)
+      .apply("==", 0),
+    lasting: "1m",
+    severity: "critical",
+    what: "no ingest server is active, so users cannot see new payments",
+    advice: "fail over to a server that holds the key",
+    finding: "warning",
+  },
+  NoIngressKeyIsPublished: {
+    query: Query.select("fog_ingest_publishable_keys").maxWithout("server").apply("==", 0),
+    lasting: "1m",
+    severity: "critical",
+    what: "every ingress key is retired or lost, so your users cannot be paid once the last report expires",
+    advice:
+      "run fog-ingest-client unretire and activate on a server that holds the retired key, or activate a new key",
+  },
   IngestIsBehind: {
     query: findLagging(MAX_LAG, "fog-ingest").or(
       attributeToIngest(measureDistance(scannedBlocks.maxBy(...NETWORK)).apply(">", MAX_LAG)).unless(
@@ -133,6 +153,7 @@ const DECLARATIONS = {
     severity: "critical",
     what: "Fog ingest is {value} blocks behind the network",
     advice: "check the active server's log, its ledger, its watcher and the recovery database",
+    isFogLag: true,
   },
   ReportsRunOut: {
     query: attributeToIngest(
@@ -142,7 +163,7 @@ const DECLARATIONS = {
     ),
     lasting: "2m",
     severity: "critical",
-    what: "the published ingress key expires in {value} blocks, after which your users cannot be paid",
+    what: "the published ingress key has {value} blocks left, and your users cannot be paid at 0 or below",
     advice: "check that an ingest server is active and current, and that its key is not retired",
   },
   ViewIsStuck: {
@@ -155,13 +176,15 @@ const DECLARATIONS = {
     severity: "critical",
     what: "Fog view is {value} blocks behind, so users see payments late",
     advice: "check that an ingest server is active and current, and then read this server's log",
+    isFogLag: true,
   },
   FogLedgerIsBehind: {
     query: findLaggingInRange(MAX_LAG, "fog-ledger", "fog-ledger-router"),
     lasting: "2m",
     severity: "critical",
     what: "Fog ledger is {value} blocks behind, so wallets show old balances or cannot sync",
-    advice: "check the process that writes the server's ledger, and then read this server's log",
+    advice: "resolve the server's other findings first, and then read its log",
+    isFogLag: true,
   },
   LastBlockRangeEndsSoon: {
     query: blocksPastRange
@@ -221,7 +244,8 @@ const DECLARATIONS = {
     lasting: "10m",
     severity: "warning",
     what: "the watcher is {value} blocks behind on {remote_responder_id}",
-    advice: "wait if this is the watcher's first sync; otherwise notify the archive's operator",
+    advice:
+      "wait if this is the watcher's first sync; otherwise check the address, and notify the archive's operator",
     finding: "warning",
   },
   WatcherIsBehindOnAllArchives: {
@@ -229,7 +253,8 @@ const DECLARATIONS = {
     lasting: "5m",
     severity: "warning",
     what: "the watcher is {value} blocks behind on every archive, so those blocks have no timestamps",
-    advice: "wait if this is the watcher's first sync; otherwise check ledger-distribution and the archives",
+    advice:
+      "wait if this is the watcher's first sync; otherwise check its archive addresses and ledger-distribution",
   },
   ArchivesBreakARule: {
     query: Query.select("watcher", { op: "violations" }).increase("15m").apply(">", 0),

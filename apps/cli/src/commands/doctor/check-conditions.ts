@@ -1,5 +1,5 @@
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
-import { COMPONENT_ACTIONS } from "../../health/components.ts";
+import { COMPONENT_ACTIONS, SOURCE_COMPONENTS } from "../../health/components.ts";
 import { CONDITIONS, type Condition, describeCondition } from "../../health/conditions.ts";
 import type { Point, Sample } from "../../health/samples.ts";
 import type { Findings } from "./findings.ts";
@@ -37,12 +37,15 @@ export function reportMatches({ findings, about, state }: ServerResult, matches:
   for (const match of matches.toSorted((a, b) => isFallback(a) - isFallback(b))) {
     const { condition, labels } = match;
     if (condition.finding === "fallback" && !findings.isHealthy) continue;
-    const readFact = ({ name, label }: { name: string; label: string }) =>
-      state.samples?.find((sample) => sample.name === name && sample.labels.role === labels.role)?.labels[
-        label
-      ];
-    const reason = readFact(CHAIN_METRICS.notReadyReason);
-    const component = readFact(CHAIN_METRICS.waitingFor);
+    const findFact = ({ name }: { name: string }) =>
+      state.samples?.find((sample) => sample.name === name && sample.labels.role === labels.role);
+    const { notReadyReason, waitingFor, servedBlocks, sourceBlocks } = CHAIN_METRICS;
+    const reason = findFact(notReadyReason)?.labels[notReadyReason.label];
+    const unread = (findFact(sourceBlocks)?.value ?? Number.NaN) - (findFact(servedBlocks)?.value ?? 0);
+    const source = Object.entries(SOURCE_COMPONENTS).find(([role]) => role === labels.role)?.[1];
+    const component =
+      findFact(waitingFor)?.labels[waitingFor.label] ??
+      (condition.isFogLag && unread <= 0 ? source : undefined);
     const action = Object.entries(COMPONENT_ACTIONS).find(([name]) => name === component)?.[1];
     const what = [
       describeMatch(match),
@@ -57,7 +60,10 @@ export function reportMatches({ findings, about, state }: ServerResult, matches:
 /** Records the conditions that name no server. They are warnings, because the active ingest server was not checked. */
 export function reportNetworkMatches(findings: Findings, matches: readonly Match[]): void {
   for (const match of matches) {
-    const advice = citeRunbook(match, "pass the admin port of the active ingest server too");
+    const advice = citeRunbook(
+      match,
+      `pass the admin port of every ingest server; if none is missing, ${match.condition.advice}`,
+    );
     findings.warning("the given ingest servers", describeMatch(match), advice);
   }
 }

@@ -70,7 +70,7 @@ export async function checkDatabase(
     findings[mayBeReadOnly ? "warning" : "problem"](
       about,
       `the database does not accept writes: ${reasonOf(error)}`,
-      "ingest servers, the overseer and the wallet service need the primary; add its host to the URL, or promote the replica",
+      "ingest servers, the overseer and the wallet service need the primary; add its host to the URL, promote the replica, or reset default_transaction_read_only on the primary",
     );
   });
 }

@@ -22,7 +22,7 @@ export async function queryFogView(
   const { blockCount, knownBlockCount } = reply;
   const advice =
     knownBlockCount > blockCount
-      ? "the database has later blocks, so view is still loading or is waiting for blocks that were not scanned with every published ingress key; its log names the key"
+      ? "the database has later blocks, so view is still loading or is waiting for blocks that were not scanned with every published ingress key; its log names the key, or else view reads another database"
       : "check that an ingest server is active and up to date, and that ingest and view can reach the recovery database";
   return { height: { subject: "Fog view", blockCount, knownBlockCount, advice } };
 }

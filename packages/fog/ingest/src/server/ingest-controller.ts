@@ -59,7 +59,7 @@ export class IngestController {
       if (retired && state.nextBlock > publicKeyExpiry) {
         throw new IngestError(
           "KeyAlreadyRetired",
-          `the ingress key is retired, and all blocks up to ${publicKeyExpiry} have been scanned; generate new keys`,
+          `the ingress key is retired, and all blocks up to ${publicKeyExpiry} have been scanned; run unretire to use it again, or generate new keys`,
         );
       }
       state.becomeActive();

@@ -4,15 +4,15 @@ import type { TrustedHalf } from "./enclave-handle.ts";
 import type { ServerState } from "./server-state.ts";
 
 /**
- * Exports whether this server holds each outstanding key, until the result is disposed. Every server lists every key,
- * so that a key that no server holds has a sum of 0 instead of no series.
+ * Exports whether this server holds each outstanding key, and how many keys can be published, until the result is
+ * disposed. Every server lists every key, so that a key that no server holds has a sum of 0 instead of no series.
  *
  * @param server The responder id, which distinguishes servers that share a registry.
  */
 export function exportKeyMetrics(
   registry: MetricsRegistry,
   server: string,
-  state: Pick<ServerState, "outstandingKeys">,
+  state: Pick<ServerState, "outstandingKeys" | "ingressKeys">,
   enclave: { readonly keys: Pick<TrustedHalf["keys"], "ingressPublicKey"> },
 ): Disposable {
   let exported: readonly string[] = [];
@@ -27,6 +27,16 @@ export function exportKeyMetrics(
       // Until the database has responded, the server's own key may be a published one.
       exported = isClosed ? [] : [...(state.outstandingKeys ?? [held])];
       for (const key of exported) gauge.set({ ingress_key: key, server }, key === held ? 1 : 0);
+    },
+  });
+  registry.gauge({
+    name: "fog_ingest_publishable_keys",
+    help: "Number of ingress keys that are neither retired nor lost. It is absent until the first activation.",
+    labels: ["server"],
+    collect(gauge) {
+      const keys = isClosed || state.outstandingKeys === undefined ? [] : state.ingressKeys;
+      if (keys.length === 0) gauge.remove({ server });
+      else gauge.set({ server }, keys.filter(({ retired, lost }) => !retired && !lost).length);
     },
   });
   return {

@@ -10,6 +10,7 @@ const STATUSES: Partial<Record<IngestErrorCode, Code>> = {
   AnotherActivePeer: Code.FailedPrecondition,
   PeerHoldsOutstandingKey: Code.FailedPrecondition,
   LastKeyHolder: Code.FailedPrecondition,
+  KeyAlreadyRetired: Code.FailedPrecondition,
   KeyReportedLost: Code.FailedPrecondition,
   LedgerNotSynced: Code.FailedPrecondition,
   InvalidPeerUri: Code.InvalidArgument,
