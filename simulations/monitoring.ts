@@ -1,5 +1,6 @@
 /**
- * `npm run simulate -- monitoring`: tests the alerts and dashboards against a real Prometheus server and a running network.
+ * `npm run simulate -- monitoring`: tests the alerts and dashboards against a real Prometheus server and a running network,
+ * and compares the alerts and `doctor` with what wallets see.
  */
 
 import { spawn, spawnSync } from "node:child_process";
@@ -10,34 +11,93 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { sleep } from "@mobilecoin-ts/runtime";
+import { z } from "zod";
 import { ALERTS, alertTests } from "../deploy/monitoring/alerts.ts";
 import { queriesOf } from "../deploy/monitoring/dashboard.ts";
 import { DASHBOARDS } from "../deploy/monitoring/dashboards.ts";
 import { scrapeConfig } from "../deploy/monitoring/scrape-config.ts";
 import { toYaml } from "../deploy/yaml.ts";
 import { freePorts } from "../packages/devnet/src/ports.ts";
+import { SeededRandom } from "../packages/protocol/scp/src/simulator/random.ts";
+import { checkSignals, type Injection } from "./monitoring/check-signals.ts";
+import { FAULTS } from "./monitoring/faults.ts";
 import { ObservedNetwork } from "./monitoring/observed-network.ts";
 
-const USAGE = `usage: npm run -s simulate -- monitoring
+const USAGE = `usage: npm run -s simulate -- monitoring [options]
 
-Checks that each alert fires on sample data. Then starts a local network with Fog, the wallet service, the explorer, a watcher and
-ledger distribution, sends payments, and runs every dashboard and alert query on a Prometheus server that scrapes them all. Fails
-if a dashboard query unexpectedly returns no data, or if an alert fires. Requires prometheus and promtool.
+The "queries" part checks that each alert fires on sample data. Then it starts a local network with Fog, the wallet service, the
+explorer, a watcher and ledger distribution, sends payments, and runs every dashboard and alert query on a Prometheus server that
+scrapes them all. It fails if a dashboard query unexpectedly returns no data, or if an alert fires.
+
+The "signals" part starts the operator manual's servers as processes, first with single view and ledger servers and then with shards.
+While they are healthy, no alert may fire and doctor must pass. It then kills or freezes each component in turn. Wallets show whether
+users are affected, the alerts and doctor must lead to the component, and both must clear after its recovery.
+
+Requires prometheus, promtool, PostgreSQL and OpenSSL.
+
+  --only PART    run only "queries" or "signals"
+  --fault NAME   inject only this fault; may be repeated (${FAULTS.map(({ name }) => name).join(", ")})
+  --mode MODE    kill, freeze or both (default: the seed chooses one for each fault)
+  --sample N     inject only N faults, which the seed chooses (default: all)
+  --seed N       seed for the modes and the sample (default: 1)
 `;
 
 /** The alert that is expected to fire, because a local network has only one ingest server. */
 const EXPECTED_ALERT = "NoIngestBackup";
 
-const { values } = parseArgs({ options: { help: { type: "boolean", short: "h", default: false } } });
+const { values } = parseArgs({
+  options: {
+    only: { type: "string" },
+    fault: { type: "string", multiple: true },
+    mode: { type: "string" },
+    sample: { type: "string" },
+    seed: { type: "string", default: "1" },
+    help: { type: "boolean", short: "h", default: false },
+  },
+});
 if (values.help) {
   process.stdout.write(USAGE);
   process.exit(0);
 }
+const options = z
+  .object({
+    only: z.enum(["queries", "signals"]).optional(),
+    fault: z.array(z.enum(FAULTS.map(({ name }) => name))).optional(),
+    mode: z.enum(["kill", "freeze", "both"]).optional(),
+    sample: z.coerce.number().int().nonnegative().optional(),
+    seed: z.coerce.number().int(),
+  })
+  .parse(values);
 const rules = fileURLToPath(new URL("../deploy/monitoring/alerts.yaml", import.meta.url));
 const directory = mkdtempSync(join(tmpdir(), "monitoring-test-"));
 const failures: string[] = [];
-const log = (line: string): void => void process.stderr.write(`${line}\n`);
+const log = (line: string): void =>
+  void process.stderr.write(`${process.uptime().toFixed(0).padStart(4)} s  ${line}\n`);
 try {
+  if (options.only !== "signals") {
+    testRules();
+    await tryQueries();
+  }
+  if (options.only !== "queries")
+    failures.push(...(await checkSignals(join(directory, "fog"), planInjections(), log)));
+} finally {
+  rmSync(directory, { recursive: true, force: true });
+}
+process.stdout.write(failures.length === 0 ? "all checks passed\n" : `${failures.join("\n")}\n`);
+process.exitCode = failures.length === 0 ? 0 : 1;
+
+function planInjections(): Injection[] {
+  const random = new SeededRandom(options.seed);
+  const modes = ["kill", "freeze"] as const;
+  const sample = random.shuffled(FAULTS).slice(0, options.sample);
+  // Draw a mode for every fault, so that selecting some faults does not change their modes.
+  return FAULTS.flatMap((fault) => {
+    const chosen = options.mode ?? random.pick(modes);
+    return modes.filter((mode) => chosen === mode || chosen === "both").map((mode) => ({ fault, mode }));
+  }).filter(({ fault }) => options.fault?.includes(fault.name) ?? sample.includes(fault));
+}
+
+function testRules(): void {
   const tests = join(directory, "alert-tests.yaml");
   writeFileSync(tests, toYaml(alertTests(rules)));
   const { status, stdout, stderr, error } = spawnSync("promtool", ["test", "rules", tests], {
@@ -46,12 +106,7 @@ try {
   if (error !== undefined) throw new Error("cannot run promtool; install Prometheus", { cause: error });
   if (status !== 0) failures.push(`some alerts did not fire on their sample data:\n${stdout}${stderr}`);
   else log("each alert fires on its sample data");
-  await tryQueries();
-} finally {
-  rmSync(directory, { recursive: true, force: true });
 }
-process.stdout.write(failures.length === 0 ? "all queries passed\n" : `${failures.join("\n")}\n`);
-process.exitCode = failures.length === 0 ? 0 : 1;
 
 async function tryQueries(): Promise<void> {
   await using network = await ObservedNetwork.start(join(directory, "net"));

@@ -30,6 +30,7 @@ jobs:
           - kill
           - fuzz
           - hostile
+          - monitoring
           - gramine
           - install
     steps:

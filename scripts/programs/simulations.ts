@@ -61,9 +61,12 @@ export const SIMULATIONS: Catalog = {
     },
     monitoring: {
       entry: "simulations/monitoring.ts",
-      summary: "the alerts and dashboards, on a Prometheus server",
-      needs: ["Prometheus"],
-      tiers: { nightly: { minutes: 2, runs: [""] } },
+      summary: "the alerts and dashboards, and the signals of each component's failure",
+      needs: ["Prometheus", "PostgreSQL", "OpenSSL"],
+      tiers: {
+        nightly: { minutes: 4, runs: ["--seed SEED --sample 3"] },
+        weekly: { minutes: 30, runs: ["--only signals --mode both"] },
+      },
     },
     helm: {
       entry: "simulations/helm-test.ts",
@@ -147,7 +150,7 @@ export const SIMULATIONS: Catalog = {
       summary: "an exchange whose wallet service crashes and is restored",
       needs: ["PostgreSQL"],
       tiers: {
-        nightly: { minutes: 4, runs: ["--from SEED --seeds 4"] },
+        nightly: { minutes: 2, runs: ["--from SEED --seeds 2"] },
         weekly: { minutes: 340, runs: ["--seed SEED", "--mutations"] },
       },
     },

@@ -35,7 +35,7 @@ export interface FiringAlert {
   readonly name: string;
   /** The metrics URL of the server, or undefined if the alert is about the whole network. */
   readonly instance: string | undefined;
-  /** The component that the alert's summary says the server is waiting for. */
+  /** The component in the server's latest `chain_waiting` metric. */
   readonly waitingFor: string | undefined;
 }
 
