@@ -17,7 +17,7 @@ const BLOCKS_DURING_FAULT = 6;
 const BUSY_BLOCKS = 8;
 /** The shortest time between blocks on a busy network, in which a block can pass through the archives and the sync. */
 const BUSY_INTERVAL_MS = 1_500;
-/** The simulated time within which an outage must raise an alert. */
+/** The simulated time for which each scrape during an outage holds. */
 const ALERT_MINUTES = 6;
 /** A simulated time that exceeds the `for` duration of every alert. */
 const QUIET_MINUTES = 20;
