@@ -152,6 +152,15 @@ export const fogAlerts: AlertGroup = {
       },
     },
     {
+      ...declareAlert("ServedReportHasExpired"),
+      todo: "If `RecoveryDatabaseIsUnreachable` or `RecoveryDatabaseStandbyIsBehind` is firing, resolve that alert. Otherwise, the server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest.",
+      example: {
+        [ledger('instance="a"')]: "100x30",
+        [ingest("last_published_pubkey_expiry", ',instance="a"')]: "150x30",
+        'fog_report_served_expiry{instance="r"}': "0x30",
+      },
+    },
+    {
       ...declareAlert("ViewIsStuck"),
       todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, read the view server's log. If it is `blocked on an ingress key`, [activate](tasks/04-fail-over.md) a server that holds that key. Otherwise, the view server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
       example: {

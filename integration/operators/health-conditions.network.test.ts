@@ -107,6 +107,11 @@ const BOUNDARIES: readonly Boundary[] = [
   atLimit("ReportsRunOut", "ingest is current", 102, (n) => [NODE, oldIngest(100, n)]),
   atLimit("ReportsRunOut", "ingest follows a busy network", 102, (n) => [NODE, oldIngest(98, n)]),
   atLimit("ReportsRunOut", "ingest is late", 105, (n) => [NODE, oldIngest(97, n)]),
+  atLimit("ServedReportHasExpired", "another database", 101, (n) => [
+    NODE,
+    oldIngest(100),
+    [`fog_report_served_expiry ${n}`],
+  ]),
   atLimit("LastBlockRangeEndsSoon", "a short chain", 401, (n) => [inRange("fog-view-router", 300, n)]),
   atLimit("LastBlockRangeEndsSoon", "a long chain", 4_020_001, (n) => [
     inRange("fog-ledger-router", 4_000_000, n),

@@ -166,6 +166,16 @@ const DECLARATIONS = {
     what: "the published ingress key has {value} blocks left, and your users cannot be paid at 0 or below",
     advice: "check that an ingest server is active and current, and that its key is not retired",
   },
+  ServedReportHasExpired: {
+    query: measureDistance(Query.select("fog_report_served_expiry"))
+      .apply(">=", 0)
+      .and(reportBlocksLeft.apply(">=", REPORT_RESERVE.whileCurrent), NETWORK),
+    lasting: "2m",
+    severity: "critical",
+    what: "the report server has no valid report although ingest publishes one, so your users cannot be paid",
+    advice:
+      "check that the server has the same DATABASE_URL as ingest, and that no database standby is behind",
+  },
   ViewIsStuck: {
     query: findLaggingInRange(MAX_LAG, "fog-view", "fog-view-router").or(
       keepOlderServers(measureDistance(selectGauge("fog_view", "highest_processed_block_count")))

@@ -8,7 +8,7 @@ import {
   verifyReportChain,
 } from "@mobilecoin-ts/fog";
 import type { StoredReport } from "@mobilecoin-ts/recovery";
-import { grpcTransport, silentLogger } from "@mobilecoin-ts/service";
+import { grpcTransport, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { ReportAPI, ReportResponseSchema } from "@mobilecoin-ts/wire/gen/report_pb";
@@ -28,6 +28,7 @@ const stored: StoredReport = {
   publicKeyExpiry: 7n,
 };
 let reports = (): Promise<readonly StoredReport[]> => Promise.reject(new Error("a standby is behind"));
+const metrics = new MetricsRegistry();
 let server: Awaited<ReturnType<typeof startReportServer>>;
 let transport: ReturnType<typeof grpcTransport>;
 
@@ -38,6 +39,7 @@ beforeAll(async () => {
     signer,
     logger: silentLogger,
     chainId: "local",
+    metrics,
   });
   transport = grpcTransport(server.uri);
 });
@@ -56,6 +58,7 @@ test("keeps reading the reports without any request, and is ready only after it 
   expect(await checkHealth()).toBe(Status.NOT_SERVING);
   reports = async () => [stored];
   await expect.poll(checkHealth).toBe(Status.SERVING);
+  expect(await metrics.text()).toMatch(/^fog_report_served_expiry 7$/m);
 });
 
 test("serves published reports with a signature that senders accept", async () => {

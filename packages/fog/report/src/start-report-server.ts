@@ -67,12 +67,17 @@ export async function startReportServer(options: ReportServerOptions): Promise<R
     },
   });
   const parts = starting.move();
+  const servedExpiry = metrics.gauge({
+    name: "fog_report_served_expiry",
+    help: "The block at which the latest report that the server returns expires, or 0 if it has no report.",
+  });
   // While a standby is behind, the database returns the reports of an earlier read, so that read must be recent.
   const refreshing = new PeriodicTask(
     async (signal) => {
       current.checkExpired();
       try {
-        await abortable(database.reports(), signal);
+        const reports = await abortable(database.reports(), signal);
+        servedExpiry.set(Math.max(0, ...reports.map(({ publicKeyExpiry }) => Number(publicKeyExpiry))));
         hasReports = true;
       } catch (error) {
         // Outages, stalled standbys and failed requests have their own log messages.
