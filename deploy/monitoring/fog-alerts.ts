@@ -29,7 +29,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("NoIngressKeyIsPublished"),
-      todo: "This is expected only if you are shutting down Fog. To resume with a retired key, run `fog-ingest-client unretire` and then `activate` on a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](tasks/03-new-cluster.md) with a new key.",
+      todo: "This is expected only if you are shutting down Fog, so first find out who retired the key. To resume with it, run `mobilecoin fog-ingest-client --uri URI unretire` and then `activate`, with the URI of a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](tasks/03-new-cluster.md) with a new key.",
       example: { 'fog_ingest_publishable_keys{instance="a"}': "0x30" },
     },
     {
@@ -76,7 +76,7 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "Ingest created {{ $value }} invocations within a week, and phones will query each one forever",
-      todo: "Find out whether the active ingest server keeps restarting, failing to store blocks or filling its user table, and [keep invocations rare](phone-sdks.md#invocations).",
+      todo: "Find out whether the active ingest server keeps restarting, failing over, failing to store blocks or filling its user table, and [keep invocations rare](phone-sdks.md#invocations). The alert clears a week after the extra invocations.",
       example: { [ingest("invocation_count", ',instance="a"')]: "2x3 6x30" },
     },
     {

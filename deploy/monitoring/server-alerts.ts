@@ -27,7 +27,7 @@ export const serverAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ServerCannotAnswer"),
-      todo: "The summary gives the [reason](fog.md#readiness). Check the [component that it is waiting for](#find-the-component-at-fault). The server becomes ready again automatically, so do not restart it. If every replica is affected, wallets cannot sync.",
+      todo: "The summary gives the [reason](fog.md#readiness). Check the [component that it is waiting for](#find-the-component-at-fault). The server becomes ready again automatically, so restart it only to correct an option. If every replica is affected, wallets cannot sync.",
       example: { 'chain_not_ready{instance="a",role="fog-view-router",reason="storesUnavailable"}': "1x30" },
     },
     {

@@ -6,13 +6,14 @@ export const COMPONENT_ACTIONS = {
   archives:
     "check that the archives are reachable, and that ledger-distribution is running and can write to them",
   ledger:
-    "check the process that writes the server's ledger (ledger-sync, mobilecoind or a consensus node), and wait if its log shows a long sync",
+    "check that the process that writes the server's ledger (ledger-sync, mobilecoind or a consensus node) is running and uses the same directory, and wait if its log shows a long sync",
   watcher:
     "check that the watcher on the server's machine is running and can read an archive, because Fog needs each block's timestamp",
   database: "check from the server's machine that its database responds and that no standby is behind",
   ingest:
     "check that an ingest server is active and current for each published key, and if so, that this server has the same DATABASE_URL",
-  stores: "check that each block range in the router's --shard-uris has a store that is running and ready",
+  stores:
+    "find the failing store in the router's log, and check that it is running and ready at the address in --shard-uris",
 } as const satisfies Record<ChainDependency, string>;
 
 /**

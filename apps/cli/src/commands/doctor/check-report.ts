@@ -50,7 +50,7 @@ export async function checkReportServer(
     findings.problem(
       about,
       `the server has no report${fog === undefined ? "" : ` with the id "${fog.reportId}"`}, so its users cannot be paid`,
-      "a report is published once an ingest server is active: mobilecoin fog-ingest-client activate",
+      "a report is published once an ingest server is active: mobilecoin fog-ingest-client activate; if one is active, give the report server the same DATABASE_URL",
     );
   }
   for (const { fogReportId: reportId, evidence } of reports) {

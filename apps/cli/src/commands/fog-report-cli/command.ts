@@ -146,7 +146,7 @@ async function fetchReports(
         list === undefined ? `the report server at ${url} is not responding` : `${url} has no report yet`,
         {
           advice:
-            "a report is published once an ingest server is active: mobilecoin fog-ingest-client activate",
+            "a report is published once an ingest server is active: mobilecoin fog-ingest-client activate; if one is active, give the report server the same DATABASE_URL",
         },
       );
     }
