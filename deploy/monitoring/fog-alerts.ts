@@ -24,7 +24,7 @@ export const fogAlerts: AlertGroup = {
   alerts: [
     {
       ...declareAlert("NoIngestServerIsActive"),
-      todo: "If `NoIngressKeyIsPublished` is firing, resolve that alert. Otherwise, [fail over](tasks/04-fail-over.md) to the backup. If the backup does not have the ingress key, restart the server that was active, with its state file.",
+      todo: "If `NoIngressKeyIsPublished` is firing, resolve that alert. Otherwise, [fail over](tasks/04-fail-over.md#fail-over-manually) to the backup. With `--automatic-failover`, the backup is backing off, its ledger or watcher is behind, or its log says why it `cannot take over`. If the backup does not have the ingress key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {

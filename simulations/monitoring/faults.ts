@@ -16,9 +16,8 @@ export interface Fault {
 }
 
 const VIEW = ["view-store2", "view-router"];
-const FOG = ["ingest1", ...VIEW, "ledger-store2", "ledger-router"];
-/** The ingest backup scans nothing, but it reads the same ledger. */
-const LEDGER_READERS = ["ingest2", ...FOG];
+const INGEST = ["ingest1", "ingest2"];
+const FOG = [...INGEST, ...VIEW, "ledger-store2", "ledger-router"];
 
 export const FAULTS: readonly Fault[] = [
   {
@@ -38,18 +37,19 @@ export const FAULTS: readonly Fault[] = [
   {
     name: "distribution",
     components: ["distribution1", "distribution2", "distribution3"],
-    dependents: ["sync", "watcher", ...LEDGER_READERS],
+    dependents: ["sync", "watcher", ...FOG],
     waits: ["archives", "ledger", "ingest", "stores"],
   },
-  { name: "sync", components: ["sync"], dependents: LEDGER_READERS, waits: ["ledger", "ingest", "stores"] },
+  { name: "sync", components: ["sync"], dependents: FOG, waits: ["ledger", "ingest", "stores"] },
   { name: "watcher", components: ["watcher"], dependents: FOG, waits: ["watcher", "ingest", "stores"] },
   {
     name: "database",
     components: ["database"],
-    dependents: ["ingest1", "ingest2", "report", "view-store1", ...VIEW],
+    dependents: [...INGEST, "report", "view-store1", ...VIEW],
     waits: ["database", "stores"],
   },
-  { name: "ingest", components: ["ingest1"], dependents: VIEW, waits: ["ingest", "stores"] },
+  // A backup would replace a single ingest server, which the Fog simulation tests.
+  { name: "ingest", components: INGEST, dependents: VIEW, waits: ["ingest", "stores"] },
   { name: "report", components: ["report"], dependents: [], waits: [] },
   { name: "view-store", components: ["view-store2"], dependents: ["view-router"], waits: ["stores"] },
   { name: "view-router", components: ["view-router"], dependents: [], waits: [] },

@@ -24,6 +24,12 @@ export type IngestErrorCode =
   | "KeyAlreadyRetired"
   /** The ingress key was reported lost, and wallets were instructed to scan the missed blocks themselves. */
   | "KeyReportedLost"
+  /** A key cannot be reported as lost, because a server is scanning with it. */
+  | "KeyInUse"
+  /** A key cannot be reported as lost, because its record comes from a restored dump and may be outdated. */
+  | "DatabaseWasRestored"
+  /** The server's ledger and the recovery database belong to different chains. */
+  | "WrongChain"
   /** The enclave's attestation evidence is for a different key. */
   | "PublishReport"
   /** A peer is already active. */

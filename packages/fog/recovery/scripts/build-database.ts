@@ -15,6 +15,7 @@ const stamp = join(folder, "database.inputs");
 const hash = createHash("sha256");
 for (const input of [
   fileURLToPath(new URL("../src/migrations.ts", import.meta.url)),
+  fileURLToPath(new URL("../src/ingest-tables.ts", import.meta.url)),
   fileURLToPath(new URL("../package.json", import.meta.resolve("@electric-sql/pglite"))),
   import.meta.filename,
 ]) {

@@ -9,11 +9,13 @@ export type RecoveryErrorCode =
   | "IngressKeyUnsuccessfulInsert"
   /** The database has lost an ingest server's blocks or key, or the server's invocation is decommissioned. */
   | "StaleScanPosition"
+  /** Another ingest server has replaced this server's lease. */
+  | "LeaseLost"
   | "UserEventSchemaViolation"
   | "IngestedBlockSchemaViolation"
   /** A stored value is malformed. */
   | "Decode"
-  /** The schema is newer than this software supports. */
+  /** The schema is newer than this software supports, or the role cannot use a table that it needs. */
   | "Schema";
 
 export class RecoveryError extends CodedError<RecoveryErrorCode> {

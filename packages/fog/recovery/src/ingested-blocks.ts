@@ -1,8 +1,10 @@
 import type { EncryptedTxOutRecord } from "@mobilecoin-ts/fog";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
+import { writeChainMark } from "./chain-marks.ts";
 import { RecoveryError } from "./error.ts";
 import { beginInvocation, type NewInvocation, touchInvocation } from "./invocations.ts";
+import { confirmLease } from "./leases.ts";
 import { blockRecordsCodec } from "./records.ts";
 import { checkScanPosition, type ScanPosition } from "./scan-position.ts";
 import { bytesOf, i64Of, isNull, isUniqueViolation, type Queries, type Sql, toBigint, u64Of } from "./sql.ts";
@@ -43,12 +45,15 @@ export async function addBlocks(
   if (last === undefined) throw new RangeError("expected at least one block to store");
   try {
     return await sql.transaction(async (queries): Promise<AddedBlock> => {
+      if (position?.lease !== undefined) await confirmLease(queries, position.lease, last.blockIndex + 1n);
       if (position !== undefined) await checkScanPosition(queries, position);
       const id = typeof invocation === "bigint" ? invocation : await beginInvocation(queries, invocation);
       for (let start = 0; start < blocks.length; start += MAX_ROWS_PER_INSERT) {
         await insertBlocks(queries, id, blocks.slice(start, start + MAX_ROWS_PER_INSERT));
       }
       await touchInvocation(queries, id);
+      if (position?.mark !== undefined)
+        await writeChainMark(queries, position.ingressPublicKey, position.mark);
       return { kind: "added", invocation: id };
     });
   } catch (error) {

@@ -132,6 +132,7 @@ export function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<void> {
     if (row === undefined) {
       throw new RecoveryError("MissingIngressKey", "ingress key not found in the recovery database");
     }
+    await withdrawReports(queries, key);
     const status = statusOf(row);
     const outcome = await reportMissedBlocks(queries, key, status);
     // On a later attempt, the first one may have committed before the connection was lost.
@@ -163,6 +164,11 @@ async function reportMissedBlocks(
   return "reported";
 }
 
+/** Stops giving a lost key to senders. An active server with another key then publishes that one. */
+async function withdrawReports(queries: Queries, key: Uint8Array): Promise<void> {
+  await queries.query("DELETE FROM reports WHERE ingress_public_key = $1", key);
+}
+
 export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boolean> {
   const { ingressPublicKey, startBlock, publicKeyExpiry, retired, lost } = key;
   return sql.transaction(async (queries) => {
@@ -181,6 +187,7 @@ export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boole
     );
     if (row === undefined) return false;
     const status = statusOf(row);
+    if (status.lost) await withdrawReports(queries, ingressPublicKey);
     if (status.lost) await reportMissedBlocks(queries, ingressPublicKey, status);
     return true;
   });

@@ -1,4 +1,5 @@
 import { RecoveryError } from "./error.ts";
+import { ensureIngestTables } from "./ingest-tables.ts";
 import { type Queries, type Sql, textOf } from "./sql.ts";
 
 interface Migration {
@@ -126,6 +127,7 @@ export function migrate(sql: Sql): Promise<number> {
       for (const statement of statements) await queries.query(statement);
       await queries.query("INSERT INTO __diesel_schema_migrations (version) VALUES ($1)", version);
     }
+    await ensureIngestTables(queries);
     return pending.length;
   });
 }

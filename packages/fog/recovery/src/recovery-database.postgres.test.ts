@@ -259,9 +259,8 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
     // The key must not be used again.
     const status = await database.publishReport({ ...report, publicKeyExpiry: start + 99n });
     expect(status.lost).toBe(true);
-    expect(
-      (await database.reports()).find(({ fogReportId }) => fogReportId === "lost")?.publicKeyExpiry,
-    ).toBe(start + 10n);
+    expect(status.publicKeyExpiry).toBe(start + 10n);
+    expect((await database.reports()).map(({ fogReportId }) => fogReportId)).not.toContain("lost");
   });
 
   test("keeps the latest report per id and the highest expiry per key, and publishes none for a retired key", async () => {

@@ -2,6 +2,7 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { durableReads } from "./durable-reads.ts";
 import { DurableReports } from "./durable-reports.ts";
 import { type EmbeddedOptions, embedded } from "./embedded.ts";
+import { IngestCoordination } from "./ingest-coordination.ts";
 import {
   type AddedBlock,
   addBlocks,
@@ -61,12 +62,15 @@ export type DurableReader = Pick<RecoveryDatabase, "ingressKeyRecords" | "record
  * Any method can throw RecoveryError `Connection`, which is safe to retry.
  */
 export class RecoveryDatabase implements AsyncDisposable {
+  /** @internal */
+  readonly coordination: IngestCoordination;
   readonly #sql: Sql;
   /** An embedded database has no standbys to wait for. */
   readonly #isEmbedded: boolean;
   readonly #reports: DurableReports;
 
   private constructor(sql: Sql, { isEmbedded = false } = {}) {
+    this.coordination = new IngestCoordination(sql);
     this.#sql = sql;
     this.#isEmbedded = isEmbedded;
     this.#reports = new DurableReports(sql);

@@ -1,5 +1,6 @@
 import { RecoveryError } from "./error.ts";
 import { type IngressKeyStatus, ingressKeyStatus } from "./ingress-keys.ts";
+import { confirmLease, type Lease } from "./leases.ts";
 import { bytesOf, type Queries, type Sql, textOf, toBigint, u64Of } from "./sql.ts";
 
 /** A report that the report server serves (07 section 2.3). */
@@ -17,6 +18,8 @@ export interface StoredReport {
 export interface NewReport extends StoredReport {
   /** The id of the publishing enclave's invocation, if it has one yet. */
   readonly invocation?: bigint;
+  /** @internal The lease that the server must still hold for the report to be stored. */
+  readonly lease?: Lease | undefined;
 }
 
 /**
@@ -26,8 +29,9 @@ export interface NewReport extends StoredReport {
  * @throws RecoveryError `MissingIngressKey`
  */
 export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeyStatus> {
-  const { fogReportId, ingressPublicKey, evidence, publicKeyExpiry, invocation } = report;
+  const { fogReportId, ingressPublicKey, evidence, publicKeyExpiry, invocation, lease } = report;
   return sql.transaction(async (queries) => {
+    if (lease !== undefined) await confirmLease(queries, lease);
     await queries.query(
       `UPDATE ingress_keys SET pubkey_expiry = $2
        WHERE ingress_public_key = $1 AND NOT retired AND NOT lost AND pubkey_expiry < $2`,
@@ -57,16 +61,20 @@ export function publishReport(sql: Sql, report: NewReport): Promise<IngressKeySt
 }
 
 /** Replaces the evidence of a report if it is still for this key. Its expiry stays the same. */
-export async function renewReport(sql: Sql, report: ReportEvidence): Promise<void> {
-  await sql.query(
-    "UPDATE reports SET report = $3 WHERE fog_report_id = $1 AND ingress_public_key = $2",
-    report.fogReportId,
-    report.ingressPublicKey,
-    report.evidence,
-  );
+export function renewReport(sql: Sql, report: ReportEvidence): Promise<void> {
+  const { fogReportId, ingressPublicKey, evidence, lease } = report;
+  return sql.transaction(async (queries) => {
+    if (lease !== undefined) await confirmLease(queries, lease);
+    await queries.query(
+      "UPDATE reports SET report = $3 WHERE fog_report_id = $1 AND ingress_public_key = $2",
+      fogReportId,
+      ingressPublicKey,
+      evidence,
+    );
+  });
 }
 
-export type ReportEvidence = Pick<NewReport, "fogReportId" | "ingressPublicKey" | "evidence">;
+export type ReportEvidence = Omit<NewReport, "publicKeyExpiry" | "invocation">;
 
 /** Returns all reports, in the order in which their ids were first published. */
 export async function allReports(sql: Queries): Promise<readonly StoredReport[]> {

@@ -1,6 +1,8 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import type { ChainMark } from "./chain-marks.ts";
 import { RecoveryError } from "./error.ts";
 import { ingressKeyStatus, lastScannedBlock } from "./ingress-keys.ts";
+import type { Lease } from "./leases.ts";
 import { boolOf, type Queries, toBigint, u64Of } from "./sql.ts";
 
 /** The point from which an ingest server continues scanning. */
@@ -15,6 +17,10 @@ export interface ScanPosition {
    * new block as complete without that key's records.
    */
   readonly keyCount?: number;
+  /** @internal The lease that the server must still hold for blocks to be stored. */
+  readonly lease?: Lease | undefined;
+  /** @internal The mark of the last block that is stored from this position. */
+  readonly mark?: ChainMark;
 }
 
 /**

@@ -29,6 +29,7 @@ interface IngestServerOptions extends BlockSourceOptions, DatabaseOptions, Encla
   readonly peerCheckupPeriod: number;
   readonly watcherTimeout: number;
   readonly stateFile: string;
+  readonly automaticFailover: boolean;
   /** The polling interval, in milliseconds. The name uses underscores to match the reference program's flag. */
   readonly poll_interval_ms: number;
   readonly enclaveWorkers: number;
@@ -108,6 +109,14 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
       ),
     )
     .addOption(
+      new Option(
+        "--automatic-failover",
+        "hold a lease in the database while active, and take over within 30 seconds if the active server fails; set it on every server",
+      )
+        .env("MC_AUTOMATIC_FAILOVER")
+        .default(false),
+    )
+    .addOption(
       seconds(
         "--peer-checkup-period <s>",
         "seconds between peer health checks",
@@ -183,6 +192,7 @@ async function run(options: IngestServerOptions, print: (line: string) => void):
       max_transactions: options.maxTransactions,
       pubkey_expiry_window: options.pubkeyExpiryWindow,
       state_file: stateFile,
+      automatic_failover: options.automaticFailover,
     },
     async start({ keep, stop, logger, metrics, onFatal }) {
       const database = openDatabase(options, "write", { keep, logger, metrics });
@@ -198,6 +208,7 @@ async function run(options: IngestServerOptions, print: (line: string) => void):
           enclaveWorkers: options.enclaveWorkers,
           stateFile,
           fogReportId,
+          automaticFailover: options.automaticFailover,
           userCapacity: options.userCapacity,
           maxTransactions: options.maxTransactions,
           pubkeyExpiryWindow: BigInt(options.pubkeyExpiryWindow),

@@ -3,6 +3,7 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { fixedDelays, type Logger, type OpMetrics, retry } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import type { IngestClient } from "../client/ingest-client.ts";
+import { requireAbandonedKey } from "../lost-key-guard.ts";
 import { isOutstanding } from "../outstanding-keys.ts";
 
 /** The reason that a failover failed. The names follow the protocol (06 section 3). */
@@ -139,6 +140,7 @@ export class Overseer {
       );
     }
     logger.warn({ key: bytesToHex(key) }, "Could not find a node that has the inactive outstanding key");
+    await requireAbandonedKey(database, key);
     await attempted("ReportLostKey", "cannot report the ingress key as lost", ATTEMPTS.maxAttempts, () =>
       database.reportLostIngressKey(key),
     );

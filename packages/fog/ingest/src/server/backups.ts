@@ -46,6 +46,18 @@ export class Backups {
     await this.#withOthers((peers) => Promise.all(peers.map(idleStatus)));
   }
 
+  /** Returns the reachable peers that are scanning with a key. */
+  findScanning(key: Uint8Array): Promise<{ uri: ServiceUri; usesLease: boolean }[]> {
+    return this.#withOthers(async (peers) => {
+      const statuses = await Promise.all(
+        peers.map(async (peer) => ({ uri: peer.uri, ...(await peer.probe()) })),
+      );
+      return statuses.flatMap(({ uri, summary, usesLease = false }) =>
+        summary?.mode === IngestControllerMode.Active && hasKey(summary, key) ? { uri, usesLease } : [],
+      );
+    });
+  }
+
   /** Checks the peers while this server is active. Logs any problems and fixes them if possible. */
   async checkUp(): Promise<void> {
     const { logger } = this.#options;

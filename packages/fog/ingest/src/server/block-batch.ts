@@ -13,6 +13,8 @@ import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 const MAX_BLOCKS_PER_READ = 64;
 
 export interface BlockToScan extends Omit<IngestedBlock, "records"> {
+  readonly blockId: Uint8Array;
+  readonly parentId: Uint8Array;
   /** The outputs, encoded as they are in the ledger. */
   readonly txOuts: readonly Uint8Array[];
 }
@@ -90,6 +92,8 @@ function blockToScan(
 ): BlockToScan {
   return {
     blockIndex: block.index,
+    blockId: block.id,
+    parentId: block.parentId,
     cumulativeTxoCount: block.cumulativeTxOutCount,
     signatureTimestamp,
     txOuts,

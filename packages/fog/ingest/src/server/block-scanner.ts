@@ -1,3 +1,4 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { remoteRefusalOf } from "@mobilecoin-ts/enclave";
 import type { EncryptedTxOutRecord, KexRngPublicKey } from "@mobilecoin-ts/fog";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
@@ -9,17 +10,22 @@ import {
   RecoveryError,
   type ScanPosition,
 } from "@mobilecoin-ts/recovery";
+import type { ChainMark } from "@mobilecoin-ts/recovery/internal";
 import { type Logger, linearDelays, retry, sleep } from "@mobilecoin-ts/service";
 import { IngestError } from "../error.ts";
 import { type BlockToScan, readBatch } from "./block-batch.ts";
+import type { ChainCheck } from "./chain-check.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import type { IngestStatus } from "./ingest-status.ts";
+import { isLeaseLost, type LeaseKeeper } from "./lease-keeper.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
 import type { ServerState } from "./server-state.ts";
 
 const AFTER_ERROR_MS = 1_000;
+/** It is shorter than the lease timeout, so that the server does not look stalled after a database outage. */
+const MAX_RETRY_DELAY_MS = 5_000;
 const PROGRESS_INTERVAL_MS = 10_000;
 
 /** The number of polls without a new block after which the server checks that the database still has its blocks. */
@@ -34,6 +40,8 @@ export interface BlockScannerOptions {
   readonly status: IngestStatus;
   readonly controller: Pick<IngestController, "retreat" | "rewindToDatabase">;
   readonly publisher: ReportPublisher;
+  readonly lease: Pick<LeaseKeeper, "current" | "loss">;
+  readonly chain: ChainCheck;
   readonly database: RecoveryDatabase;
   readonly blocks: BlockProvider;
   /** The maximum number of outputs per enclave call. */
@@ -69,6 +77,8 @@ export class BlockScanner {
   #failedThrough = -1n;
   #progressLoggedAt = Number.NEGATIVE_INFINITY;
   #emptyPolls = 0;
+  /** The last block that this server stored. The next one needs no comparison with the database if it is its child. */
+  #mark: ChainMark | undefined;
 
   constructor(options: BlockScannerOptions) {
     this.#options = options;
@@ -83,7 +93,7 @@ export class BlockScanner {
       status.update();
       let pauseMs = pollIntervalMs;
       try {
-        if (state.isActive && (await this.#scanNext())) continue;
+        if (state.isActive && (await this.#scanWhileLeased())) continue;
       } catch (error) {
         if (signal.aborted) return;
         const log = { err: error, block: state.nextBlock.toString() };
@@ -99,15 +109,32 @@ export class BlockScanner {
     }
   }
 
+  /** Scans the next batch, or becomes idle if another server has taken over. */
+  async #scanWhileLeased(): Promise<boolean> {
+    const { lease, status, logger } = this.#options;
+    const { loss } = lease;
+    try {
+      loss.throwIfAborted();
+      return await this.#scanNext(loss);
+    } catch (error) {
+      if (!loss.aborted && !isLeaseLost(error)) throw error;
+      logger.warn("another server has taken over the ingress key; switching to idle");
+      status.awaitsTimestamp = false;
+      await this.#retreat();
+      return false;
+    }
+  }
+
   /** Scans the next batch. Returns false if the ledger has no new block. */
-  async #scanNext(): Promise<boolean> {
-    const { state, status, metrics, maxTxOuts, userCapacity } = this.#options;
+  async #scanNext(loss: AbortSignal): Promise<boolean> {
+    const { state, status, metrics, maxTxOuts, userCapacity, signal } = this.#options;
     // A batch is scanned again if it fills the user table, so it must be small compared to the table.
     const limit =
       state.nextBlock > this.#failedThrough ? Math.min(MAX_BATCH_TX_OUTS, maxTxOuts, userCapacity / 4) : 0;
     const batch = await readBatch(state.nextBlock, {
       ...this.#options,
       maxTxOuts: limit,
+      signal: AbortSignal.any([signal, loss]),
       onTimestampWait() {
         status.awaitsTimestamp = true;
       },
@@ -129,13 +156,14 @@ export class BlockScanner {
   }
 
   get #position(): ScanPosition {
-    const { enclave, state } = this.#options;
+    const { enclave, state, lease } = this.#options;
     const { nextBlock, invocation, ingressKeys } = state;
     return {
       ingressPublicKey: enclave.keys.ingressPublicKey,
       nextBlock,
       invocation,
       keyCount: ingressKeys.length,
+      lease: lease.current,
     };
   }
 
@@ -167,6 +195,7 @@ export class BlockScanner {
 
   async #process(batch: readonly BlockToScan[]): Promise<void> {
     const { state, publisher, logger } = this.#options;
+    const originId = await this.#verifyChain(batch[0]!);
     if (this.#hasUnstoredRecords) await this.#renewEgressKey();
     this.#hasUnstoredRecords = true;
     // The enclave scans while the report is published. Its results take effect only when the blocks are stored.
@@ -184,7 +213,9 @@ export class BlockScanner {
       : batch.filter(({ blockIndex }) => !key.retired || blockIndex <= key.publicKeyExpiry).length;
     if (count > 0) {
       const { blocks, newEgressKeys } = await scanning;
-      const added = await this.#store({ blocks: blocks.slice(0, count), newEgressKeys });
+      const { blockIndex, blockId } = batch[count - 1]!;
+      const mark = { originId, blockIndex, blockId };
+      const added = await this.#store({ blocks: blocks.slice(0, count), newEgressKeys }, mark);
       if (added.kind === "scannedByAnother") {
         logger.info(
           { block: state.nextBlock.toString() },
@@ -192,6 +223,7 @@ export class BlockScanner {
         );
         return this.#retreat();
       }
+      this.#mark = mark;
       this.#advance(added.invocation, count);
     }
     if (count < batch.length) {
@@ -201,6 +233,14 @@ export class BlockScanner {
       return this.#retreat();
     }
     this.#hasUnstoredRecords = false;
+  }
+
+  /** Checks that a block belongs to the database's chain, and returns the origin's id. @throws IngestError `WrongChain` */
+  async #verifyChain({ parentId }: BlockToScan): Promise<Uint8Array> {
+    const { chain, state, status } = this.#options;
+    const mark = state.invocation === undefined ? undefined : this.#mark;
+    if (mark !== undefined && equalBytes(mark.blockId, parentId)) return mark.originId;
+    return chain.verify(status.database);
   }
 
   /** Records that an invocation has stored the next `count` blocks. */
@@ -260,7 +300,7 @@ export class BlockScanner {
     return { blocks: batch.map((block, i) => ({ ...block, records: records[i]! })), newEgressKeys };
   }
 
-  async #store({ blocks, newEgressKeys }: ScannedBatch): Promise<AddedBlock> {
+  async #store({ blocks, newEgressKeys }: ScannedBatch, mark: ChainMark): Promise<AddedBlock> {
     const { state, database, metrics, enclave } = this.#options;
     const invocationOf = (egressKey: KexRngPublicKey): NewInvocation => {
       const previous = state.invocation ?? state.endedInvocation;
@@ -283,31 +323,34 @@ export class BlockScanner {
     const invocation = last === undefined ? state.invocation : invocationOf(last);
     if (invocation === undefined) throw new TypeError("cannot store a block without an egress key");
     return this.#insist("fatal", "add_block_data failed", () =>
-      metrics.time("db_add_block_data_time", () => database.addBlocks(invocation, blocks, this.#position)),
+      metrics.time("db_add_block_data_time", () =>
+        database.addBlocks(invocation, blocks, { ...this.#position, mark }),
+      ),
     );
   }
 
   /**
    * Retries `work` until it succeeds, because scanning cannot continue without it. Logs each failure.
    *
-   * @throws RecoveryError if the server's position is stale, which no retry can fix
+   * @throws RecoveryError if the server's position is stale or its lease is lost, which no retry can fix
    */
   #insist<T>(level: "warn" | "fatal", what: string, work: () => Promise<T>): Promise<T> {
     const { status, logger, signal } = this.#options;
+    const isRetryable = (error: unknown) => !isStalePosition(error) && !isLeaseLost(error);
     const attempt = async (): Promise<T> => {
       try {
         return await status.database.track(work);
       } catch (error) {
-        if (!isStalePosition(error)) logger[level]({ err: error }, `${what}, retrying`);
+        if (isRetryable(error)) logger[level]({ err: error }, `${what}, retrying`);
         throw error;
       }
     };
     const policy = {
-      delays: linearDelays(1_000, 30_000),
+      delays: linearDelays(AFTER_ERROR_MS, MAX_RETRY_DELAY_MS),
       maxAttempts: Number.POSITIVE_INFINITY,
       jitter: false,
     };
-    return retry(attempt, policy, { signal, isRetryable: (error) => !isStalePosition(error) });
+    return retry(attempt, policy, { signal, isRetryable });
   }
 }
 

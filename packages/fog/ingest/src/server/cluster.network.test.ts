@@ -262,7 +262,9 @@ test("reports the unscanned blocks of a lost key to wallets", async () => {
   const key = keyOf(active);
   cluster.chain.addEmpty(1);
   await caughtUp(server);
-  await server.client.reportLostIngressKey(key);
+  await expect(server.client.reportLostIngressKey(key)).rejects.toThrow("this server is scanning with it");
+  // A server of an older release would accept the report.
+  await cluster.database.reportLostIngressKey(key);
   const first = active.nextBlockIndex;
   const missed = [{ startBlock: first + 1n, endBlock: first + 4n }];
   expect(await server.client.missedBlockRanges()).toMatchObject(missed);

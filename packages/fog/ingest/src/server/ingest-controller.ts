@@ -2,14 +2,18 @@ import type { AttestedMessage } from "@mobilecoin-ts/attestation";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { type RecoveryDatabase, RecoveryError } from "@mobilecoin-ts/recovery";
+import type { LeaseRecord, LeaseRequest } from "@mobilecoin-ts/recovery/internal";
 import { type Logger, linearDelays, sleep } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
+import { keyInUse, requireAbandonedKey } from "../lost-key-guard.ts";
 import type { Backups } from "./backups.ts";
+import type { ChainCheck } from "./chain-check.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import { IngestPeer } from "./ingest-peer.ts";
 import { syncKeyRecords } from "./key-records.ts";
+import type { LeaseKeeper } from "./lease-keeper.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
 import type { ServerState } from "./server-state.ts";
 
@@ -18,6 +22,9 @@ export interface IngestControllerOptions {
   readonly state: ServerState;
   readonly backups: Backups;
   readonly publisher: ReportPublisher;
+  readonly lease: LeaseKeeper;
+  readonly chain: ChainCheck;
+  readonly localNodeId: string;
   readonly database: RecoveryDatabase;
   readonly blocks: BlockProvider;
   readonly logger: Logger;
@@ -36,35 +43,88 @@ export class IngestController {
    * already active.
    *
    * @throws IngestError `ServerNotIdle`, `KeyAlreadyRetired`, `KeyReportedLost`, `CreatingNewIngressKey`,
-   * `LedgerNotSynced`, `PublishReport`; RecoveryError; BlockProviderError; any error from `Backups.prepare`
+   * `LedgerNotSynced`, `WrongChain`, `PublishReport`; RecoveryError; BlockProviderError; any error from `Backups.prepare`
    */
   async activate(): Promise<void> {
-    const { state, enclave, backups, publisher, database } = this.#options;
+    const { state, enclave, backups, chain, lease, database, localNodeId } = this.#options;
     if (state.isActive) return;
     await state.whileIdle(async () => {
       await enclave.refreshEvidence();
+      const originId = await chain.verify();
+      const { ingressPublicKey } = enclave.keys;
+      // A key that is registered but cannot be leased would block the view servers.
+      if (lease.isEnabled) await database.coordination.watchLease(ingressPublicKey, localNodeId);
       await syncKeyRecords(this.#options);
       await backups.prepare();
-      const { ingressPublicKey } = enclave.keys;
       const known = await database.ingressKeyStatus(ingressPublicKey);
       if (known?.lost) throw keyReportedLost();
-      state.nextBlock =
-        known === undefined
-          ? await this.#beginKey(ingressPublicKey)
-          : await this.#firstUnscanned(ingressPublicKey, known.startBlock);
-      // Save the key's start block before senders can use the key.
-      await syncKeyRecords(this.#options);
-      const { retired, lost, publicKeyExpiry } = await publisher.publish(state.nextBlock);
-      if (lost) throw keyReportedLost();
-      if (retired && state.nextBlock > publicKeyExpiry) {
-        throw new IngestError(
-          "KeyAlreadyRetired",
-          `the ingress key is retired, and all blocks up to ${publicKeyExpiry} have been scanned; run unretire to use it again, or generate new keys`,
-        );
-      }
-      state.becomeActive();
+      const startBlock = known?.startBlock ?? (await this.#beginKey(ingressPublicKey));
+      await this.#becomeActive({ ingressPublicKey }, async () => {
+        state.nextBlock = await this.#firstUnscanned(ingressPublicKey, startBlock);
+        await chain.bind(ingressPublicKey, originId, state.nextBlock);
+        // Save the key's start block before senders can use the key.
+        await syncKeyRecords(this.#options);
+        await this.#publish();
+      });
     });
     await state.save();
+  }
+
+  /**
+   * Replaces the server that holds the lease of an existing key, without waiting for any peer. Returns false if the key
+   * has changed, or if `isDue` declines the lease's latest record.
+   *
+   * @throws IngestError `AnotherActivePeer`, and the errors of `activate`
+   */
+  async takeOver(ingressPublicKey: Uint8Array, isDue: (record: LeaseRecord) => boolean): Promise<boolean> {
+    const { state, enclave, chain, database } = this.#options;
+    await state.whileIdle(async () => {
+      if (!equalBytes(enclave.keys.ingressPublicKey, ingressPublicKey)) return;
+      const status = await database.ingressKeyStatus(ingressPublicKey);
+      if (status === undefined || status.lost) return;
+      await Promise.all([enclave.evidence(), chain.verify(), this.#requireNoUnleasedPeer(ingressPublicKey)]);
+      await this.#becomeActive({ ingressPublicKey, isTakeover: true, mayReplace: isDue }, async () => {
+        state.nextBlock = await this.#firstUnscanned(ingressPublicKey, status.startBlock);
+        state.endedInvocation = await database.invocationOfBlock(ingressPublicKey, state.nextBlock - 1n);
+        await this.#publish();
+      });
+    });
+    await state.save();
+    return state.isActive;
+  }
+
+  /** Acquires the lease, runs `prepare` once no other server can store a block, and starts scanning. */
+  async #becomeActive(request: Omit<LeaseRequest, "holder">, prepare: () => Promise<void>): Promise<void> {
+    const { state, lease } = this.#options;
+    if (!(await lease.acquire(request))) return;
+    try {
+      await prepare();
+    } catch (error) {
+      await lease.release();
+      throw error;
+    }
+    state.becomeActive();
+  }
+
+  async #publish(): Promise<void> {
+    const { state, publisher } = this.#options;
+    const { retired, lost, publicKeyExpiry } = await publisher.publish(state.nextBlock);
+    if (lost) throw keyReportedLost();
+    if (retired && state.nextBlock > publicKeyExpiry) {
+      throw new IngestError(
+        "KeyAlreadyRetired",
+        `the ingress key is retired, and all blocks up to ${publicKeyExpiry} have been scanned; run unretire to use it again, or generate new keys`,
+      );
+    }
+  }
+
+  async #requireNoUnleasedPeer(key: Uint8Array): Promise<void> {
+    const peer = (await this.#options.backups.findScanning(key)).find(({ usesLease }) => !usesLease);
+    if (peer === undefined) return;
+    throw new IngestError(
+      "AnotherActivePeer",
+      `peer ${peer.uri} is active without a lease; restart it with --automatic-failover`,
+    );
   }
 
   async #firstUnscanned(ingressPublicKey: Uint8Array, otherwise: bigint): Promise<bigint> {
@@ -90,8 +150,9 @@ export class IngestController {
   }
 
   /**
-   * Resumes scanning if the saved state was active, once all peers confirm that they are idle. Keeps retrying
-   * while a peer or the database fails, unless the server is activated or its key changes in the meantime.
+   * Resumes scanning if the saved state was active and the lease is still this server's. Without a lease, all peers must
+   * first confirm that they are idle. Keeps retrying while a peer or the database fails, unless the server is activated
+   * or its key changes in the meantime.
    */
   async resume(saved: IngestSummary, signal: AbortSignal): Promise<void> {
     const { state, enclave, logger } = this.#options;
@@ -123,7 +184,7 @@ export class IngestController {
   }
 
   async #goOn({ ingressPubkey, nextBlockIndex }: IngestSummary): Promise<void> {
-    const { state, enclave, backups } = this.#options;
+    const { state, enclave, backups, lease, database, localNodeId, logger } = this.#options;
     const { ingressPublicKey } = enclave.keys;
     if (ingressPubkey === undefined || !equalBytes(ingressPubkey.data, ingressPublicKey)) {
       throw new IngestError(
@@ -131,14 +192,29 @@ export class IngestController {
         "the ingress key in the saved state does not match the enclave's key",
       );
     }
-    await state.whileIdle(async () => {
-      await backups.requireAllIdle();
+    const findPosition = async () => {
       // The last block may have been stored in the database but not recorded in the state file.
       const unscanned = await this.#firstUnscanned(ingressPublicKey, nextBlockIndex);
-      // The database may have taken long enough for a peer to be activated.
-      await backups.requireAllIdle();
       state.nextBlock = unscanned > nextBlockIndex ? unscanned : nextBlockIndex;
-      state.becomeActive();
+    };
+    await state.whileIdle(async () => {
+      const seen = lease.isEnabled
+        ? await database.coordination.watchLease(ingressPublicKey, localNodeId)
+        : undefined;
+      if (seen === undefined || seen.state === "unleased") {
+        await backups.requireAllIdle();
+        await findPosition();
+        // The database may have taken long enough for a peer to be activated.
+        await backups.requireAllIdle();
+        await this.#becomeActive({ ingressPublicKey }, findPosition);
+      } else if (seen.holder === localNodeId) {
+        await this.#requireNoUnleasedPeer(ingressPublicKey);
+        await this.#becomeActive(
+          { ingressPublicKey, mayReplace: ({ epoch }) => epoch === seen.epoch },
+          findPosition,
+        );
+      } else
+        logger.info({ holder: seen.holder }, "another server has taken over, so this one starts as a backup");
     });
   }
 
@@ -167,9 +243,10 @@ export class IngestController {
    * never stored.
    */
   async retreat(): Promise<void> {
-    const { state, enclave } = this.#options;
+    const { state, enclave, lease } = this.#options;
     state.becomeIdle();
     await state.whileIdle(async () => {
+      await lease.release();
       await this.#endInvocation();
       await enclave.renewEgressKey();
     });
@@ -239,6 +316,21 @@ export class IngestController {
     if (!(await state.whileIdle(() => enclave.installIngressKey(message)))) return;
     await state.save();
     enclave.refreshEvidenceSoon();
+  }
+
+  /** Reports a key as lost. @throws IngestError `KeyInUse`, `DatabaseWasRestored`; RecoveryError */
+  async reportLost(key: Uint8Array): Promise<void> {
+    const { state, enclave, backups, database } = this.#options;
+    // A lost key has nothing left to protect, and its server stays active until the next block.
+    if ((await database.ingressKeyStatus(key))?.lost === false) {
+      if (state.isActive && equalBytes(enclave.keys.ingressPublicKey, key))
+        throw keyInUse(key, "this server");
+      // Peers of older releases send no heartbeat.
+      const [peer] = await backups.findScanning(key);
+      if (peer !== undefined) throw keyInUse(key, `peer ${peer.uri}`);
+      await requireAbandonedKey(database, key);
+    }
+    await database.reportLostIngressKey(key);
   }
 
   /** Retires or unretires this server's key, which stops or resumes report publishing on every server that holds it. */

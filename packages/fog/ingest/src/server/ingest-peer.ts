@@ -12,6 +12,12 @@ import type { IngestEnclaveCalls } from "./enclave-handle.ts";
 /** The request timeout. It allows for a peer that refreshes its attestation evidence before responding. */
 const ANSWER_MS = 30_000;
 
+/** The time for which a takeover waits for a peer, which has often just failed. */
+const PROBE_MS = 2_000;
+
+/** The response header with which a server's status says that the server uses leases. */
+export const LEASE_HEADER = "mc-ingest-lease";
+
 type PeerCalls = Pick<IngestEnclaveCalls, "peerInit" | "peerConnect" | "peerClose" | "ingressKeyFor">;
 
 /**
@@ -33,6 +39,18 @@ export class IngestPeer implements Disposable {
 
   status(): Promise<IngestSummary> {
     return this.#answered(() => this.#client.getStatus({}));
+  }
+
+  /** Returns the peer's status and whether it uses leases, or undefined if it does not respond promptly. */
+  async probe(): Promise<{ summary: IngestSummary; usesLease: boolean } | undefined> {
+    let usesLease = false;
+    const onHeader = (headers: Headers) => {
+      usesLease = headers.has(LEASE_HEADER);
+    };
+    const summary = await this.#client
+      .getStatus({}, { timeoutMs: PROBE_MS, onHeader })
+      .catch(() => undefined);
+    return summary && { summary, usesLease };
   }
 
   setPeers(ingestPeerUris: string[]): Promise<IngestSummary> {

@@ -37,6 +37,13 @@ export interface IngestServerOptions {
   readonly maxTransactions?: number;
   /** The number of blocks for which a report is valid. Defaults to 10. */
   readonly pubkeyExpiryWindow?: bigint;
+  /**
+   * Whether the active server holds a lease in the database, and a backup takes over if it fails. Set it on every server
+   * in the cluster. Defaults to false.
+   */
+  readonly automaticFailover?: boolean;
+  /** @internal The time without a heartbeat after which a backup takes over. Defaults to 15 s. */
+  readonly leaseTimeoutMs?: number;
   /** The interval between peer checks. Defaults to 60 s. */
   readonly peerCheckupPeriodMs?: number;
   /** How long to wait for a block's timestamp before logging a warning. Defaults to 5 s. */

@@ -46,8 +46,8 @@ export function addOperatorService(router: ConnectRouter, options: OperatorServi
       if (Point.tryDecode(bytes) === undefined) {
         throw new ConnectError("lost_ingress_key: expected a valid 32-byte public key", Code.InvalidArgument);
       }
-      return answer("Database Error", async () => {
-        await database.reportLostIngressKey(bytes);
+      return answer("report_lost_ingress_key", async () => {
+        await controller.reportLost(bytes);
         return {};
       });
     },

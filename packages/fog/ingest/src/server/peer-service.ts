@@ -5,6 +5,8 @@ import type { Logger } from "@mobilecoin-ts/service";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestController } from "./ingest-controller.ts";
+import { LEASE_HEADER } from "./ingest-peer.ts";
+import type { LeaseKeeper } from "./lease-keeper.ts";
 import { PeerSet } from "./peer-set.ts";
 import { answer } from "./rpc-errors.ts";
 import type { ServerState } from "./server-state.ts";
@@ -13,13 +15,14 @@ export interface PeerServiceOptions {
   readonly enclave: TrustedHalf;
   readonly controller: IngestController;
   readonly state: ServerState;
+  readonly lease: Pick<LeaseKeeper, "isEnabled">;
   readonly localNodeId: string;
   readonly logger: Logger;
 }
 
 /** Registers `ingest_peer.AccountIngestPeerAPI` and the handshake for calls that transfer keys (06 section 2.7.3). */
 export function addPeerService(router: ConnectRouter, options: PeerServiceOptions): void {
-  const { enclave, controller, state, localNodeId, logger } = options;
+  const { enclave, controller, state, lease, localNodeId, logger } = options;
   addAttestedService(router, {
     context: "peer_auth",
     // Check only the measurement. This port is private to the cluster, and the enclaves attest each other.
@@ -29,7 +32,10 @@ export function addPeerService(router: ConnectRouter, options: PeerServiceOption
     log: logger,
   });
   router.service(AccountIngestPeerAPI, {
-    getStatus: () => state.summary,
+    getStatus(_request, { responseHeader }) {
+      if (lease.isEnabled) responseHeader.set(LEASE_HEADER, "1");
+      return state.summary;
+    },
 
     async getIngressPrivateKey({ channelId }) {
       try {

@@ -1,12 +1,14 @@
 import type { IngressKeyStatus, RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
+import type { LeaseKeeper } from "./lease-keeper.ts";
 import type { ServerState } from "./server-state.ts";
 
 export interface ReportPublisherOptions {
   readonly enclave: TrustedHalf;
   readonly state: ServerState;
   readonly database: RecoveryDatabase;
+  readonly lease: Pick<LeaseKeeper, "current">;
   /** The report id that appears in users' addresses. */
   readonly fogReportId: string;
   readonly metrics: IngestMetrics;
@@ -29,7 +31,7 @@ export class ReportPublisher {
    * @throws IngestError `PublishReport`; RecoveryError; any error from refreshing the attestation evidence
    */
   async publish(blockIndex: bigint): Promise<IngressKeyStatus> {
-    const { enclave, state, database, fogReportId, metrics } = this.#options;
+    const { enclave, state, database, lease, fogReportId, metrics } = this.#options;
     const { ingressPublicKey } = enclave.keys;
     const publicKeyExpiry = blockIndex + state.expiryWindow;
     const evidence = await enclave.evidence();
@@ -38,6 +40,7 @@ export class ReportPublisher {
       ingressPublicKey,
       evidence,
       publicKeyExpiry,
+      lease: lease.current,
       ...(state.invocation === undefined ? {} : { invocation: state.invocation }),
     });
     if (!status.retired && !status.lost) {
@@ -49,14 +52,16 @@ export class ReportPublisher {
 
   /**
    * Updates the report if the enclave has newer evidence. Without new blocks, the published evidence would otherwise
-   * expire, and no sender could then create the block that renews it. Throws the same errors as `publish`.
+   * expire, and no sender could then create the block that renews it. For the same reason, publishes a report if a lost
+   * key's report was withdrawn. Throws the same errors as `publish`.
    */
   async renew(): Promise<void> {
-    const { enclave, database, fogReportId } = this.#options;
+    const { enclave, state, database, lease, fogReportId } = this.#options;
+    if (!(await database.coordination.hasReport(fogReportId))) await this.publish(state.nextBlock);
     const { ingressPublicKey } = enclave.keys;
     const evidence = await enclave.evidence();
     if (evidence === this.#evidence) return;
-    await database.renewReport({ fogReportId, ingressPublicKey, evidence });
+    await database.renewReport({ fogReportId, ingressPublicKey, evidence, lease: lease.current });
     this.#evidence = evidence;
   }
 }

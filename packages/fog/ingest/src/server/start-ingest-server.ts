@@ -21,6 +21,7 @@ import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/ge
 import { IngestError } from "../error.ts";
 import { Backups } from "./backups.ts";
 import { BlockScanner } from "./block-scanner.ts";
+import { ChainCheck } from "./chain-check.ts";
 import { IngestController } from "./ingest-controller.ts";
 import type { IngestMetrics } from "./ingest-metrics.ts";
 import { DEFAULT_USER_CAPACITY, type IngestServerOptions } from "./ingest-server-options.ts";
@@ -28,16 +29,20 @@ import { IngestStatus } from "./ingest-status.ts";
 import { trackInvocationCount } from "./invocation-count.ts";
 import { exportKeyMetrics } from "./key-metrics.ts";
 import { syncKeyRecords } from "./key-records.ts";
+import { LeaseKeeper } from "./lease-keeper.ts";
 import { addOperatorService } from "./operator-service.ts";
 import { addPeerService } from "./peer-service.ts";
 import { PeerSet } from "./peer-set.ts";
 import { recoverKey } from "./recover-key.ts";
 import { ReportPublisher } from "./report-publisher.ts";
 import { ServerState } from "./server-state.ts";
+import { Standby } from "./standby.ts";
 import { startTrustedHalf } from "./start-enclave.ts";
 import { StateFile } from "./state-file.ts";
 
 const KEY_RECORDS_INTERVAL_MS = 1_000;
+const LEASE_TIMEOUT_MS = 15_000;
+const HEARTBEATS_PER_TIMEOUT = 15;
 
 export interface IngestServer extends AsyncDisposable {
   /** The URI of the operator API. Pass it to `IngestClient`. */
@@ -56,7 +61,7 @@ export interface IngestServer extends AsyncDisposable {
 
 /**
  * Starts an ingest server in idle mode. If it was active when it stopped, it resumes once its peers confirm that they
- * are idle.
+ * are idle, or with `automaticFailover`, if no backup has taken over.
  *
  * @throws IngestError `MissingOurResponderId`; ServiceError `Listen`, `TlsFiles`; the signal's reason
  * @throws IngestError `IngressKeyUnavailable` if the saved ingress key is published, but cannot be unsealed or copied
@@ -101,11 +106,16 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   });
   if (saved?.summary !== undefined) restore(state, saved.summary, localNodeId, logger);
   state.ingressKeys = saved?.ingressKeys ?? [];
-  const { fogReportId = "" } = options;
-  const publisher = new ReportPublisher({ enclave, state, database, fogReportId, metrics });
-  const backups = new Backups({ enclave, state, logger });
-  const controller = new IngestController({ enclave, state, backups, publisher, database, blocks, logger });
-  const status = new IngestStatus(state, parts.use(new LedgerHeight(blocks, logger)));
+  const { fogReportId = "", automaticFailover = false, leaseTimeoutMs = LEASE_TIMEOUT_MS } = options;
+  const { coordination } = database;
+  const lease = new LeaseKeeper({ coordination, localNodeId, isEnabled: automaticFailover, logger });
+  const chain = new ChainCheck(blocks, coordination);
+  const common = { enclave, state, lease, chain, database, blocks, localNodeId, metrics, logger };
+  const publisher = new ReportPublisher({ ...common, fogReportId });
+  const backups = new Backups(common);
+  const controller = new IngestController({ ...common, backups, publisher });
+  const ledger = parts.use(new LedgerHeight(blocks, logger));
+  const status = new IngestStatus(state, ledger);
   parts.use(reportChainStatus(registry, "fog-ingest", () => status.chainStatus));
 
   const shared = {
@@ -117,7 +127,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     ...shared,
     routes(router) {
       healthRoutes(router);
-      addPeerService(router, { enclave, controller, state, localNodeId, logger });
+      addPeerService(router, { ...common, controller });
     },
   });
   parts.use(peerServer);
@@ -137,19 +147,14 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   parts.use(clientServer);
 
   const scanner = new BlockScanner({
-    enclave,
-    state,
+    ...common,
     status,
     controller,
     publisher,
-    database,
-    blocks,
     maxTxOuts: options.maxTransactions ?? 100_000,
     userCapacity,
     pollIntervalMs: options.pollIntervalMs ?? 250,
     watcherTimeoutMs: options.watcherTimeoutMs ?? 5_000,
-    metrics,
-    logger,
     signal: closing.signal,
     onFatal,
   });
@@ -181,9 +186,25 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   );
   parts.use(exportKeyMetrics(registry, localNodeId, state, enclave));
   parts.use(trackInvocationCount(database, metrics, logger));
+  const standby = automaticFailover
+    ? new Standby({ ...common, controller, coordination, ledger, leaseTimeoutMs })
+    : undefined;
+  const leasing = new PeriodicTask(
+    async (signal) => {
+      try {
+        await abortable(lease.renew(state.isActive ? enclave.keys.ingressPublicKey : undefined), signal);
+        await standby?.check(signal);
+      } catch (error) {
+        // A database outage has its own log message and alert.
+        if (!(error instanceof RecoveryError && error.retryable)) throw error;
+      }
+    },
+    { name: "ingest lease", intervalMs: leaseTimeoutMs / HEARTBEATS_PER_TIMEOUT, logger },
+  );
   parts.defer(async () => {
     closing.abort();
-    await Promise.allSettled([resuming, scanning]);
+    await Promise.allSettled([resuming, scanning, leasing.close()]);
+    await lease.release();
     await state.save();
   });
 

@@ -13,11 +13,13 @@ const SIGNED_AT = 1_700_000_000n;
 /** A test ledger to which blocks with chosen outputs can be appended. */
 export class TestChain implements AsyncDisposable {
   readonly ledger: LedgerStore;
+  /** The origin block that the chain gets if its ledger is empty. */
+  readonly origin: BlockData;
 
-  constructor(folder: string) {
+  constructor(folder: string, origin: BlockData = sign(makeOriginBlock([outputToNobody(1n, VERSION)]))) {
+    this.origin = origin;
     this.ledger = LedgerStore.open(folder, { create: true });
-    if (this.ledger.blockCount() === 0n)
-      this.ledger.appendBlock(sign(makeOriginBlock([outputToNobody(1n, VERSION)])));
+    if (this.ledger.blockCount() === 0n) this.ledger.appendBlock(origin);
   }
 
   /** Appends a block and returns its index. */

@@ -33,9 +33,10 @@ export class TestCluster implements AsyncDisposable {
     this.#authority = authority;
   }
 
-  static async create(): Promise<TestCluster> {
+  /** @param server A migrated database, which the cluster closes. Defaults to an embedded one. */
+  static async create(server?: RecoveryDatabase): Promise<TestCluster> {
     const [database, authority] = await Promise.all([
-      RecoveryDatabase.embedded(),
+      server ?? RecoveryDatabase.embedded(),
       createDevelopmentRoot({ now: new Date() }),
     ]);
     return new TestCluster(mkdtempSync(join(tmpdir(), "ingest-")), database, authority);

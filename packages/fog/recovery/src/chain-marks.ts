@@ -1,0 +1,67 @@
+/** The last block that was stored with each ingress key. These marks bind the database to one chain. */
+import { ensureIngestTables } from "./ingest-tables.ts";
+import { bytesOf, type Queries, toBigint, u64Of } from "./sql.ts";
+
+export interface ChainMark {
+  /** The id of the chain's origin block. */
+  readonly originId: Uint8Array;
+  readonly blockIndex: bigint;
+  readonly blockId: Uint8Array;
+}
+
+/** Everything that the database knows about its chain. */
+export interface ChainRecord {
+  readonly marks: readonly ChainMark[];
+  /** The output count of the latest stored block. It is the only evidence that older releases leave. */
+  readonly latest: { readonly blockIndex: bigint; readonly cumulativeTxoCount: bigint } | undefined;
+}
+
+/** A logical restore creates the table again, which changes this id. */
+const TABLE_OID = "'ingest_chain_marks'::regclass::oid";
+
+/** Records a key's mark within a transaction, unless the role cannot use the table. */
+export async function writeChainMark(queries: Queries, key: Uint8Array, mark: ChainMark): Promise<void> {
+  if (!(await ensureIngestTables(queries))) return;
+  await queries.query(
+    `INSERT INTO ingest_chain_marks (ingress_public_key, origin_id, block_number, block_id, table_oid)
+     VALUES ($1, $2, $3, $4, ${TABLE_OID})
+     ON CONFLICT (ingress_public_key) DO UPDATE SET block_number = $3, block_id = $4, table_oid = excluded.table_oid`,
+    key,
+    mark.originId,
+    toBigint(mark.blockIndex),
+    mark.blockId,
+  );
+}
+
+/** Returns all marks, and the latest stored block that a ledger with `blockCount` blocks has too. */
+export async function readChain(queries: Queries, blockCount: bigint): Promise<ChainRecord> {
+  const marks = (await ensureIngestTables(queries))
+    ? await queries.query("SELECT origin_id, block_number::text, block_id FROM ingest_chain_marks")
+    : [];
+  const [latest] = await queries.query(
+    `SELECT block_number::text, cumulative_txo_count::text FROM ingested_blocks WHERE block_number < $1
+     ORDER BY ingested_blocks.block_number DESC LIMIT 1`,
+    toBigint(blockCount),
+  );
+  return {
+    marks: marks.map((row) => ({
+      originId: bytesOf(row, "origin_id"),
+      blockIndex: u64Of(row, "block_number"),
+      blockId: bytesOf(row, "block_id"),
+    })),
+    latest: latest && {
+      blockIndex: u64Of(latest, "block_number"),
+      cumulativeTxoCount: u64Of(latest, "cumulative_txo_count"),
+    },
+  };
+}
+
+/** Returns whether the database was restored from a dump after a server last used the key. */
+export async function isMarkRestored(queries: Queries, key: Uint8Array): Promise<boolean> {
+  if (!(await ensureIngestTables(queries))) return false;
+  const restored = await queries.query(
+    `SELECT 1 FROM ingest_chain_marks WHERE ingress_public_key = $1 AND table_oid <> ${TABLE_OID}`,
+    key,
+  );
+  return restored.length > 0;
+}

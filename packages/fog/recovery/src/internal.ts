@@ -1,0 +1,3 @@
+export type { ChainMark } from "./chain-marks.ts";
+export type { IngestCoordination } from "./ingest-coordination.ts";
+export type { Lease, LeaseRecord, LeaseRequest } from "./leases.ts";
