@@ -96,6 +96,8 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/load-balancing.md",
           ["docs/operators/deployment-consensus.md", "Validator upgrades and backups"],
           ["docs/operators/deployment-fog.md", "Fog upgrades and backups"],
+          "docs/operators/fog-backup.md",
+          "docs/operators/fog-restore.md",
         ],
       },
       {

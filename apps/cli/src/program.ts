@@ -163,6 +163,17 @@ const COMMAND_GROUPS: readonly CommandGroup[] = [
           (await import("./commands/fog-overseer/command.ts")).addFogOverseerCommand(...to),
       },
       {
+        name: "fog-rotate-key",
+        summary: "replace the Fog ingress key by moving to a new ingest cluster",
+        add: async (...to) =>
+          (await import("./commands/fog-rotate-key/command.ts")).addFogRotateKeyCommand(...to),
+      },
+      {
+        name: "fog-restore",
+        summary: "resume Fog after its database was restored from a backup",
+        add: async (...to) => (await import("./commands/fog-restore/command.ts")).addFogRestoreCommand(...to),
+      },
+      {
         name: "fog-report-server",
         summary: "publish the ingress key that senders use to encrypt Fog hints",
         add: async (...to) =>

@@ -1,7 +1,7 @@
+export type { BlockRange } from "./block-ranges.ts";
 export { RecoveryError, type RecoveryErrorCode } from "./error.ts";
 export type { AddedBlock, BlockFacts, BlockRecords, IngestedBlock } from "./ingested-blocks.ts";
 export type {
-  BlockRange,
   IngressKeyFilter,
   IngressKeyRecord,
   IngressKeyStatus,

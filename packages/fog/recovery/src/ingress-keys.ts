@@ -1,3 +1,4 @@
+import { type BlockRange, subtractRanges } from "./block-ranges.ts";
 import { RecoveryError } from "./error.ts";
 import { boolOf, bytesOf, isNull, type Queries, type Row, type Sql, toBigint, u64Of } from "./sql.ts";
 import { addEvent } from "./user-events.ts";
@@ -146,10 +147,10 @@ export function reportLostIngressKey(sql: Sql, key: Uint8Array): Promise<void> {
 }
 
 /**
- * Notifies wallets of the blocks in which senders may have used a lost key but that have not been scanned. Several keys
- * can miss the same range, which wallets need to scan only once.
+ * Notifies wallets of the blocks in which senders may have used a lost key but that have not been scanned. Blocks that
+ * are already in a missed range are omitted, because the iOS SDK counts a payment once for each range that contains it.
  */
-async function reportMissedBlocks(
+export async function reportMissedBlocks(
   queries: Queries,
   key: Uint8Array,
   { startBlock: first, publicKeyExpiry: endBlock }: IngressKeyStatus,
@@ -157,10 +158,11 @@ async function reportMissedBlocks(
   const last = await lastScannedBlock(queries, key);
   const startBlock = last === undefined || last + 1n < first ? first : last + 1n;
   if (startBlock >= endBlock) return "noneMissed";
-  const ranges = await missedBlockRanges(queries);
-  if (ranges.some((range) => range.startBlock === startBlock && range.endBlock === endBlock))
-    return "alreadyReported";
-  await addEvent(queries, { kind: "missingBlocks", startBlock, endBlock });
+  // Take the lock of `nextId` before reading, so that a concurrent transaction cannot add an overlapping range.
+  await queries.query("SELECT pg_advisory_xact_lock(hashtext('user_events'))");
+  const ranges = subtractRanges({ startBlock, endBlock }, await missedBlockRanges(queries));
+  if (ranges.length === 0) return "alreadyReported";
+  for (const range of ranges) await addEvent(queries, { kind: "missingBlocks", ...range });
   return "reported";
 }
 
@@ -191,13 +193,6 @@ export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boole
     if (status.lost) await reportMissedBlocks(queries, ingressPublicKey, status);
     return true;
   });
-}
-
-/** A range of blocks that Fog missed and that wallets must scan themselves. */
-export interface BlockRange {
-  readonly startBlock: bigint;
-  /** The exclusive end of the range. */
-  readonly endBlock: bigint;
 }
 
 export async function missedBlockRanges(queries: Queries): Promise<readonly BlockRange[]> {

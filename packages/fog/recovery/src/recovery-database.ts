@@ -1,4 +1,5 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import type { BlockRange } from "./block-ranges.ts";
 import { durableReads } from "./durable-reads.ts";
 import { DurableReports } from "./durable-reports.ts";
 import { type EmbeddedOptions, embedded } from "./embedded.ts";
@@ -16,7 +17,6 @@ import {
   recordsOfKey,
 } from "./ingested-blocks.ts";
 import {
-  type BlockRange,
   type IngressKeyFilter,
   type IngressKeyRecord,
   type IngressKeyStatus,
@@ -38,6 +38,7 @@ import {
   type NewInvocation,
   newIngestInvocation,
 } from "./invocations.ts";
+import { type KeyLoss, markKeysLost } from "./key-loss.ts";
 import { migrate } from "./migrations.ts";
 import { type PostgresOptions, postgres } from "./postgres.ts";
 import {
@@ -271,6 +272,14 @@ export class RecoveryDatabase implements AsyncDisposable {
   /** Returns the user events with an id greater than `after`. Pass 0 for all events, or `NO_EVENTS` for none. */
   userEvents(after: bigint): Promise<UserEvents> {
     return userEvents(this.#sql, after);
+  }
+
+  /**
+   * @internal Marks keys as lost after a restore, all or none, and reports their unscanned blocks as missed. Adds the
+   * keys that the database lacks, and skips those that are already lost.
+   */
+  markKeysLost(losses: readonly KeyLoss[]): Promise<void> {
+    return markKeysLost(this.#sql, losses);
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,0 +1,189 @@
+import type { IngressKeyRecord } from "@mobilecoin-ts/recovery";
+import { sleep } from "@mobilecoin-ts/service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { isOutstanding } from "../outstanding-keys.ts";
+import { describeLoss } from "./describe-loss.ts";
+import { KeyScan } from "./key-scan.ts";
+import { describeKey, findKey, firstUnscannedBlock, isInUse, readKeys } from "./keys.ts";
+import {
+  checkLedger,
+  chooseNewServer,
+  discardOutdatedCheck,
+  publishKey,
+  requireUsableKey,
+} from "./new-key.ts";
+import type { Procedure } from "./procedure.ts";
+import { ProcedureError } from "./procedure-error.ts";
+import { derivePlaceholder, planRestore, type RestorePlan } from "./restore-plan.ts";
+import {
+  findHolders,
+  requireSameDatabase,
+  requireSeparateClusters,
+  requireServers,
+  type Server,
+} from "./servers.ts";
+
+/** How long to wait for the servers to write back the key records in their state files, which they do every second. */
+const WRITE_BACK_MS = 2_500;
+
+export interface RestoreOptions {
+  /** The operator URIs of the servers whose state files predate the restore. */
+  readonly survivingUris: readonly ServiceUri[];
+  /** The operator URIs of a cluster that was started without state files. */
+  readonly newUris: readonly ServiceUri[];
+  /** Returns the network's height according to consensus nodes. */
+  readonly readNetworkBlockCount: () => Promise<bigint>;
+  /** Returns whether the operator accepts the loss that was just printed. */
+  readonly confirm: () => Promise<boolean>;
+  /** The expiry window of the lost servers, if it was larger than the backup and the listed servers indicate. */
+  readonly expiryWindow?: bigint | undefined;
+  /** The first block in which senders may have used a key that neither the backup nor any state file records. */
+  readonly unknownKeySince?: bigint | undefined;
+}
+
+/**
+ * Resumes Fog on a restored database. Rescans with every surviving key, marks the blocks of all other keys as missed,
+ * and returns once a key is active and current.
+ *
+ * @throws ProcedureError; RecoveryError; the signal's reason; any error from the callbacks
+ */
+export async function restoreFog(procedure: Procedure, options: RestoreOptions): Promise<void> {
+  const { database, print, signal } = procedure;
+  const { survivingUris, newUris, expiryWindow, unknownKeySince } = options;
+  const surviving = await requireServers(procedure, survivingUris);
+  let fresh = await requireServers(procedure, newUris);
+  await sleep(WRITE_BACK_MS, signal);
+  await requireSameDatabase(procedure, [...surviving, ...fresh]);
+  const keys = await readKeys(database);
+  const blockCount = await readNetworkHeight(procedure, options);
+  print(`Checked the servers against the recovery database. The network has ${blockCount} blocks.`);
+
+  const survivors = keys.filter(
+    (key) => isOutstanding(key) && findHolders(surviving, key.ingressPublicKey).length > 0,
+  );
+  let successor: Server | undefined;
+  let currentKey = survivors.findLast(isInUse)?.ingressPublicKey;
+  if (currentKey === undefined) {
+    const chosen = await chooseSuccessor(procedure, { surviving, fresh, keys, blockCount });
+    fresh = fresh.map((server) => (server.uri === chosen.uri ? chosen : server));
+    successor = chosen;
+    currentKey = chosen.key;
+  }
+  const [reports, missed] = [await database.reports(), await database.missedBlockRanges()];
+  const facts = { keys, reports, missed, surviving, fresh, currentKey, blockCount };
+  const plan = planRestore({ ...facts, expiryWindow, unknownKeySince });
+  if (plan.losses.length > 0) await confirmLoss(procedure, plan, blockCount, options);
+  else print("No further key is lost, so no blocks will be marked as missed.");
+
+  // The irreversible step follows the ledger checks, unless those would let view stores pass an unknown key's blocks.
+  if (plan.isUrgent) await storeLoss(procedure, plan);
+  const uris = [...survivingUris, ...newUris];
+  // A new cluster's key is outstanding beside a survivor if it was activated by hand.
+  const held =
+    successor === undefined
+      ? keys.filter((key) => isOutstanding(key) && !plan.lostKeys.includes(key))
+      : survivors;
+  for (const { ingressPublicKey } of held) await rescan(procedure, ingressPublicKey, uris, blockCount);
+  const scan = new KeyScan(procedure, { key: currentKey, uris });
+  if (successor !== undefined) await checkLedger(procedure, successor, scan, blockCount);
+  if (!plan.isUrgent) await storeLoss(procedure, plan);
+  if (successor !== undefined) await publishKey(procedure, scan, blockCount);
+
+  if (held.filter(isInUse).length > 1)
+    print("Several keys are in use. Retire the older ones with fog-rotate-key.");
+  print(
+    `The restore is complete: ${describeKey(currentKey)} is active and has reached the network's height.`,
+  );
+  print("Back up the database now, and keep every state file until that backup is complete.");
+}
+
+async function readNetworkHeight({ database }: Procedure, options: RestoreOptions): Promise<bigint> {
+  const scanned = ((await database.highestKnownBlock()) ?? -1n) + 1n;
+  const blockCount = await options.readNetworkBlockCount();
+  if (blockCount >= scanned) return blockCount;
+  throw new ProcedureError(
+    "NetworkBehind",
+    `the consensus nodes have ${blockCount} blocks, but the recovery database already has ${scanned}`,
+    "pass current nodes of this Fog's network as --consensus",
+  );
+}
+
+/** Returns the new server whose key replaces the lost ones. */
+async function chooseSuccessor(
+  procedure: Procedure,
+  facts: {
+    readonly surviving: readonly Server[];
+    readonly fresh: readonly Server[];
+    readonly keys: readonly IngressKeyRecord[];
+    readonly blockCount: bigint;
+  },
+): Promise<Server> {
+  const { surviving, fresh, keys, blockCount } = facts;
+  const earlierChoice = fresh.find(({ key }) => findKey(keys, derivePlaceholder(key)) !== undefined);
+  const server = earlierChoice ?? chooseNewServer(fresh, keys);
+  if (server === undefined) {
+    throw new ProcedureError(
+      "WrongKey",
+      "none of the surviving servers holds an ingress key that is still in use",
+      "add every server that has a state file to --surviving; if the key is lost, start a new cluster and pass it as --new",
+    );
+  }
+  requireSeparateClusters(surviving, fresh);
+  requireUsableKey(server, keys);
+  return earlierChoice ?? (await discardOutdatedCheck(procedure, server, blockCount));
+}
+
+async function confirmLoss(
+  procedure: Procedure,
+  plan: RestorePlan,
+  blockCount: bigint,
+  { confirm }: RestoreOptions,
+): Promise<void> {
+  await requireUnscanned(procedure, plan);
+  for (const line of describeLoss(plan, blockCount)) procedure.print(line);
+  if (await confirm()) return;
+  procedure.signal.throwIfAborted();
+  throw new ProcedureError(
+    "NotConfirmed",
+    "the loss was not confirmed, so no key was marked as lost and no blocks as missed",
+    "add any other server that has a state file to --surviving, or repeat the command and confirm; scripts can pass --yes",
+  );
+}
+
+async function requireUnscanned({ database, signal }: Procedure, { lostKeys }: RestorePlan): Promise<void> {
+  await Promise.all(
+    lostKeys.map(async ({ ingressPublicKey }) => {
+      if (!(await database.coordination.isScanning(ingressPublicKey, signal))) return;
+      throw new ProcedureError(
+        "WrongKey",
+        `a server that is not listed is scanning with ${describeKey(ingressPublicKey)}`,
+        "add that server to --surviving, and repeat the command",
+      );
+    }),
+  );
+}
+
+async function storeLoss(procedure: Procedure, plan: RestorePlan): Promise<void> {
+  if (plan.losses.length === 0) return;
+  // A server may have returned during the confirmation or the rescan.
+  await requireUnscanned(procedure, plan);
+  await procedure.database.markKeysLost(plan.losses);
+  procedure.print("Stored the lost keys and the missed blocks.");
+}
+
+/** Scans with a surviving key until it is finished or has reached the network's height. */
+async function rescan(
+  procedure: Procedure,
+  key: Uint8Array,
+  uris: readonly ServiceUri[],
+  blockCount: bigint,
+): Promise<void> {
+  procedure.print(`Rescanning with the surviving ${describeKey(key)}.`);
+  const scan = new KeyScan(procedure, { key, uris, removesLostPeers: true });
+  await scan.waitUntil(blockCount, async (record) => {
+    if (record === undefined) return false;
+    if (!isOutstanding(record)) return true;
+    return (await scan.keepActive()) && firstUnscannedBlock(record) >= blockCount;
+  });
+  procedure.print(`The rescan with ${describeKey(key)} is complete.`);
+}
