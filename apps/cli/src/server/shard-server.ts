@@ -72,7 +72,8 @@ export function enclavesOption(): Option {
 
 /** Returns `--sharding-strategy`, which selects the blocks that a store holds. */
 export function shardingOption(): Option {
-  const meaning = 'block range with an exclusive end, such as 0-400000, or "default" for all blocks';
+  const meaning =
+    'block range with an exclusive end, such as 0-400000, or without an end, such as 400000-, or "default" for all blocks';
   return new Option("--sharding-strategy <blocks>", meaning)
     .env("MC_SHARDING_STRATEGY")
     .default(ALL_BLOCKS, "default")

@@ -16,6 +16,7 @@ export {
   type ShardServerOptions,
   startShardServer,
 } from "./server/shard-server.ts";
+export { parseShardBlocks } from "./server/sharding-strategy.ts";
 export {
   answerOf,
   type ShardEnclave,
@@ -27,4 +28,4 @@ export { callStore, MAX_ROUTER_REQUEST_BYTES, storeAnswerFromApi } from "./serve
 export { routerQueryHandler } from "./server/store-queries.ts";
 export { type StoreGauge, StoreStatus } from "./server/store-status.ts";
 export { type StoreAccess, storeTransport } from "./server/store-transport.ts";
-export { ALL_BLOCKS, formatShardBlocks, parseShardBlocks } from "./shard-blocks.ts";
+export { ALL_BLOCKS, formatShardBlocks } from "./shard-blocks.ts";

@@ -1,7 +1,8 @@
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import { type ServiceKind, ServiceUri, WireError } from "@mobilecoin-ts/wire";
 import { ShardError } from "../error.ts";
-import { ALL_BLOCKS, parseShardBlocks } from "../shard-blocks.ts";
+import { ALL_BLOCKS } from "../shard-blocks.ts";
+import { parseShardBlocks } from "./sharding-strategy.ts";
 import type { StoreConnection } from "./store-connection.ts";
 
 /** A store and the block range that it serves. */
