@@ -18,14 +18,19 @@ export function hasHelm(): boolean {
 }
 
 /**
- * Renders an example without contacting a cluster, and returns the objects keyed by file name.
+ * Renders an example, or else the defaults, without contacting a cluster, and returns the objects keyed by file name.
  *
  * @throws Error with Helm's message if the chart rejects the values.
  */
-export function renderChart(example: string, overrides: object): ReadonlyMap<string, readonly object[]> {
+export function renderChart(
+  example: string | undefined,
+  overrides: object,
+  chart = CHART,
+): ReadonlyMap<string, readonly object[]> {
   const target = ["--namespace", "mobilecoin", "--kube-version", "1.29.0", "--kubeconfig", devNull];
-  const values = ["--values", join(CHART, "examples", `${example}.yaml`), "--values", "-"];
-  const output = execFileSync("helm", ["template", "mobilecoin", CHART, ...target, ...values], {
+  const base = example === undefined ? [] : ["--values", join(chart, "examples", `${example}.yaml`)];
+  const values = [...base, "--values", "-"];
+  const output = execFileSync("helm", ["template", "mobilecoin", chart, ...target, ...values], {
     input: JSON.stringify(overrides),
     encoding: "utf8",
     stdio: "pipe",

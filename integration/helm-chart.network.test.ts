@@ -56,7 +56,7 @@ test("Fog's host, capacity, partitions and ingest clusters reach its servers", (
       overseer: { cluster: "fog-ingest-b" },
     },
   });
-  expect(server("Deployment/fog-view-store-1")).toMatchObject({
+  expect(server("StatefulSet/fog-view-store-1")).toMatchObject({
     MC_OMAP_CAPACITY: "50000000",
     MC_PARTITIONS: "4",
     cpu: "4",
@@ -75,6 +75,43 @@ test("Fog's host, capacity, partitions and ingest clusters reach its servers", (
     MC_INGEST_CLUSTER_URIS: `insecure-fog-ingest://${host}:3226/`,
   });
   expect(specs.get("NetworkPolicy/fog-ingest")?.ingress).toMatchObject([{ ports: [{ port: "peer" }] }]);
+});
+
+test.each([
+  ["Deployment/fog-view", "fog-view-store", 3225, "MC_VIEW_SHARD_URIS"],
+  ["StatefulSet/fog-ledger", "key-image-store", 3228, "MC_KEY_IMAGE_SHARD_URIS"],
+])("%s lists every replica, and replicas stop one at a time", (router, app, port, variable) => {
+  const { specs, server } = render({});
+  const pods = ["0-0", "0-1", "1-0", "1-1"].map((suffix) => `${app}-${suffix}`);
+  expect(server(router)).toMatchObject({
+    [variable]: pods.map((pod) => `insecure-${app}://${pod}:${port}/`).join(),
+  });
+  for (const pod of pods)
+    expect(specs.get(`Service/${pod}`)?.selector).toEqual({ "statefulset.kubernetes.io/pod-name": pod });
+  const name = `${app}-1`;
+  const range = { matchLabels: { app, instance: name } };
+  expect(server(`StatefulSet/${name}`)).toMatchObject({
+    MC_CLIENT_RESPONDER_ID: `$(POD_NAME):${port}`,
+    MC_SHARDING_STRATEGY: "4000000-",
+  });
+  expect(specs.get(`PodDisruptionBudget/${name}`)).toEqual({ maxUnavailable: 1, selector: range });
+  expect(specs.get(`StatefulSet/${name}`)).not.toHaveProperty("updateStrategy");
+  expect(specs.get(`StatefulSet/${name}`)).toMatchObject({
+    replicas: 2,
+    template: {
+      spec: {
+        affinity: {
+          podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: range }] },
+        },
+        containers: [{ readinessProbe: { grpc: { port }, successThreshold: 2 } }, { name: "admin" }],
+      },
+    },
+  });
+});
+
+test("automatic failover is off by default, and on in the example", () => {
+  expect(render({}).server("StatefulSet/fog-ingest")).toMatchObject({ MC_AUTOMATIC_FAILOVER: "true" });
+  expect(JSON.stringify([...renderChart(undefined, {})])).not.toContain("MC_AUTOMATIC_FAILOVER");
 });
 
 test("pod settings apply to every pod, and a section's settings extend them", () => {
@@ -189,6 +226,9 @@ test("the schema rejects unknown keys at every level", () => {
 test.each([
   [{ fog: { host: "https://fog.example.org" } }, "does not match pattern"],
   [{ fog: { shards: ["0-10", "11-20"] } }, "starts at 10, got 11-20"],
+  [{ fog: { shards: ["0-10", "11-"] } }, "starts at 10, got 11-"],
+  [{ fog: { shards: ["0-", "10-"] } }, "only the last range"],
+  [{ fog: { view: { storeReplicas: 0 } } }, "storeReplicas"],
   [{ fog: { view: { capacity: 50_000_000 } } }, "raise fog.view.partitions"],
   [{ enclaves: "sgx", fog: { view: { capacity: 30_000_000 } } }, "sign a larger enclave"],
   [{ fog: { ingest: { userCapacity: 67_108_864 } } }, "the maximum is 45 million"],

@@ -84,14 +84,19 @@ fog:
   # The single host for reports, view and ledger. The Android and iOS SDKs use it as fog://HOST.
   host: fog.example.com
   # The block range of each store, with an exclusive end. The ranges must be contiguous from block 0.
+  # The last range may omit its end, as in [0-4000000, 4000000-].
   shards: [0-4000000, 4000000-8000000]
   # `capacity` is the number of outputs or key images in each store (--omap-capacity). The default has room for 10 million
   # before the capacity alert fires. A store requests one core for each of its `partitions` (--partitions).
-  view: { routers: 2, capacity: 12582912, partitions: 1 }
-  ledger: { routers: 2, capacity: 12582912, partitions: 1 }
+  # With two or more `storeReplicas` for each range, restarting a store is not an outage. Before you change this value in an
+  # existing installation, see docs/operators/kubernetes-stores.md.
+  view: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
+  ledger: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
   report: { replicas: 2 }
   ingest:
     replicas: 2
+    # Lets a backup take over when the active server fails (--automatic-failover). It does not need the overseer.
+    automaticFailover: false
     # The number of outputs after which ingest starts a new invocation (--user-capacity).
     userCapacity: 16777216
     # The number of blocks for which a report is valid. Existing servers keep their stored value.

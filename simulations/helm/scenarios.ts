@@ -1,14 +1,12 @@
 /** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrades.md and docs/upgrading.md. */
 import { deepEqual, equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempDisposableSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { renderChart } from "../../deploy/chart.ts";
 import { toYaml } from "../../deploy/yaml.ts";
 import { ROOT } from "../deployment/paths.ts";
 import type { Checks } from "../deployment/sandbox/sandbox.ts";
 import type { Installation } from "./installation.ts";
+import { checkSameWorkloads, extractChart } from "./released-chart.ts";
 
 /** Release 0.3, the last one without a chart. */
 const OLD_RELEASE = "8f8a040";
@@ -26,6 +24,12 @@ const DEFAULT_CLASS = {
   kind: "StorageClass",
   metadata: { name: "gp3", annotations: { "storageclass.kubernetes.io/is-default-class": "true" } },
   provisioner: "example.com/disks",
+};
+/** The stores of the examples up to release 0.6. */
+const SINGLE_STORES = {
+  shards: ["0-4000000", "4000000-8000000"],
+  view: { storeReplicas: 1 },
+  ledger: { storeReplicas: 1 },
 };
 const POOL = {
   nodeSelector: { pool: "chain" },
@@ -54,12 +58,11 @@ export function* install(site: Installation): Checks {
 }
 
 export function* upgrade(site: Installation): Checks {
+  yield ["the values of release 0.6 render the same workloads", () => checkSameWorkloads(site.example)];
   yield [
     "release 0.4 is installed with its chart",
     async () => {
-      using directory = mkdtempDisposableSync(join(tmpdir(), "helm-chart-"));
-      const input = execFileSync("git", ["archive", `${OLD_CHART_RELEASE}:deploy/helm`], { cwd: ROOT });
-      execFileSync("tar", ["--extract", "--directory", directory.path], { input });
+      using directory = extractChart(OLD_CHART_RELEASE);
       await site.kubectl(`create namespace ${site.namespace}`);
       await site.apply(JSON.stringify(DEFAULT_CLASS));
       await site.helm("install", {}, directory.path);
@@ -70,19 +73,33 @@ export function* upgrade(site: Installation): Checks {
     "helm upgrade keeps its workloads, volumes and storage class, and moves its pods to a pool",
     async () => {
       const old = await pinCluster(site);
-      const fog = { ingest: { clusters: [old, { name: "fog-ingest-b" }] } };
+      const fog = { ...SINGLE_STORES, ingest: { clusters: [old, { name: "fog-ingest-b" }] } };
       await rejects(
         site.helm("upgrade", { fog, podSecurityContext: { runAsUser: 2000 } }),
         /belong to user 10001/,
       );
       await site.preserving(DURABLE, async () => {
-        await site.helm("upgrade --reuse-values", { fog: { ingest: { clusters: [old] } } });
+        await site.helm("upgrade --reuse-values", { fog: { ...SINGLE_STORES, ingest: { clusters: [old] } } });
         await site.rollBack(1);
         await site.preserving(INGEST_PODS, () => site.helm("upgrade", { ...POOL, fog }));
         await site.waitForPods();
       });
       deepEqual(await listClasses(site), [findOldClass(site)]);
       equal(await site.get("pod/fog-ingest-b-0", ".spec.nodeSelector.pool"), "chain");
+    },
+  ];
+  yield [
+    "store replicas are added while the single stores keep running",
+    async () => addReplicas(site, [await pinCluster(site)]),
+  ];
+  yield [
+    "the open range is closed and the next one is added without replacing a workload",
+    async () => {
+      const ingest = { clusters: [await pinCluster(site)] };
+      const fog = { shards: ["0-4000000", "4000000-8000000", "8000000-"], ingest };
+      await site.preserving(DURABLE, () => site.helm("upgrade", { fog }));
+      await site.waitForPods();
+      equal(await site.get("statefulset/fog-view-store-2", ".status.replicas"), "2");
     },
   ];
   yield [
@@ -120,7 +137,10 @@ export function* adopt(site: Installation): Checks {
       await rejects(site.helm(command), /would lose its ingress key/);
       const image = await site.get("statefulset/fog-ingest", IMAGE);
       const values = {
-        fog: { ingest: { clusters: [{ name: "fog-ingest", image, userCapacity: 262_144 }] } },
+        fog: {
+          ...SINGLE_STORES,
+          ingest: { clusters: [{ name: "fog-ingest", image, userCapacity: 262_144 }] },
+        },
       };
       await site.kubectl("delete --ignore-not-found job/recovery-database-migrations pdb/fog-ingest");
       await site.preserving(DURABLE, () =>
@@ -128,6 +148,10 @@ export function* adopt(site: Installation): Checks {
       );
       equal(await site.get("statefulset/node1", IMAGE), await site.get("deployment/gateway", IMAGE));
     },
+  ];
+  yield [
+    "store replicas are added while the single stores keep running",
+    async () => addReplicas(site, [await pinCluster(site)]),
   ];
   yield* upgradeAndUninstall(site);
 }
@@ -161,6 +185,21 @@ async function pinCluster(site: Installation) {
     image: await site.get("statefulset/fog-ingest", IMAGE),
     userCapacity: Number(await site.get("statefulset/fog-ingest", USER_CAPACITY)),
   };
+}
+
+/** Upgrades single stores to the example's replicas, as docs/operators/kubernetes-stores.md describes. */
+async function addReplicas(site: Installation, clusters: readonly object[]): Promise<void> {
+  const singleStores = "deployments --selector app=fog-view-store";
+  await site.kubectl(`annotate ${singleStores} helm.sh/resource-policy=keep`);
+  await site.preserving(DURABLE, () => site.helm("upgrade", { fog: { ingest: { clusters } } }));
+  await site.waitForPods();
+  for (const store of ["fog-view-store-1", "key-image-store-1"]) {
+    equal(await site.get(`statefulset/${store}`, ".spec.updateStrategy.type"), "RollingUpdate");
+    const selector = await site.get(`service/${store}-1`, ".spec.selector");
+    const labels = Object.entries(JSON.parse(selector)).map(([key, value]) => `${key}=${value}`);
+    equal(await site.get(`pods --selector ${labels.join()}`, ".items[*].metadata.name"), `${store}-1`);
+  }
+  await site.kubectl(`delete ${singleStores}`);
 }
 
 async function applyOldRelease(site: Installation): Promise<void> {

@@ -76,7 +76,7 @@ const manifest = z.discriminatedUnion("kind", [
     updateStrategy: z.strictObject({ type: z.literal("OnDelete"), rollingUpdate: z.null() }).optional(),
     selector,
     template: podTemplate,
-    volumeClaimTemplates: z.array(claim),
+    volumeClaimTemplates: z.array(claim).default([]),
   }),
   object("apps/v1", "Deployment", {
     replicas: z.number(),

@@ -22,6 +22,7 @@ const probe = z.strictObject({
   exec: z.strictObject({ command: words }).optional(),
   periodSeconds: z.number(),
   failureThreshold: notApplied,
+  successThreshold: z.number().optional(),
   timeoutSeconds: notApplied,
 });
 

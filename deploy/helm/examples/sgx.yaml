@@ -3,6 +3,13 @@ chainId: example
 image: registry.example.com/mobilecoin-ts:0.7.0-sgx
 enclaves: sgx
 fog:
+  shards: [0-4000000, 4000000-]
+  view:
+    storeReplicas: 2
+  ledger:
+    storeReplicas: 2
+  ingest:
+    automaticFailover: true
   overseer:
     enabled: true
 walletService:

@@ -1,5 +1,12 @@
 # A practice network with every workload. deploy/kubernetes/simulated is rendered from these values.
 fog:
+  shards: [0-4000000, 4000000-]
+  view:
+    storeReplicas: 2
+  ledger:
+    storeReplicas: 2
+  ingest:
+    automaticFailover: true
   overseer:
     enabled: true
 walletService:

@@ -15,24 +15,27 @@ Starts a workload, and ends inside its pod's `spec`. Takes a pod description (se
 
   replicas  the number of pods (default: 1)
   disks     the size of each persistent volume, by name. A workload with disks is a StatefulSet, and any other is a Deployment.
+  isNamed   makes a workload without disks a StatefulSet too, so that its pods have stable names
   strategy  the update strategy's type, if it is not RollingUpdate
 */}}
 {{- define "mobilecoin.workload" -}}
 apiVersion: apps/v1
-kind: {{ if .disks }}StatefulSet{{ else }}Deployment{{ end }}
+kind: {{ if or .disks .isNamed }}StatefulSet{{ else }}Deployment{{ end }}
 {{ include "mobilecoin.metadata" . }}
   labels: { app: {{ .app }} }
 spec:
   replicas: {{ .replicas | default 1 }}
-  {{- if .disks }}
-  {{- include "mobilecoin.requireSameDisks" . }}
+  {{- if or .disks .isNamed }}
+  {{- if .disks }}{{ include "mobilecoin.requireSameDisks" . }}{{ end }}
   serviceName: {{ quote .name }}
   podManagementPolicy: Parallel
   {{- with .strategy }}
   {{- /* The null removes the default settings from a StatefulSet that was created with rolling updates. */}}
   updateStrategy: { type: {{ . }}, rollingUpdate: null }
   {{- end }}
+  {{- if .disks }}
   volumeClaimTemplates:
+  {{- end }}
     {{- range $name, $size := .disks }}
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -82,14 +85,29 @@ spec:
   {{- end }}
 {{- end }}
 
-{{/* Allows only one pod of the app `name` to be evicted at a time. */}}
+{{/*
+A Service for the StatefulSet pod `name`. Takes the `port` that the pod calls client. Its address outlives the pod, so routers do
+not depend on DNS caches. It also routes to a pod that is not ready, because routers check their stores themselves.
+*/}}
+{{- define "mobilecoin.replicaService" -}}
+apiVersion: v1
+kind: Service
+{{ include "mobilecoin.metadata" . }}
+spec:
+  selector: { statefulset.kubernetes.io/pod-name: {{ quote .name }} }
+  ports:
+    - { name: client, port: {{ .port }}, targetPort: client }
+  publishNotReadyAddresses: true
+{{- end }}
+
+{{/* Allows only one of the pods with `labels` (default: the app `name`) to be evicted at a time. */}}
 {{- define "mobilecoin.disruptionBudget" -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 {{ include "mobilecoin.metadata" . }}
 spec:
   maxUnavailable: 1
-  selector: { matchLabels: { app: {{ .name }} } }
+  selector: { matchLabels: {{ .labels | default (dict "app" .name) | toJson }} }
 {{- end }}
 
 {{/*

@@ -81,11 +81,14 @@ Starts a container that satisfies the restricted pod security profile, and ends 
 
 {{/*
 Probes a gRPC server. Takes `port` and `startMinutes`. The `liveness` service is serving whenever the process responds,
-because a restart does not help a server that is loading, full, behind or without a quorum.
+because a restart does not help a server that is loading, full, behind or without a quorum. With `successes`, the pod
+is ready only after that many consecutive readiness probes have passed.
 */}}
 {{- define "mobilecoin.grpcProbes" -}}
 {{- $live := printf "grpc: { port: %d, service: liveness }" .port -}}
-{{ include "mobilecoin.probes" (list $live (printf "grpc: { port: %d }" .port) .startMinutes) }}
+{{- $ready := printf "grpc: { port: %d }" .port -}}
+{{- with .successes }}{{ $ready = printf "%s, successThreshold: %d" $ready . }}{{ end -}}
+{{ include "mobilecoin.probes" (list $live $ready .startMinutes) }}
 {{- end }}
 
 {{/* Probes an HTTP server. Takes `port`, `startMinutes`, the `ready` path, and the `live` path if the server has one. */}}

@@ -29,9 +29,13 @@
 {{- end }}
 
 {{- $next := 0 }}
-{{- range .Values.fog.shards }}
+{{- range $index, $blocks := .Values.fog.shards }}
   {{- $end := splitList "-" . | last | atoi }}
-  {{- if or (ne (splitList "-" . | first | atoi) $next) (le $end $next) }}
+  {{- $isOpen := hasSuffix "-" . }}
+  {{- if and $isOpen (lt (add1 $index) (len $.Values.fog.shards)) }}
+    {{- fail (printf "only the last range of fog.shards may omit its end: end %s where the next range starts" .) }}
+  {{- end }}
+  {{- if or (ne (splitList "-" . | first | atoi) $next) (and (not $isOpen) (le $end $next)) }}
     {{- fail (printf "fog.shards must be contiguous: expected a nonempty range that starts at %d, got %s" $next .) }}
   {{- end }}
   {{- $next = $end }}

@@ -38,6 +38,30 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-0
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-1
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
   name: fog-ledger
   namespace: mobilecoin
 spec:
@@ -45,6 +69,30 @@ spec:
   selector:
     matchLabels:
       app: fog-ledger
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: key-image-store-0
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: key-image-store
+      instance: key-image-store-0
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: key-image-store-1
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: key-image-store
+      instance: key-image-store-1
 ---
 apiVersion: v1
 kind: Service
@@ -101,6 +149,34 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: fog-view-store-0-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-0-0
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-0-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-0-1
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
   name: fog-view-store-0
   namespace: mobilecoin
   annotations:
@@ -113,6 +189,34 @@ spec:
       port: 3225
       targetPort: client
   sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-1-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-1-0
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-1-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-1-1
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
 ---
 apiVersion: v1
 kind: Service
@@ -149,6 +253,34 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: key-image-store-0-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-0-0
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-0-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-0-1
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
   name: key-image-store-0
   namespace: mobilecoin
   annotations:
@@ -161,6 +293,34 @@ spec:
       port: 3228
       targetPort: client
   sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-1-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-1-0
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-1-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-1-1
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
 ---
 apiVersion: v1
 kind: Service
@@ -527,7 +687,7 @@ spec:
             - name: MC_CLIENT_RESPONDER_ID
               value: fog.example.com:443
             - name: MC_VIEW_SHARD_URIS
-              value: insecure-fog-view-store://fog-view-store-0:3225/?sharding_strategy=0-4000000,insecure-fog-view-store://fog-view-store-1:3225/?sharding_strategy=4000000-8000000
+              value: insecure-fog-view-store://fog-view-store-0-0:3225/,insecure-fog-view-store://fog-view-store-0-1:3225/,insecure-fog-view-store://fog-view-store-1-0:3225/,insecure-fog-view-store://fog-view-store-1-1:3225/
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -538,418 +698,6 @@ spec:
                   name: pccs
                   key: MC_PCCS_URL
                   optional: true
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-        - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: aesmd-socket
-          emptyDir: {}
-        - name: pccs
-          configMap:
-            name: pccs
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-0
-  namespace: mobilecoin
-  labels:
-    app: fog-view-store
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-0
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-0
-      annotations:
-        prometheus.io/port: "8000"
-        prometheus.io/scrape: "true"
-        sgx.intel.com/quote-provider: aesmd
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector:
-                matchLabels:
-                  app: fog-view-store
-              topologyKey: kubernetes.io/hostname
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      nodeSelector:
-        dcap: "true"
-      tolerations:
-        - effect: NoSchedule
-          key: dcap
-          operator: Equal
-          value: "true"
-      serviceAccountName: default
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        fsGroup: 10001
-        runAsGroup: 10001
-        runAsUser: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
-          resources:
-            requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: example
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-0:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 0-4000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_PARTITIONS
-              value: "1"
-            - name: MC_ENCLAVE_MODE
-              value: gramine
-            - name: MC_GRAMINE_MANIFEST
-              value: /enclaves/fog-view
-            - name: MC_PCCS_URL
-              valueFrom:
-                configMapKeyRef:
-                  name: pccs
-                  key: MC_PCCS_URL
-                  optional: true
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-        - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 512Mi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-            - name: pccs
-              mountPath: /etc/sgx_default_qcnl.conf
-              subPath: sgx_default_qcnl.conf
-          command:
-            - /opt/intel/sgx-aesm-service/aesm/aesm_service
-            - --no-daemon
-          env:
-            - name: AESM_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-            - name: LD_LIBRARY_PATH
-              value: /opt/intel/sgx-aesm-service/aesm
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: aesmd-socket
-          emptyDir: {}
-        - name: pccs
-          configMap:
-            name: pccs
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-1
-  namespace: mobilecoin
-  labels:
-    app: fog-view-store
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-1
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-1
-      annotations:
-        prometheus.io/port: "8000"
-        prometheus.io/scrape: "true"
-        sgx.intel.com/quote-provider: aesmd
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector:
-                matchLabels:
-                  app: fog-view-store
-              topologyKey: kubernetes.io/hostname
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      nodeSelector:
-        dcap: "true"
-      tolerations:
-        - effect: NoSchedule
-          key: dcap
-          operator: Equal
-          value: "true"
-      serviceAccountName: default
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        fsGroup: 10001
-        runAsGroup: 10001
-        runAsUser: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
-          resources:
-            requests:
-              cpu: "1"
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-            limits:
-              memory: 17Gi
-              sgx.intel.com/epc: 512Ki
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: aesmd-socket
-              mountPath: /var/run/aesmd
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: example
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-1:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 4000000-8000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_PARTITIONS
-              value: "1"
-            - name: MC_ENCLAVE_MODE
-              value: gramine
-            - name: MC_GRAMINE_MANIFEST
-              value: /enclaves/fog-view
-            - name: MC_PCCS_URL
-              valueFrom:
-                configMapKeyRef:
-                  name: pccs
-                  key: MC_PCCS_URL
-                  optional: true
-          envFrom:
-            - secretRef:
-                name: recovery-database
           ports:
             - name: client
               containerPort: 3225
@@ -1309,6 +1057,8 @@ spec:
               value: "100"
             - name: MC_USER_CAPACITY
               value: "16777216"
+            - name: MC_AUTOMATIC_FAILOVER
+              value: "true"
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -1425,6 +1175,426 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 2
+  serviceName: fog-view-store-0
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-0
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-0
+      annotations:
+        prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
+        sgx.intel.com/quote-provider: aesmd
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app: fog-view-store
+                  instance: fog-view-store-0
+              topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+              instance: fog-view-store-0
+      nodeSelector:
+        dcap: "true"
+      tolerations:
+        - effect: NoSchedule
+          key: dcap
+          operator: Equal
+          value: "true"
+      serviceAccountName: default
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          resources:
+            requests:
+              cpu: "1"
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: example
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: MC_CLIENT_RESPONDER_ID
+              value: $(POD_NAME):3225
+            - name: MC_SHARDING_STRATEGY
+              value: 0-4000000
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: gramine
+            - name: MC_GRAMINE_MANIFEST
+              value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            successThreshold: 2
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+        - name: aesmd
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: aesmd-socket
+          emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 2
+  serviceName: fog-view-store-1
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-1
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-1
+      annotations:
+        prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
+        sgx.intel.com/quote-provider: aesmd
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app: fog-view-store
+                  instance: fog-view-store-1
+              topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+              instance: fog-view-store-1
+      nodeSelector:
+        dcap: "true"
+      tolerations:
+        - effect: NoSchedule
+          key: dcap
+          operator: Equal
+          value: "true"
+      serviceAccountName: default
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          resources:
+            requests:
+              cpu: "1"
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 17Gi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: example
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: MC_CLIENT_RESPONDER_ID
+              value: $(POD_NAME):3225
+            - name: MC_SHARDING_STRATEGY
+              value: 4000000-
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: gramine
+            - name: MC_GRAMINE_MANIFEST
+              value: /enclaves/fog-view
+            - name: MC_PCCS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: pccs
+                  key: MC_PCCS_URL
+                  optional: true
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            successThreshold: 2
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+        - name: aesmd
+          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+            limits:
+              memory: 512Mi
+              sgx.intel.com/epc: 512Ki
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: aesmd-socket
+              mountPath: /var/run/aesmd
+            - name: pccs
+              mountPath: /etc/sgx_default_qcnl.conf
+              subPath: sgx_default_qcnl.conf
+          command:
+            - /opt/intel/sgx-aesm-service/aesm/aesm_service
+            - --no-daemon
+          env:
+            - name: AESM_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+            - name: LD_LIBRARY_PATH
+              value: /opt/intel/sgx-aesm-service/aesm
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: aesmd-socket
+          emptyDir: {}
+        - name: pccs
+          configMap:
+            name: pccs
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -1662,7 +1832,7 @@ spec:
             - name: MC_CLIENT_RESPONDER_ID
               value: fog.example.com:443
             - name: MC_KEY_IMAGE_SHARD_URIS
-              value: insecure-key-image-store://key-image-store-0:3228/?sharding_strategy=0-4000000,insecure-key-image-store://key-image-store-1:3228/?sharding_strategy=4000000-8000000
+              value: insecure-key-image-store://key-image-store-0-0:3228/,insecure-key-image-store://key-image-store-0-1:3228/,insecure-key-image-store://key-image-store-1-0:3228/,insecure-key-image-store://key-image-store-1-1:3228/
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -1783,7 +1953,7 @@ metadata:
   labels:
     app: key-image-store
 spec:
-  replicas: 1
+  replicas: 2
   serviceName: key-image-store-0
   podManagementPolicy: Parallel
   volumeClaimTemplates:
@@ -1817,6 +1987,7 @@ spec:
             - labelSelector:
                 matchLabels:
                   app: key-image-store
+                  instance: key-image-store-0
               topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
@@ -1825,6 +1996,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+              instance: key-image-store-0
       nodeSelector:
         dcap: "true"
       tolerations:
@@ -2008,8 +2180,12 @@ spec:
               value: example
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-key-image-store://0.0.0.0:3228/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: MC_CLIENT_RESPONDER_ID
-              value: key-image-store-0:3228
+              value: $(POD_NAME):3228
             - name: MC_SHARDING_STRATEGY
               value: 0-4000000
             - name: MC_OMAP_CAPACITY
@@ -2046,6 +2222,7 @@ spec:
           readinessProbe:
             grpc:
               port: 3228
+            successThreshold: 2
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
@@ -2136,7 +2313,7 @@ metadata:
   labels:
     app: key-image-store
 spec:
-  replicas: 1
+  replicas: 2
   serviceName: key-image-store-1
   podManagementPolicy: Parallel
   volumeClaimTemplates:
@@ -2170,6 +2347,7 @@ spec:
             - labelSelector:
                 matchLabels:
                   app: key-image-store
+                  instance: key-image-store-1
               topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
@@ -2178,6 +2356,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+              instance: key-image-store-1
       nodeSelector:
         dcap: "true"
       tolerations:
@@ -2361,10 +2540,14 @@ spec:
               value: example
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-key-image-store://0.0.0.0:3228/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: MC_CLIENT_RESPONDER_ID
-              value: key-image-store-1:3228
+              value: $(POD_NAME):3228
             - name: MC_SHARDING_STRATEGY
-              value: 4000000-8000000
+              value: 4000000-
             - name: MC_OMAP_CAPACITY
               value: "12582912"
             - name: MC_PARTITIONS
@@ -2399,6 +2582,7 @@ spec:
           readinessProbe:
             grpc:
               port: 3228
+            successThreshold: 2
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5

@@ -38,6 +38,30 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-0
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-1
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
   name: fog-ledger
   namespace: mobilecoin
 spec:
@@ -45,6 +69,30 @@ spec:
   selector:
     matchLabels:
       app: fog-ledger
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: key-image-store-0
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: key-image-store
+      instance: key-image-store-0
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: key-image-store-1
+  namespace: mobilecoin
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: key-image-store
+      instance: key-image-store-1
 ---
 apiVersion: v1
 kind: Service
@@ -101,6 +149,34 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: fog-view-store-0-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-0-0
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-0-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-0-1
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
   name: fog-view-store-0
   namespace: mobilecoin
   annotations:
@@ -113,6 +189,34 @@ spec:
       port: 3225
       targetPort: client
   sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-1-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-1-0
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: fog-view-store-1-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: fog-view-store-1-1
+  ports:
+    - name: client
+      port: 3225
+      targetPort: client
+  publishNotReadyAddresses: true
 ---
 apiVersion: v1
 kind: Service
@@ -149,6 +253,34 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
+  name: key-image-store-0-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-0-0
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-0-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-0-1
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
   name: key-image-store-0
   namespace: mobilecoin
   annotations:
@@ -161,6 +293,34 @@ spec:
       port: 3228
       targetPort: client
   sessionAffinity: ClientIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-1-0
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-1-0
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: key-image-store-1-1
+  namespace: mobilecoin
+spec:
+  selector:
+    statefulset.kubernetes.io/pod-name: key-image-store-1-1
+  ports:
+    - name: client
+      port: 3228
+      targetPort: client
+  publishNotReadyAddresses: true
 ---
 apiVersion: v1
 kind: Service
@@ -544,387 +704,13 @@ spec:
             - name: MC_CLIENT_RESPONDER_ID
               value: fog.example.com:443
             - name: MC_VIEW_SHARD_URIS
-              value: insecure-fog-view-store://fog-view-store-0:3225/?sharding_strategy=0-4000000,insecure-fog-view-store://fog-view-store-1:3225/?sharding_strategy=4000000-8000000
+              value: insecure-fog-view-store://fog-view-store-0-0:3225/,insecure-fog-view-store://fog-view-store-0-1:3225/,insecure-fog-view-store://fog-view-store-1-0:3225/,insecure-fog-view-store://fog-view-store-1-1:3225/
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT
               value: /attestation
             - name: MC_SEAL_FOLDER
               value: /tmp/seal
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: attestation
-          emptyDir: {}
-        - name: development-root
-          secret:
-            secretName: development-root
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-0
-  namespace: mobilecoin
-  labels:
-    app: fog-view-store
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-0
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-0
-      annotations:
-        prometheus.io/port: "8000"
-        prometheus.io/scrape: "true"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector:
-                matchLabels:
-                  app: fog-view-store
-              topologyKey: kubernetes.io/hostname
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      serviceAccountName: default
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        fsGroup: 10001
-        runAsGroup: 10001
-        runAsUser: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers:
-        - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: development-root
-              mountPath: /development-root
-              readOnly: true
-            - name: attestation
-              mountPath: /attestation
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0
-          resources:
-            requests:
-              cpu: "1"
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: practice
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-0:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 0-4000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_PARTITIONS
-              value: "1"
-            - name: MC_ENCLAVE_MODE
-              value: process
-            - name: MC_DEVELOPMENT_ROOT
-              value: /attestation
-            - name: MC_SEAL_FOLDER
-              value: /tmp/seal
-          envFrom:
-            - secretRef:
-                name: recovery-database
-          ports:
-            - name: client
-              containerPort: 3225
-          startupProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 10
-            failureThreshold: 720
-            timeoutSeconds: 5
-          livenessProbe:
-            grpc:
-              port: 3225
-              service: liveness
-            periodSeconds: 30
-            failureThreshold: 5
-            timeoutSeconds: 5
-          readinessProbe:
-            grpc:
-              port: 3225
-            periodSeconds: 10
-            failureThreshold: 2
-            timeoutSeconds: 5
-        - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-          args:
-            - admin-http-gateway
-          env:
-            - name: MC_LISTEN_HOST
-              value: 0.0.0.0
-            - name: MC_LISTEN_PORT
-              value: "8000"
-            - name: MC_ADMIN_URI
-              value: insecure-mca://127.0.0.1:8001/
-          ports:
-            - name: admin
-              containerPort: 8000
-      volumes:
-        - name: tmp
-          emptyDir: {}
-        - name: attestation
-          emptyDir: {}
-        - name: development-root
-          secret:
-            secretName: development-root
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: fog-view-store-1
-  namespace: mobilecoin
-  labels:
-    app: fog-view-store
-spec:
-  replicas: 1
-  strategy:
-    type: RollingUpdate
-    rollingUpdate:
-      maxUnavailable: 1
-      maxSurge: 0
-  selector:
-    matchLabels:
-      app: fog-view-store
-      instance: fog-view-store-1
-  template:
-    metadata:
-      labels:
-        app: fog-view-store
-        instance: fog-view-store-1
-      annotations:
-        prometheus.io/port: "8000"
-        prometheus.io/scrape: "true"
-    spec:
-      affinity:
-        podAntiAffinity:
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - labelSelector:
-                matchLabels:
-                  app: fog-view-store
-              topologyKey: kubernetes.io/hostname
-      topologySpreadConstraints:
-        - topologyKey: topology.kubernetes.io/zone
-          maxSkew: 1
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels:
-              app: fog-view-store
-      serviceAccountName: default
-      terminationGracePeriodSeconds: 60
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        fsGroup: 10001
-        runAsGroup: 10001
-        runAsUser: 10001
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
-      initContainers:
-        - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
-          resources:
-            requests:
-              cpu: 50m
-              memory: 512Mi
-            limits:
-              memory: 512Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: development-root
-              mountPath: /development-root
-              readOnly: true
-            - name: attestation
-              mountPath: /attestation
-          command:
-            - sh
-            - -c
-            - install -m 600 /development-root/* /attestation/
-      containers:
-        - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0
-          resources:
-            requests:
-              cpu: "1"
-              memory: 10Gi
-            limits:
-              memory: 10Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop:
-                - ALL
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-            - name: attestation
-              mountPath: /attestation
-          args:
-            - fog-view-store
-          env:
-            - name: MC_ADMIN_LISTEN_URI
-              value: insecure-mca://127.0.0.1:8001/
-            - name: MC_CHAIN_ID
-              value: practice
-            - name: MC_CLIENT_LISTEN_URI
-              value: insecure-fog-view-store://0.0.0.0:3225/
-            - name: MC_CLIENT_RESPONDER_ID
-              value: fog-view-store-1:3225
-            - name: MC_SHARDING_STRATEGY
-              value: 4000000-8000000
-            - name: MC_OMAP_CAPACITY
-              value: "12582912"
-            - name: MC_PARTITIONS
-              value: "1"
-            - name: MC_ENCLAVE_MODE
-              value: process
-            - name: MC_DEVELOPMENT_ROOT
-              value: /attestation
-            - name: MC_SEAL_FOLDER
-              value: /tmp/seal
-          envFrom:
-            - secretRef:
-                name: recovery-database
           ports:
             - name: client
               containerPort: 3225
@@ -1268,6 +1054,8 @@ spec:
               value: "100"
             - name: MC_USER_CAPACITY
               value: "16777216"
+            - name: MC_AUTOMATIC_FAILOVER
+              value: "true"
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT
@@ -1348,6 +1136,388 @@ spec:
             items:
               - key: block.pb
                 path: 00/00/00/00/00/00/00/0000000000000000.pb
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: fog-view-store-0
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 2
+  serviceName: fog-view-store-0
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-0
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-0
+      annotations:
+        prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app: fog-view-store
+                  instance: fog-view-store-0
+              topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+              instance: fog-view-store-0
+      serviceAccountName: default
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        - name: authority
+          image: registry.example.com/mobilecoin-ts:0.7.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: development-root
+              mountPath: /development-root
+              readOnly: true
+            - name: attestation
+              mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.7.0
+          resources:
+            requests:
+              cpu: "1"
+              memory: 10Gi
+            limits:
+              memory: 10Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: practice
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: MC_CLIENT_RESPONDER_ID
+              value: $(POD_NAME):3225
+            - name: MC_SHARDING_STRATEGY
+              value: 0-4000000
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: process
+            - name: MC_DEVELOPMENT_ROOT
+              value: /attestation
+            - name: MC_SEAL_FOLDER
+              value: /tmp/seal
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            successThreshold: 2
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.7.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: attestation
+          emptyDir: {}
+        - name: development-root
+          secret:
+            secretName: development-root
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: fog-view-store-1
+  namespace: mobilecoin
+  labels:
+    app: fog-view-store
+spec:
+  replicas: 2
+  serviceName: fog-view-store-1
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app: fog-view-store
+      instance: fog-view-store-1
+  template:
+    metadata:
+      labels:
+        app: fog-view-store
+        instance: fog-view-store-1
+      annotations:
+        prometheus.io/port: "8000"
+        prometheus.io/scrape: "true"
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app: fog-view-store
+                  instance: fog-view-store-1
+              topologyKey: kubernetes.io/hostname
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: fog-view-store
+              instance: fog-view-store-1
+      serviceAccountName: default
+      terminationGracePeriodSeconds: 60
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        runAsGroup: 10001
+        runAsUser: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        - name: authority
+          image: registry.example.com/mobilecoin-ts:0.7.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: development-root
+              mountPath: /development-root
+              readOnly: true
+            - name: attestation
+              mountPath: /attestation
+          command:
+            - sh
+            - -c
+            - install -m 600 /development-root/* /attestation/
+      containers:
+        - name: fog-view-store
+          image: registry.example.com/mobilecoin-ts:0.7.0
+          resources:
+            requests:
+              cpu: "1"
+              memory: 10Gi
+            limits:
+              memory: 10Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+            - name: attestation
+              mountPath: /attestation
+          args:
+            - fog-view-store
+          env:
+            - name: MC_ADMIN_LISTEN_URI
+              value: insecure-mca://127.0.0.1:8001/
+            - name: MC_CHAIN_ID
+              value: practice
+            - name: MC_CLIENT_LISTEN_URI
+              value: insecure-fog-view-store://0.0.0.0:3225/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: MC_CLIENT_RESPONDER_ID
+              value: $(POD_NAME):3225
+            - name: MC_SHARDING_STRATEGY
+              value: 4000000-
+            - name: MC_OMAP_CAPACITY
+              value: "12582912"
+            - name: MC_PARTITIONS
+              value: "1"
+            - name: MC_ENCLAVE_MODE
+              value: process
+            - name: MC_DEVELOPMENT_ROOT
+              value: /attestation
+            - name: MC_SEAL_FOLDER
+              value: /tmp/seal
+          envFrom:
+            - secretRef:
+                name: recovery-database
+          ports:
+            - name: client
+              containerPort: 3225
+          startupProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 10
+            failureThreshold: 720
+            timeoutSeconds: 5
+          livenessProbe:
+            grpc:
+              port: 3225
+              service: liveness
+            periodSeconds: 30
+            failureThreshold: 5
+            timeoutSeconds: 5
+          readinessProbe:
+            grpc:
+              port: 3225
+            successThreshold: 2
+            periodSeconds: 10
+            failureThreshold: 2
+            timeoutSeconds: 5
+        - name: admin
+          image: registry.example.com/mobilecoin-ts:0.7.0
+          resources:
+            requests:
+              cpu: 50m
+              memory: 512Mi
+            limits:
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop:
+                - ALL
+          volumeMounts:
+            - name: tmp
+              mountPath: /tmp
+          args:
+            - admin-http-gateway
+          env:
+            - name: MC_LISTEN_HOST
+              value: 0.0.0.0
+            - name: MC_LISTEN_PORT
+              value: "8000"
+            - name: MC_ADMIN_URI
+              value: insecure-mca://127.0.0.1:8001/
+          ports:
+            - name: admin
+              containerPort: 8000
+      volumes:
+        - name: tmp
+          emptyDir: {}
+        - name: attestation
+          emptyDir: {}
+        - name: development-root
+          secret:
+            secretName: development-root
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -1601,7 +1771,7 @@ spec:
             - name: MC_CLIENT_RESPONDER_ID
               value: fog.example.com:443
             - name: MC_KEY_IMAGE_SHARD_URIS
-              value: insecure-key-image-store://key-image-store-0:3228/?sharding_strategy=0-4000000,insecure-key-image-store://key-image-store-1:3228/?sharding_strategy=4000000-8000000
+              value: insecure-key-image-store://key-image-store-0-0:3228/,insecure-key-image-store://key-image-store-0-1:3228/,insecure-key-image-store://key-image-store-1-0:3228/,insecure-key-image-store://key-image-store-1-1:3228/
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT
@@ -1686,7 +1856,7 @@ metadata:
   labels:
     app: key-image-store
 spec:
-  replicas: 1
+  replicas: 2
   serviceName: key-image-store-0
   podManagementPolicy: Parallel
   volumeClaimTemplates:
@@ -1719,6 +1889,7 @@ spec:
             - labelSelector:
                 matchLabels:
                   app: key-image-store
+                  instance: key-image-store-0
               topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
@@ -1727,6 +1898,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+              instance: key-image-store-0
       serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -1927,8 +2099,12 @@ spec:
               value: practice
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-key-image-store://0.0.0.0:3228/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: MC_CLIENT_RESPONDER_ID
-              value: key-image-store-0:3228
+              value: $(POD_NAME):3228
             - name: MC_SHARDING_STRATEGY
               value: 0-4000000
             - name: MC_OMAP_CAPACITY
@@ -1961,6 +2137,7 @@ spec:
           readinessProbe:
             grpc:
               port: 3228
+            successThreshold: 2
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5
@@ -2019,7 +2196,7 @@ metadata:
   labels:
     app: key-image-store
 spec:
-  replicas: 1
+  replicas: 2
   serviceName: key-image-store-1
   podManagementPolicy: Parallel
   volumeClaimTemplates:
@@ -2052,6 +2229,7 @@ spec:
             - labelSelector:
                 matchLabels:
                   app: key-image-store
+                  instance: key-image-store-1
               topologyKey: kubernetes.io/hostname
       topologySpreadConstraints:
         - topologyKey: topology.kubernetes.io/zone
@@ -2060,6 +2238,7 @@ spec:
           labelSelector:
             matchLabels:
               app: key-image-store
+              instance: key-image-store-1
       serviceAccountName: default
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -2260,10 +2439,14 @@ spec:
               value: practice
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-key-image-store://0.0.0.0:3228/
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
             - name: MC_CLIENT_RESPONDER_ID
-              value: key-image-store-1:3228
+              value: $(POD_NAME):3228
             - name: MC_SHARDING_STRATEGY
-              value: 4000000-8000000
+              value: 4000000-
             - name: MC_OMAP_CAPACITY
               value: "12582912"
             - name: MC_PARTITIONS
@@ -2294,6 +2477,7 @@ spec:
           readinessProbe:
             grpc:
               port: 3228
+            successThreshold: 2
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5

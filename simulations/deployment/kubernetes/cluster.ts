@@ -103,7 +103,7 @@ export class Cluster {
     this.#workloads.set(`${kind}/${name}`, pods);
   }
 
-  /** Returns the template for one pod of a StatefulSet, with a volume for each of its own claims. */
+  /** Returns the template for one pod of a StatefulSet, with its name as a label and a volume for each claim. */
   #withClaims(
     { spec: { template, volumeClaimTemplates } }: ManifestOf<"StatefulSet">,
     pod: string,
@@ -113,6 +113,10 @@ export class Cluster {
       this.kubelet.storage.addClaim(claimName);
       return { name, persistentVolumeClaim: { claimName } };
     });
-    return { ...template, spec: { ...template.spec, volumes: [...template.spec.volumes, ...claims] } };
+    const labels = { ...template.metadata.labels, "statefulset.kubernetes.io/pod-name": pod };
+    return {
+      metadata: { ...template.metadata, labels },
+      spec: { ...template.spec, volumes: [...template.spec.volumes, ...claims] },
+    };
   }
 }

@@ -39,6 +39,9 @@ Helm cannot tell whether a key is still in service, so no upgrade, rollback or u
             - { name: MC_STATE_FILE, value: /state/ingest }
             - { name: MC_PUBKEY_EXPIRY_WINDOW, value: {{ int64 $ingest.pubkeyExpiryWindow | quote }} }
             - { name: MC_USER_CAPACITY, value: {{ quote $capacity }} }
+            {{- if $ingest.automaticFailover }}
+            - { name: MC_AUTOMATIC_FAILOVER, value: "true" }
+            {{- end }}
             {{- include "mobilecoin.enclaveEnv" $pod | nindent 12 }}
           envFrom:
             - secretRef: { name: recovery-database }

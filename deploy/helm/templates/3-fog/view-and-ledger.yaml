@@ -1,4 +1,7 @@
-{{- /* Fog view and Fog ledger each consist of wallet-facing routers and one store per block range. */ -}}
+{{- /*
+Fog view and Fog ledger each consist of wallet-facing routers and one store workload per block range. A replicated store is a
+StatefulSet, which replaces one pod at a time and waits until it is ready. Routers list each of its pods.
+*/ -}}
 {{- if .Values.fog.enabled }}
 {{- $fog := .Values.fog }}
 {{- range $kind := list
@@ -11,17 +14,38 @@
   {{- $tableBytes = addf (mulf $tableBytes 1.06) (mul .values.partitions 67108864) }}
 {{- end }}
 {{- $servers := list (dict "app" .name "name" .name "command" (print .name "-router") "replicas" .values.routers "tableBytes" 0) }}
+{{- $replicas := .values.storeReplicas | default 1 | int }}
 {{- $uris := list }}
 {{- range $index, $blocks := $fog.shards }}
   {{- $name := printf "%s-%d" $kind.store $index }}
-  {{- $servers = append $servers (dict "app" $kind.store "name" $name "command" $kind.store "blocks" $blocks "tableBytes" $tableBytes "cpu" $kind.values.partitions) }}
-  {{- $uris = append $uris (printf "insecure-%s://%s:%d/?sharding_strategy=%s" $kind.store $name $kind.port $blocks) }}
+  {{- $servers = append $servers (dict "app" $kind.store "name" $name "command" $kind.store "blocks" $blocks "tableBytes" $tableBytes "cpu" $kind.values.partitions
+    "replicas" $replicas "isReplicated" (gt $replicas 1)) }}
+  {{- if gt $replicas 1 }}
+    {{- /* Without a range in the URI, a router follows the range that each pod reports, so a rolling update can change it. */}}
+    {{- range until $replicas }}{{ $uris = append $uris (printf "insecure-%s://%s-%d:%d/" $kind.store $name . $kind.port) }}{{ end }}
+  {{- else }}
+    {{- $uris = append $uris (printf "insecure-%s://%s:%d/?sharding_strategy=%s" $kind.store $name $kind.port $blocks) }}
+  {{- end }}
 {{- end }}
 ---
 {{ include "mobilecoin.disruptionBudget" (dict "root" $ "name" .name) }}
 {{- range $servers }}
 {{- $pod := dict "root" $ "app" .app "name" .name "replicas" .replicas "metricsPort" 8000 "enclave" $kind.name }}
 {{- if $kind.hasLedger }}{{ $_ := set $pod "disks" (dict "blocks" $.Values.ledger.disk) }}{{ end }}
+{{- $probes := dict "port" $kind.port "startMinutes" 120 }}
+{{- if .isReplicated }}
+  {{- $labels := dict "app" .app "instance" .name }}
+  {{- $_ := set $pod "isNamed" true }}
+  {{- $_ := set $pod "spreadBy" $labels }}
+  {{- /* The second probe gives routers time to notice a replica before an update or a drain stops the next one. */}}
+  {{- $_ := set $probes "successes" 2 }}
+---
+{{ include "mobilecoin.disruptionBudget" (dict "root" $ "name" .name "labels" $labels) }}
+  {{- range until $replicas }}
+---
+{{ include "mobilecoin.replicaService" (dict "root" $ "name" (printf "%s-%d" $pod.name .) "port" $kind.port) }}
+  {{- end }}
+{{- end }}
 ---
 {{ include "mobilecoin.workload" $pod }}
       {{- if $kind.hasLedger }}
@@ -47,7 +71,10 @@
             - { name: MC_CHAIN_ID, value: {{ quote $.Values.chainId }} }
             - { name: MC_CLIENT_LISTEN_URI, value: "insecure-{{ .app }}://0.0.0.0:{{ $kind.port }}/" }
             {{- if .blocks }}
-            - { name: MC_CLIENT_RESPONDER_ID, value: "{{ .name }}:{{ $kind.port }}" }
+            {{- if .isReplicated }}
+            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            {{- end }}
+            - { name: MC_CLIENT_RESPONDER_ID, value: "{{ if .isReplicated }}$(POD_NAME){{ else }}{{ .name }}{{ end }}:{{ $kind.port }}" }
             - { name: MC_SHARDING_STRATEGY, value: {{ quote .blocks }} }
             - { name: MC_OMAP_CAPACITY, value: {{ int64 $kind.values.capacity | quote }} }
             - { name: MC_PARTITIONS, value: {{ quote $kind.values.partitions }} }
@@ -62,7 +89,7 @@
           {{- end }}
           ports:
             - { name: client, containerPort: {{ $kind.port }} }
-          {{- include "mobilecoin.grpcProbes" (dict "port" $kind.port "startMinutes" 120) | nindent 10 }}
+          {{- include "mobilecoin.grpcProbes" $probes | nindent 10 }}
         {{- include "mobilecoin.sidecars" $pod | nindent 8 }}
       {{- include "mobilecoin.volumes" $pod | nindent 6 }}
         {{- if $kind.hasLedger }}
