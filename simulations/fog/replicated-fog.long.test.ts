@@ -1,0 +1,77 @@
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { Devnet, devnetAccount, type FogConnection } from "@mobilecoin-ts/devnet";
+import { PHONE_SDKS, StrictPhone } from "@mobilecoin-ts/fog/testing";
+import { Wallet } from "@mobilecoin-ts/sdk";
+import { expect, test } from "vitest";
+import { fogAccessOf } from "../../packages/devnet/src/fog/fog-access.ts";
+import { startReplicatedFog } from "./replicated-fog.ts";
+
+test("no sync fails during a rolling restart, or while the open range is closed and the next one is added", async () => {
+  await using resources = new AsyncDisposableStack();
+  const dataDir = resources.use(mkdtempDisposableSync(join(tmpdir(), "replicated-fog-"))).path;
+  const devnet = await Devnet.start(dataDir, { topology: "single", fog: true, anyPorts: true });
+  resources.defer(() => devnet.close());
+  const account = AccountKey.random().withFog(devnet.fog!.info);
+  const payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+  /** The block of each payment. Every payment has the value 1. */
+  const paidAt: bigint[] = [];
+  async function payUntil(blockCount: bigint): Promise<void> {
+    while (devnet.store.blockCount() < blockCount) {
+      const payment = await payer.send({ to: account.defaultSubaddress, amount: 1n });
+      paidAt.push(await payment.confirmed({ pollInterval: 10 }));
+    }
+  }
+  await payUntil(5n);
+
+  const failures: string[] = [];
+  const fog = resources.use(
+    await startReplicatedFog(devnet, dataDir, (error) => failures.push(`${error}`), ["0-3", "3-"]),
+  );
+  const claims: { readonly blockCount: bigint; readonly balance: bigint }[] = [];
+  const openPhones = () => PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk));
+  const installed = openPhones();
+  /** Syncs a new wallet, new phones and the installed phones, and returns the lowest of their block counts. */
+  async function sync(connection: FogConnection): Promise<number> {
+    const wallet = new Wallet({ account, ledger: fogAccessOf(connection, devnet.ledger) });
+    const results = await Promise.all([
+      wallet.sync().then(() => ({ blockCount: wallet.blockCount, balance: wallet.balances().get(0n) ?? 0n })),
+      ...[...installed, ...openPhones()].map((phone) => phone.sync(connection)),
+    ]);
+    claims.push(...results);
+    return Math.min(...results.map(({ blockCount }) => Number(blockCount)));
+  }
+  let routers = [await fog.addRouters()];
+  async function syncDuring(...changes: Promise<unknown>[]): Promise<void> {
+    let isChanging = true;
+    const change = Promise.all(changes).finally(() => {
+      isChanging = false;
+    });
+    while (isChanging) {
+      for (const connection of routers) await sync(connection).catch((error) => failures.push(`${error}`));
+    }
+    await change;
+  }
+  await expect.poll(() => sync(routers[0]!)).toBe(5);
+
+  await syncDuring(fog.rollOut(["0-3", "3-"]), payUntil(8n));
+
+  // Helm replaces the routers while the replicas of the last range still disagree about its end.
+  await syncDuring(fog.addRange("12-"));
+  await syncDuring(
+    fog.rollOut(["0-3", "3-12"]),
+    fog.addRouters().then((connection) => routers.push(connection)),
+    payUntil(10n),
+  );
+  routers = routers.slice(1);
+  await syncDuring(payUntil(15n));
+  await expect.poll(() => sync(routers[0]!)).toBe(15);
+
+  expect([...failures, ...(await fog.failedCalls())]).toEqual([]);
+  const countPayments = (blockCount: bigint) => BigInt(paidAt.filter((block) => block < blockCount).length);
+  expect(claims.filter(({ blockCount, balance }) => balance !== countPayments(blockCount))).toEqual([]);
+  // A response that leaves out a range would be consistent, but it would take wallets back in time.
+  expect(claims.filter(({ blockCount }) => blockCount < 5n)).toEqual([]);
+});
