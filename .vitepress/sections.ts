@@ -56,6 +56,7 @@ export const SECTIONS: readonly Section[] = [
     title: "Operate",
     entries: [
       ["docs/operators/README.md", "Operator manual"],
+      "docs/operators/fog-quick-start.md",
       "docs/operators/first-hour.md",
       {
         title: "Plan",
@@ -88,6 +89,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/systemd.md",
           "docs/operators/kubernetes.md",
           "docs/operators/kubernetes-upgrades.md",
+          "docs/operators/kubernetes-stores.md",
           "docs/operators/helm-chart.md",
           "docs/operators/sgx.md",
           "docs/operators/measurements.md",
