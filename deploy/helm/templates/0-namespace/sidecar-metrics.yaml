@@ -19,7 +19,7 @@ apiVersion: v1
 kind: Service
 {{ include "mobilecoin.metadata" (dict "root" $ "name" (printf "%s-%s-metrics" $app .)) }}
   annotations: { prometheus.io/scrape: "true", prometheus.io/port: "{{ $port }}" }
-  {{- with $.Values.podLabels.network }}
+  {{- with ($.Values.podLabels).network }}
   labels: { network: {{ quote . }} }
   {{- end }}
 spec:
