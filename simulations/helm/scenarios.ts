@@ -49,7 +49,7 @@ export function* install(site: Installation): Checks {
       deepEqual(await listClasses(site), ["gp3"]);
     },
   ];
-  yield* upgradeAndUninstall(site);
+  yield* upgradeAndUninstall(site, 1);
   yield [
     "a second installation reuses the volumes",
     () =>
@@ -153,7 +153,7 @@ export function* adopt(site: Installation): Checks {
     "store replicas are added while the single stores keep running",
     async () => addReplicas(site, [await pinCluster(site)]),
   ];
-  yield* upgradeAndUninstall(site);
+  yield* upgradeAndUninstall(site, 2);
 }
 
 export function* apply(site: Installation): Checks {
@@ -213,7 +213,8 @@ async function applyOldRelease(site: Installation): Promise<void> {
   await site.waitForPods();
 }
 
-function* upgradeAndUninstall(site: Installation): Checks {
+/** Continues from an installation whose current Helm revision is `revision`. */
+function* upgradeAndUninstall(site: Installation, revision: number): Checks {
   const next = { name: "fog-ingest-b" };
   const upgradeTo = async (clusters: readonly object[]) =>
     site.helm("upgrade", {
@@ -259,7 +260,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
       for (const object of [
         "statefulset/node1",
         "statefulset/fog-ingest-b",
-        "job/recovery-database-migrations-2",
+        `job/recovery-database-migrations-${revision + 1}`,
       ]) {
         equal(await site.get(object, IMAGE), NEXT_IMAGE);
       }
@@ -272,7 +273,7 @@ function* upgradeAndUninstall(site: Installation): Checks {
     "neither a rollback nor a shorter list deletes an ingest cluster",
     () =>
       site.preserving(`${INGEST_KINDS} fog-ingest ${next.name}`, async () => {
-        await site.rollBack(1);
+        await site.rollBack(revision);
         equal(await site.get("statefulset/node1", ".spec.template.spec.serviceAccountName"), "default");
         await upgradeTo([next]);
       }),
