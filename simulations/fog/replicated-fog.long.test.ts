@@ -31,38 +31,48 @@ test("no sync fails during a rolling restart, or while the open range is closed 
     await startReplicatedFog(devnet, dataDir, (error) => failures.push(`${error}`), ["0-3", "3-"]),
   );
   const claims: { readonly blockCount: bigint; readonly balance: bigint }[] = [];
-  const openPhones = () => PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk));
-  const installed = openPhones();
-  /** Syncs a new wallet, new phones and the installed phones, and returns the lowest of their block counts. */
+  /** Syncs a new wallet and new phones, and returns the lowest of their block counts. */
   async function sync(connection: FogConnection): Promise<number> {
     const wallet = new Wallet({ account, ledger: fogAccessOf(connection, devnet.ledger) });
     const results = await Promise.all([
       wallet.sync().then(() => ({ blockCount: wallet.blockCount, balance: wallet.balances().get(0n) ?? 0n })),
-      ...[...installed, ...openPhones()].map((phone) => phone.sync(connection)),
+      ...PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk).sync(connection)),
     ]);
     claims.push(...results);
     return Math.min(...results.map(({ blockCount }) => Number(blockCount)));
   }
+  const recordFailure = (error: unknown) => failures.push(`${error}`);
   let routers = [await fog.addRouters()];
+  const syncEverywhere = () =>
+    Promise.all(routers.map((connection) => sync(connection).catch(recordFailure)));
+  const installed = PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk));
+  /** Keeps the installed phones syncing, so that queries also arrive while stores stop and load. */
   async function syncDuring(...changes: Promise<unknown>[]): Promise<void> {
     let isChanging = true;
     const change = Promise.all(changes).finally(() => {
       isChanging = false;
     });
-    while (isChanging) {
-      for (const connection of routers) await sync(connection).catch((error) => failures.push(`${error}`));
-    }
-    await change;
+    const loops = installed.map(async (phone) => {
+      while (isChanging) {
+        for (const connection of routers)
+          await phone.sync(connection).then((claim) => claims.push(claim), recordFailure);
+      }
+    });
+    await Promise.all([change, ...loops]);
   }
   await expect.poll(() => sync(routers[0]!)).toBe(5);
 
-  await syncDuring(fog.rollOut(["0-3", "3-"]), payUntil(8n));
+  await syncDuring(fog.rollOut(["0-3", "3-"], syncEverywhere), payUntil(8n));
+  expect(failures).toEqual([]);
 
-  // Helm replaces the routers while the replicas of the last range still disagree about its end.
+  // The new routers start while a replica is stopped, and then see replicas that disagree about the end of their range.
   await syncDuring(fog.addRange("12-"));
+  let newRouters: Promise<unknown> | undefined;
   await syncDuring(
-    fog.rollOut(["0-3", "3-12"]),
-    fog.addRouters().then((connection) => routers.push(connection)),
+    fog.rollOut(["0-3", "3-12"], () => {
+      newRouters ??= fog.addRouters().then((connection) => routers.push(connection));
+      return newRouters.then(syncEverywhere);
+    }),
     payUntil(10n),
   );
   routers = routers.slice(1);

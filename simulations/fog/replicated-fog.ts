@@ -58,11 +58,12 @@ class ReplicaPair implements AsyncDisposable {
   }
 
   /** Replaces both running stores with stores for `range`, in the order of a StatefulSet's rolling update. */
-  async rollOut(range: string): Promise<void> {
+  async rollOut(range: string, whileStopped: () => Promise<unknown>): Promise<void> {
     this.#range = range;
     for (const index of [1, 0]) {
       const store = this.#stores[index]!;
       await store.close();
+      await whileStopped();
       await this.#startAt(index, store.uri);
       await sleep(READY_FOR_MS);
     }
@@ -84,8 +85,11 @@ export interface ReplicatedFog extends AsyncDisposable {
   readonly connection: FogConnection;
   /** Stops one replica of each service, after restarting the one that was stopped before. */
   stopReplicas(): Promise<void>;
-  /** Restarts the stores of all ranges concurrently, as the Helm chart does, and assigns `ranges` to them in order. */
-  rollOut(ranges: readonly string[]): Promise<void>;
+  /**
+   * Restarts the stores of all ranges concurrently, as the Helm chart does, and assigns `ranges` to them in order. Each
+   * store stays stopped until its call of `whileStopped` has finished.
+   */
+  rollOut(ranges: readonly string[], whileStopped: () => Promise<unknown>): Promise<void>;
   /** Starts the stores for another range. Existing routers do not use them. */
   addRange(range: string): Promise<void>;
   /** Starts another router for each service, in front of all current stores, and waits until both are ready. */
@@ -160,10 +164,11 @@ export async function startReplicatedFog(
       async stopReplicas() {
         await Promise.all(pairs.flatMap(({ views, keyImages }) => [views.stopNext(), keyImages.stopNext()]));
       },
-      async rollOut(next) {
-        await Promise.all(
-          next.flatMap((range, i) => [pairs[i]!.views.rollOut(range), pairs[i]!.keyImages.rollOut(range)]),
+      async rollOut(next, whileStopped) {
+        const updates = next.flatMap((range, i) =>
+          [pairs[i]!.views, pairs[i]!.keyImages].map((pair) => pair.rollOut(range, whileStopped)),
         );
+        await Promise.all(updates);
       },
       addRange,
       async addRouters() {
