@@ -57,6 +57,11 @@ test.skipIf(databases === undefined)(
 
     const active = findStep("ingest1.state");
     for (const step of steps) {
+      // `ledger-sync` prints no line when it has started. Doctor checks it at the end.
+      if (step === findStep("ledger-sync --admin")) {
+        await shell(`${step.commands.trim()} &`);
+        continue;
+      }
       // With `exec`, the job's process id is that of the server.
       await run(step === active ? { ...step, commands: `exec ${step.commands}` } : step);
       if (step === active) await shell("ACTIVE=$!");
