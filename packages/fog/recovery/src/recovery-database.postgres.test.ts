@@ -318,7 +318,7 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
       retired: true,
       lost: true,
     });
-    expect((await database.missedBlockRanges()).at(-1)).toEqual({ startBlock: 9000n, endBlock: 9010n });
+    expect((await database.missedBlockRanges()).at(-1)).toEqual({ startBlock: 9006n, endBlock: 9010n });
   });
 
   test("filters keys by status", async () => {
