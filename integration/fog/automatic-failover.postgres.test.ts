@@ -218,10 +218,14 @@ describe.skipIf(!hasPostgres())("ingest with leases", () => {
         `ALTER SYSTEM SET default_transaction_read_only = ${value}`,
         "SELECT pg_reload_conf()",
       );
+    // The backup reaches the database first after the outage.
+    await site.cutOff("a");
     await (outage === "stopped" ? postgres.stop() : setReadOnly("on"));
     site.pay(a);
     await sleep(12_000);
     await (outage === "stopped" ? postgres.start() : setReadOnly("off"));
+    await sleep(2_000);
+    await site.reconnect("a");
     await site.expectPayments();
     expect([a.server.isActive, b.server.isActive]).toEqual([true, false]);
     expect(await site.listDecommissioned()).toEqual([false]);
