@@ -220,6 +220,7 @@ describe.skipIf(!hasPostgres())("ingest with leases", () => {
       );
     // The backup reaches the database first after the outage.
     await site.cutOff("a");
+    await sleep(1_500);
     await (outage === "stopped" ? postgres.stop() : setReadOnly("on"));
     site.pay(a);
     await sleep(12_000);

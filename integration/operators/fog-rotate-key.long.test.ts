@@ -51,7 +51,7 @@ describe.skipIf(!hasPostgres())("fog-rotate-key", () => {
         oldUris: [old.server.clientUri],
         newUris: [next.server.clientUri, backup.server.clientUri],
       };
-      for (const step of [/^Checked/, /^Checking/, /^Activated/, /is current/, /is published/]) {
+      for (const step of [/^Checked/, /^Checking/, /is current/, /^Activated/, /is published/]) {
         await site.interrupt(step, (procedure) => rotateKey(procedure, uris));
         await wallets.checkWallet();
       }
@@ -64,6 +64,7 @@ describe.skipIf(!hasPostgres())("fog-rotate-key", () => {
       expect(out).toMatch(/is finished[\s\S]*Keep their state files until you have a database backup/);
       await site.flow(next, 2);
       expect(await wallets.catchUp()).toEqual({ android: site.owned(), ios: site.owned() });
+      expect(await site.database.ingestableRanges()).toHaveLength(2);
       await expect
         .poll(async () => (await fetch(new URL("status", overseer.url))).text())
         .toContain("disabled");
@@ -114,13 +115,12 @@ describe.skipIf(!hasPostgres())("fog-rotate-key", () => {
     await site.flow(old, 5);
     const { status, err } = await rotate(site, listUris(old), listUris(next), "--timeout", "2");
     expect({ status, err }).toEqual({ status: 1, err: expect.stringContaining("is not current") });
+    expect(await site.database.ingressKeyStatus(next.server.ingressPublicKey)).toBeUndefined();
     await site.flow(old, 6);
     expect(await (await site.connect()).catchUp()).toEqual({ android: site.owned(), ios: site.owned() });
 
     catchUp();
-    await expect.poll(() => next.server.isActive).toBe(false);
     const uris = { oldUris: [old.server.clientUri], newUris: [next.server.clientUri] };
-    await site.interrupt(/^Replaced/, (procedure) => rotateKey(procedure, uris));
     await site.interrupt(/^Retired/, (procedure) => rotateKey(procedure, uris));
   });
 

@@ -40,7 +40,7 @@ export type IngestErrorCode =
   | "FailedRemoteSetPeers"
   /** Another server registered this key concurrently. */
   | "CreatingNewIngressKey"
-  /** A new key cannot start, because a long sync of the ledger has not finished. */
+  /** A new key cannot start, because the ledger or its watcher is behind. */
   | "LedgerNotSynced"
   /** The key changed while it was being sent to a peer. */
   | "UnexpectedKeyInEnclave"

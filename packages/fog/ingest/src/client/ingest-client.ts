@@ -4,6 +4,7 @@ import { type GrpcTransport, grpcTransport, retry } from "@mobilecoin-ts/service
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestAPI, type IngressPublicKeyRecord } from "@mobilecoin-ts/wire/gen/ingest_pb";
+import { STATUS_HEADERS } from "../status-headers.ts";
 
 const RETRY_DELAY_MS = 100;
 /**
@@ -43,6 +44,20 @@ export class IngestClient implements Disposable {
 
   status(): Promise<IngestSummary> {
     return this.#call((options) => this.#client.getStatus({}, options));
+  }
+
+  /**
+   * @internal Throws unless the server could scan `blockCount` blocks of the database's chain. Returns its report id, or
+   * undefined if the server does not support this check.
+   */
+  async checkReadiness(blockCount: bigint): Promise<string | undefined> {
+    let fogReportId: string | undefined;
+    const headers = { [STATUS_HEADERS.requiredBlocks]: `${blockCount}` };
+    const onHeader = (response: Headers) => {
+      fogReportId = new URLSearchParams(response.get(STATUS_HEADERS.reportId) ?? "").get("id") ?? undefined;
+    };
+    await this.#call((options) => this.#client.getStatus({}, { ...options, headers, onHeader }));
+    return fogReportId;
   }
 
   newKeys(): Promise<IngestSummary> {

@@ -9,6 +9,8 @@ type ProcedureErrorCode =
   | "SharedServer"
   /** The new cluster publishes under another report id. */
   | "OtherReportId"
+  /** A new server does not support the check of its ledger. */
+  | "OlderRelease"
   /** A server's key, or the status of a key, does not allow the procedure. */
   | "WrongKey"
   /** The consensus nodes have fewer blocks than Fog has scanned. */

@@ -8,7 +8,6 @@ import type { BlockRange, IngressKeyRecord, StoredReport } from "@mobilecoin-ts/
 import { type KeyLoss, subtractRanges } from "@mobilecoin-ts/recovery/internal";
 import { isOutstanding } from "../outstanding-keys.ts";
 import { findKey, firstUnscannedBlock, greatest, isInUse } from "./keys.ts";
-import { isUnderCheck } from "./new-key.ts";
 import { findHolders, type Server } from "./servers.ts";
 
 /** Wallets take a range that starts at the origin block to mean the time before Fog existed, and skip it. */
@@ -109,7 +108,6 @@ function findUnknownKeyStart({ keys, surviving, fresh }: RestoreFacts, expiryWin
   // A key starts after all blocks that were scanned before it, so each earlier record gives a lower bound.
   const bounds = keys.flatMap((key) => {
     const unscanned = firstUnscannedBlock(key);
-    if (isUnderCheck(key)) return [];
     if (!isHeld(surviving, key)) return isHeld(fresh, key) ? [] : [unscanned];
     // A survivor may have scanned further since the restore, but it was retired one window before its expiry.
     const retiredAt = key.publicKeyExpiry - expiryWindow;

@@ -5,13 +5,7 @@ import { isOutstanding } from "../outstanding-keys.ts";
 import { describeLoss } from "./describe-loss.ts";
 import { KeyScan } from "./key-scan.ts";
 import { describeKey, findKey, firstUnscannedBlock, isInUse, readKeys } from "./keys.ts";
-import {
-  checkLedger,
-  chooseNewServer,
-  discardOutdatedCheck,
-  publishKey,
-  requireUsableKey,
-} from "./new-key.ts";
+import { checkNewServer, chooseNewServer, publishKey, requireUsableKey } from "./new-key.ts";
 import type { Procedure } from "./procedure.ts";
 import { ProcedureError } from "./procedure-error.ts";
 import { derivePlaceholder, planRestore, type RestorePlan } from "./restore-plan.ts";
@@ -51,7 +45,7 @@ export async function restoreFog(procedure: Procedure, options: RestoreOptions):
   const { database, print, signal } = procedure;
   const { survivingUris, newUris, expiryWindow, unknownKeySince } = options;
   const surviving = await requireServers(procedure, survivingUris);
-  let fresh = await requireServers(procedure, newUris);
+  const fresh = await requireServers(procedure, newUris);
   await sleep(WRITE_BACK_MS, signal);
   await requireSameDatabase(procedure, [...surviving, ...fresh]);
   const keys = await readKeys(database);
@@ -64,10 +58,9 @@ export async function restoreFog(procedure: Procedure, options: RestoreOptions):
   let successor: Server | undefined;
   let currentKey = survivors.findLast(isInUse)?.ingressPublicKey;
   if (currentKey === undefined) {
-    const chosen = await chooseSuccessor(procedure, { surviving, fresh, keys, blockCount });
-    fresh = fresh.map((server) => (server.uri === chosen.uri ? chosen : server));
-    successor = chosen;
-    currentKey = chosen.key;
+    successor = chooseSuccessor(surviving, fresh, keys);
+    currentKey = successor.key;
+    await checkNewServer(procedure, successor, blockCount);
   }
   const [reports, missed] = [await database.reports(), await database.missedBlockRanges()];
   const facts = { keys, reports, missed, surviving, fresh, currentKey, blockCount };
@@ -75,7 +68,7 @@ export async function restoreFog(procedure: Procedure, options: RestoreOptions):
   if (plan.losses.length > 0) await confirmLoss(procedure, plan, blockCount, options);
   else print("No further key is lost, so no blocks will be marked as missed.");
 
-  // The irreversible step follows the ledger checks, unless those would let view stores pass an unknown key's blocks.
+  // The irreversible step follows the rescans, unless those would let view stores pass an unknown key's blocks.
   if (plan.isUrgent) await storeLoss(procedure, plan);
   const uris = [...survivingUris, ...newUris];
   // A new cluster's key is outstanding beside a survivor if it was activated by hand.
@@ -84,10 +77,13 @@ export async function restoreFog(procedure: Procedure, options: RestoreOptions):
       ? keys.filter((key) => isOutstanding(key) && !plan.lostKeys.includes(key))
       : survivors;
   for (const { ingressPublicKey } of held) await rescan(procedure, ingressPublicKey, uris, blockCount);
-  const scan = new KeyScan(procedure, { key: currentKey, uris });
-  if (successor !== undefined) await checkLedger(procedure, successor, scan, blockCount);
   if (!plan.isUrgent) await storeLoss(procedure, plan);
-  if (successor !== undefined) await publishKey(procedure, scan, blockCount);
+  if (successor !== undefined) {
+    // View stores advance only to a scanned block, so start with the latest one instead of waiting for the next.
+    const isNew = (await database.ingressKeyStatus(currentKey)) === undefined;
+    if (isNew && blockCount > 1n) await database.newIngressKey(currentKey, blockCount - 1n);
+    await publishKey(new KeyScan(procedure, { key: currentKey, uris }), blockCount);
+  }
 
   if (held.filter(isInUse).length > 1)
     print("Several keys are in use. Retire the older ones with fog-rotate-key.");
@@ -109,16 +105,11 @@ async function readNetworkHeight({ database }: Procedure, options: RestoreOption
 }
 
 /** Returns the new server whose key replaces the lost ones. */
-async function chooseSuccessor(
-  procedure: Procedure,
-  facts: {
-    readonly surviving: readonly Server[];
-    readonly fresh: readonly Server[];
-    readonly keys: readonly IngressKeyRecord[];
-    readonly blockCount: bigint;
-  },
-): Promise<Server> {
-  const { surviving, fresh, keys, blockCount } = facts;
+function chooseSuccessor(
+  surviving: readonly Server[],
+  fresh: readonly Server[],
+  keys: readonly IngressKeyRecord[],
+): Server {
   const earlierChoice = fresh.find(({ key }) => findKey(keys, derivePlaceholder(key)) !== undefined);
   const server = earlierChoice ?? chooseNewServer(fresh, keys);
   if (server === undefined) {
@@ -130,7 +121,7 @@ async function chooseSuccessor(
   }
   requireSeparateClusters(surviving, fresh);
   requireUsableKey(server, keys);
-  return earlierChoice ?? (await discardOutdatedCheck(procedure, server, blockCount));
+  return server;
 }
 
 async function confirmLoss(

@@ -6,19 +6,12 @@
  * key's holder. Afterwards it finds either two outstanding keys or a published key of another cluster, and disables itself.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import type { IngressKeyRecord } from "@mobilecoin-ts/recovery";
+import type { IngressKeyRecord, StoredReport } from "@mobilecoin-ts/recovery";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { isOutstanding } from "../outstanding-keys.ts";
 import { KeyScan } from "./key-scan.ts";
 import { describeKey, findKey, firstUnscannedBlock, greatest, isInUse, readKeys } from "./keys.ts";
-import {
-  checkLedger,
-  chooseNewServer,
-  discardOutdatedCheck,
-  LEDGER_CHECK_BLOCKS,
-  publishKey,
-  requireUsableKey,
-} from "./new-key.ts";
+import { checkNewServer, chooseNewServer, publishKey, requireUsableKey } from "./new-key.ts";
 import { type Procedure, pollUntil } from "./procedure.ts";
 import { ProcedureError } from "./procedure-error.ts";
 import {
@@ -48,15 +41,16 @@ export async function rotateKey(procedure: Procedure, options: RotationOptions):
   const { chosen, oldKeys, blockCount } = await checkRotation(procedure, options);
   print("Checked both clusters against the recovery database.");
 
-  const server = await discardOutdatedCheck(procedure, chosen, blockCount);
-  const scan = new KeyScan(procedure, { key: server.key, uris: newUris });
-  await checkLedger(procedure, server, scan, blockCount);
-  await publishKey(procedure, scan, blockCount);
-  print(`The new ${describeKey(server.key)} is published.`);
+  if (oldKeys.some(isInUse)) {
+    const fogReportId = await checkNewServer(procedure, chosen, blockCount);
+    requireSameReportId(await database.reports(), oldKeys, fogReportId);
+  }
+  const scan = new KeyScan(procedure, { key: chosen.key, uris: newUris });
+  await publishKey(scan, blockCount);
+  print(`The new ${describeKey(chosen.key)} is published.`);
 
   for (const { ingressPublicKey: key, retired } of oldKeys) {
     if (!retired) {
-      await requireSameReportId(procedure, key, server.key);
       await database.retireIngressKey(key);
       print(`Retired the old ${describeKey(key)}.`);
     }
@@ -114,7 +108,7 @@ async function checkRotation(procedure: Procedure, { oldUris, newUris }: Rotatio
 
 function requireForwards(newKey: IngressKeyRecord | undefined, oldKeys: readonly IngressKeyRecord[]): void {
   if (newKey === undefined || !isInUse(newKey)) return;
-  const later = oldKeys.find(({ startBlock }) => startBlock > newKey.startBlock + LEDGER_CHECK_BLOCKS);
+  const later = oldKeys.find(({ startBlock }) => startBlock > newKey.startBlock);
   if (later === undefined) return;
   throw new ProcedureError(
     "WrongKey",
@@ -142,21 +136,18 @@ async function requireNoThirdKey(
   );
 }
 
-/** Checks the report id. Keys with the same id replace each other's report, so they never have one at the same time. */
-async function requireSameReportId(
-  { database }: Procedure,
-  oldKey: Uint8Array,
-  newKey: Uint8Array,
-): Promise<void> {
-  const latestExpiry = (await database.ingressKeyStatus(newKey))?.publicKeyExpiry ?? 0n;
-  const reports = await database.reports();
-  const old = reports.find((report) => isKey(report, oldKey));
-  const next = reports.find((report) => isKey(report, newKey) && report.publicKeyExpiry >= latestExpiry);
-  if (old === undefined || next === undefined) return;
+/** Checks that the new cluster's reports replace those of the old keys. */
+function requireSameReportId(
+  reports: readonly StoredReport[],
+  oldKeys: readonly IngressKeyRecord[],
+  fogReportId: string,
+): void {
+  const old = reports.find((report) => oldKeys.some((key) => isKey(key, report.ingressPublicKey)));
+  if (old === undefined || old.fogReportId === fogReportId) return;
   throw new ProcedureError(
     "OtherReportId",
-    `the new cluster publishes under another report id: expected "${old.fogReportId}", got "${next.fogReportId}"`,
-    "restart the new servers with their state files and the expected --fog-report-id, and repeat the command after the next block; the old key was not retired",
+    `the new cluster has another report id: expected "${old.fogReportId}", got "${fogReportId}"`,
+    "restart the new servers with their state files and the expected --fog-report-id, and repeat the command; the old key was not retired",
   );
 }
 

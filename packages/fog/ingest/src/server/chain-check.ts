@@ -2,6 +2,7 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import type { IngestCoordination } from "@mobilecoin-ts/recovery/internal";
 import type { DependencyWatch } from "@mobilecoin-ts/service/internal";
+import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { IngestError } from "../error.ts";
 
 /** Compares a server's ledger with the chain whose blocks are in the recovery database. */
@@ -38,6 +39,23 @@ export class ChainCheck {
         throw wrongChain(`the output count at block ${blockIndex}`, `${expected}`, `${actual}`);
     }
     return originId;
+  }
+
+  /**
+   * Checks that the ledger has `blockCount` blocks of the database's chain, and a timestamp for the last of them.
+   *
+   * @throws IngestError `LedgerNotSynced`, and the errors of `verify`
+   */
+  async requireBlocks(blockCount: bigint): Promise<void> {
+    await this.verify();
+    const actual = await this.#blocks.blockCount();
+    if (actual < blockCount) {
+      throw new IngestError("LedgerNotSynced", `expected ${blockCount} blocks, but the ledger has ${actual}`);
+    }
+    // The origin block has no timestamp.
+    if (blockCount <= 1n) return;
+    if ((await this.#blocks.timestamp(blockCount - 1n)).code === TimestampResultCode.TimestampFound) return;
+    throw new IngestError("LedgerNotSynced", `the watcher has no timestamp for block ${blockCount - 1n}`);
   }
 
   /** Binds a key to the verified chain before it has stored a block, if the ledger has the block before `nextBlock`. */

@@ -7,6 +7,7 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
 import { IngestError } from "../error.ts";
+import { STATUS_HEADERS } from "../status-headers.ts";
 import type { IngestEnclaveCalls } from "./enclave-handle.ts";
 
 /** The request timeout. It allows for a peer that refreshes its attestation evidence before responding. */
@@ -14,9 +15,6 @@ const ANSWER_MS = 30_000;
 
 /** The time for which a takeover waits for a peer, which has often just failed. */
 const PROBE_MS = 2_000;
-
-/** The response header with which a server's status says that the server uses leases. */
-export const LEASE_HEADER = "mc-ingest-lease";
 
 type PeerCalls = Pick<IngestEnclaveCalls, "peerInit" | "peerConnect" | "peerClose" | "ingressKeyFor">;
 
@@ -45,7 +43,7 @@ export class IngestPeer implements Disposable {
   async probe(): Promise<{ summary: IngestSummary; usesLease: boolean } | undefined> {
     let usesLease = false;
     const onHeader = (headers: Headers) => {
-      usesLease = headers.has(LEASE_HEADER);
+      usesLease = headers.has(STATUS_HEADERS.lease);
     };
     const summary = await this.#client
       .getStatus({}, { timeoutMs: PROBE_MS, onHeader })

@@ -3,6 +3,8 @@ import { Point } from "@mobilecoin-ts/curve";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
+import { STATUS_HEADERS } from "../status-headers.ts";
+import type { ChainCheck } from "./chain-check.ts";
 import type { IngestController } from "./ingest-controller.ts";
 import { PeerSet, readPeer } from "./peer-set.ts";
 import { answer } from "./rpc-errors.ts";
@@ -12,12 +14,14 @@ export interface OperatorServiceOptions {
   readonly controller: IngestController;
   readonly state: ServerState;
   readonly database: RecoveryDatabase;
+  readonly chain: ChainCheck;
   readonly localNodeId: string;
+  readonly fogReportId: string;
 }
 
 /** Registers `account_ingest.AccountIngestAPI`, which operators use to control a server (06 section 2.7.3). */
 export function addOperatorService(router: ConnectRouter, options: OperatorServiceOptions): void {
-  const { controller, state, database, localNodeId } = options;
+  const { controller, state, database, chain, localNodeId, fogReportId } = options;
   const doing = (context: string, work: () => void | Promise<void>): Promise<Summary> =>
     answer(context, async () => {
       await work();
@@ -25,7 +29,18 @@ export function addOperatorService(router: ConnectRouter, options: OperatorServi
     });
 
   router.service(AccountIngestAPI, {
-    getStatus: () => state.summary,
+    getStatus(_request, { requestHeader, responseHeader }) {
+      const required = requestHeader.get(STATUS_HEADERS.requiredBlocks);
+      if (required === null) return state.summary;
+      if (!/^\d{1,19}$/.test(required)) {
+        throw new ConnectError(
+          `${STATUS_HEADERS.requiredBlocks}: expected a block count`,
+          Code.InvalidArgument,
+        );
+      }
+      responseHeader.set(STATUS_HEADERS.reportId, `${new URLSearchParams({ id: fogReportId })}`);
+      return doing("get_status", () => chain.requireBlocks(BigInt(required)));
+    },
     newKeys: () => doing("new_keys", () => controller.newKeys()),
     setPubkeyExpiryWindow: ({ pubkeyExpiryWindow }) =>
       doing("set_pubkey_expiry_window", () => {

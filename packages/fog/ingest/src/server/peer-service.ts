@@ -3,9 +3,9 @@ import { addAttestedService } from "@mobilecoin-ts/enclave/grpc";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
+import { STATUS_HEADERS } from "../status-headers.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
 import type { IngestController } from "./ingest-controller.ts";
-import { LEASE_HEADER } from "./ingest-peer.ts";
 import type { LeaseKeeper } from "./lease-keeper.ts";
 import { PeerSet } from "./peer-set.ts";
 import { answer } from "./rpc-errors.ts";
@@ -33,7 +33,7 @@ export function addPeerService(router: ConnectRouter, options: PeerServiceOption
   });
   router.service(AccountIngestPeerAPI, {
     getStatus(_request, { responseHeader }) {
-      if (lease.isEnabled) responseHeader.set(LEASE_HEADER, "1");
+      if (lease.isEnabled) responseHeader.set(STATUS_HEADERS.lease, "1");
       return state.summary;
     },
 

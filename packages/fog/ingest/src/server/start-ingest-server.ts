@@ -141,7 +141,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
       healthRoutes(router, {
         status: () => (status.notReadyReason === undefined ? "SERVING" : "NOT_SERVING"),
       });
-      addOperatorService(router, { controller, state, database, localNodeId });
+      addOperatorService(router, { ...common, controller, fogReportId });
     },
   });
   parts.use(clientServer);
