@@ -5,18 +5,26 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import pg from "pg";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
-import { fogPayments } from "./fog/fog-payments.ts";
+import { runScenarios, selectScenarios } from "./fog/failover/run-scenarios.ts";
+import { type FogPaymentsReport, fogPayments } from "./fog/fog-payments.ts";
 
-const USAGE = `usage: npm run -s simulate -- fog [--payments N] [--accounts N] [--seed N] [--database URL] [--json]
+const USAGE = `usage: npm run -s simulate -- fog [--only payments|failover] [--seed N] [--json] [options of each part]
 
-Pays Fog accounts on a local network whose Fog servers stop, lag, rotate keys and restart. Every balance that a wallet reports
+  --only PART     run only this part (default: both)
+  --seed N        selects the faults and their timing (default: random)
+  --json          print the result as one JSON value
+
+The payments part pays Fog accounts on a local network whose Fog servers stop, lag, rotate keys and restart. Every balance that a wallet reports
 must be correct for the block it is synced to, and every payment must eventually be found. Half of the wallets use routers whose
 replicas stop and restart, and none of their queries may fail. Each account is also synced with the rules of the Android and iOS SDKs.
   --payments N    the number of payments (default: 1000, which takes several minutes)
   --accounts N    the number of recipient accounts (default: 50)
-  --seed N        selects the faults and their timing (default: random)
   --database URL  store Fog's records on this PostgreSQL server, and drop its connections occasionally
-  --json          print the result as one JSON value
+
+The failover part kills and freezes ingest servers at each step of a takeover, a rotation and a restore. It needs PostgreSQL's programs.
+  --scenario TEXT  run only the scenarios whose names contain this text; can be repeated
+  --sample N       run N scenarios of each procedure, which the seed selects (default: all)
+  --concurrency N  the number of scenarios that run at the same time (default: 3)
 `;
 
 const { values } = parseArgs({
@@ -25,6 +33,10 @@ const { values } = parseArgs({
     accounts: { type: "string", default: "50" },
     seed: { type: "string", default: String(Math.floor(Math.random() * 1e9)) },
     database: { type: "string" },
+    only: { type: "string" },
+    scenario: { type: "string", multiple: true, default: [""] },
+    sample: { type: "string" },
+    concurrency: { type: "string", default: "3" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
@@ -37,36 +49,56 @@ if (values.help) {
 const payments = wholeNumber("payments", 1);
 const accounts = wholeNumber("accounts", 1);
 const seed = wholeNumber("seed", 0);
+const concurrency = wholeNumber("concurrency", 1);
+const sample = values.sample === undefined ? undefined : wholeNumber("sample", 1);
+if (![undefined, "payments", "failover"].includes(values.only))
+  rejectArguments(`--only must be payments or failover, got "${values.only}"`);
+const scenarios = selectScenarios(values.scenario, sample, seed);
+if (scenarios.length === 0)
+  rejectArguments(`no scenario's name contains "${values.scenario.join('" or "')}"`);
 
 const interrupted = new AbortController();
 using _ = onStopSignal((again) => (again ? process.exit(130) : interrupted.abort()));
 process.stderr.write(`seed ${seed}\n`);
 
 const dataDir = mkdtempSync(join(tmpdir(), "fog-test-"));
-const { database: databaseUrl } = values;
-const { wrong, events, ...report } = await fogPayments({
-  dataDir,
-  payments,
-  accounts,
-  seed,
-  replicas: true,
-  signal: interrupted.signal,
-  ...(databaseUrl === undefined ? {} : { databaseUrl, dropDatabase: () => dropConnections(databaseUrl) }),
-  onProgress: (done) => {
-    if (done % 50 === 0) process.stderr.write(`${done} of ${payments} payments\n`);
-  },
-}).finally(() => rmSync(dataDir, { recursive: true, force: true }));
+// An interrupted PostgreSQL server exits the process, which skips `finally` blocks.
+process.once("exit", () => rmSync(dataDir, { recursive: true, force: true }));
+const { signal } = interrupted;
+const print = (line: string) => (values.json ? process.stderr : process.stdout).write(`${line}\n`);
+const paid = values.only === "failover" ? undefined : await runPayments();
+const failover =
+  values.only === "payments" || signal.aborted
+    ? []
+    : await runScenarios(scenarios, { dataDir, seed, concurrency, signal, print });
+const wrong = [
+  ...(paid?.wrong ?? []),
+  ...failover.flatMap((result) => result.wrong.map((problem) => `${result.name}: ${problem}`)),
+];
 
-if (values.json) process.stdout.write(`${JSON.stringify({ ...report, events, wrong }, undefined, 2)}\n`);
-else {
-  const happened = Object.entries(events).map(([name, count]) => `${name} ${count} times`);
-  process.stdout.write(
-    `${report.payments} payments in ${report.blocks} blocks, ${report.checks} balance checks\n` +
-      `${happened.join(", ")}\n` +
-      (wrong.length === 0 ? "all checks passed\n" : `FAILED:\n  ${wrong.join("\n  ")}\n`),
-  );
+if (values.json) process.stdout.write(`${JSON.stringify({ ...paid, failover, wrong }, undefined, 2)}\n`);
+else print(wrong.length === 0 ? "all checks passed" : `FAILED:\n  ${wrong.join("\n  ")}`);
+process.exit(signal.aborted ? 130 : wrong.length > 0 ? 1 : 0);
+
+async function runPayments(): Promise<FogPaymentsReport> {
+  const { database: databaseUrl } = values;
+  const report = await fogPayments({
+    dataDir: mkdtempSync(join(dataDir, "payments-")),
+    payments,
+    accounts,
+    seed,
+    replicas: true,
+    signal,
+    ...(databaseUrl === undefined ? {} : { databaseUrl, dropDatabase: () => dropConnections(databaseUrl) }),
+    onProgress: (done) => {
+      if (done % 50 === 0) process.stderr.write(`${done} of ${payments} payments\n`);
+    },
+  });
+  const happened = Object.entries(report.events).map(([name, count]) => `${name} ${count} times`);
+  print(`${report.payments} payments in ${report.blocks} blocks, ${report.checks} balance checks`);
+  print(happened.join(", "));
+  return report;
 }
-process.exit(interrupted.signal.aborted ? 130 : wrong.length > 0 ? 1 : 0);
 
 /** Terminates all other connections to the database, as a server shutdown would. */
 async function dropConnections(url: string): Promise<void> {
@@ -79,9 +111,16 @@ async function dropConnections(url: string): Promise<void> {
     .finally(() => client.end());
 }
 
-function wholeNumber(name: "payments" | "accounts" | "seed", least: number): number {
-  const text = values[name];
+function wholeNumber(
+  name: "payments" | "accounts" | "seed" | "sample" | "concurrency",
+  least: number,
+): number {
+  const text = values[name] ?? "";
   if (/^\d{1,9}$/.test(text) && Number(text) >= least) return Number(text);
-  process.stderr.write(`--${name} must be an integer of at least ${least}, got "${text}"\n`);
+  return rejectArguments(`--${name} must be an integer of at least ${least}, got "${text}"`);
+}
+
+function rejectArguments(problem: string): never {
+  process.stderr.write(`${problem}\n`);
   process.exit(2);
 }

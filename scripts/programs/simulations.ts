@@ -139,10 +139,11 @@ export const SIMULATIONS: Catalog = {
     },
     fog: {
       entry: "simulations/fog-test.ts",
-      summary: "payments while Fog servers stop, lag and rotate keys",
+      summary: "payments while Fog servers stop, lag, fail over, rotate keys and are restored",
+      needs: ["PostgreSQL"],
       tiers: {
-        nightly: { minutes: 2, runs: ["--seed SEED --payments 150"] },
-        weekly: { minutes: 45, runs: ["--seed SEED"] },
+        nightly: { minutes: 2, runs: ["--seed SEED --payments 30 --accounts 10 --sample 1"] },
+        weekly: { minutes: 120, runs: ["--seed SEED"] },
       },
     },
     exchange: {

@@ -9,6 +9,7 @@ export class DatabaseProcess implements Component, Disposable {
   readonly name = "database";
   readonly #postgres = temporaryPostgres(undefined, { settings: ["fsync = off"] });
   readonly url: string = this.#postgres.url;
+  readonly socketDirectory: string = this.#postgres.socketDirectory;
   #frozen: number[] = [];
 
   async kill(): Promise<void> {

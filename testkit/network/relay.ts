@@ -19,8 +19,13 @@ export interface Relay extends Disposable {
   silence(): void;
   /** Silences the open connections and all later ones. */
   silenceAll(): void;
-  /** Delivers the next request that contains `text` after `skipped` others, and silences its connection before the response. */
-  silenceAfter(text: string, skipped?: number): void;
+  /**
+   * Delivers the next request that contains `text` after `skipped` others, and silences its connection before the response.
+   * Calls `onSilenced` at that moment.
+   */
+  silenceAfter(text: string, skipped?: number, onSilenced?: () => void): void;
+  /** Cancels a `silenceAfter` whose request has not arrived. */
+  cancelSilenceAfter(): void;
 }
 
 export interface RelayOptions {
@@ -51,6 +56,7 @@ export async function startRelay(
   let isAllSilent = false;
   let trigger: string | undefined;
   let skips = 0;
+  let onTrigger: (() => void) | undefined;
   const server = createServer(socketOptions, (client) => {
     const upstream = connect({ ...destination, ...socketOptions });
     const isSilent = () => isAllSilent || silent.has(client);
@@ -70,6 +76,7 @@ export async function startRelay(
         if (from !== client || trigger === undefined || !chunk.includes(trigger) || skips-- > 0) return;
         trigger = undefined;
         silent.add(client);
+        onTrigger?.();
       });
       from.on("end", () => isSilent() || delay(() => to.end()));
       from.on("error", () => isSilent() || delay(() => to.destroySoon()));
@@ -86,9 +93,13 @@ export async function startRelay(
     silenceAll() {
       isAllSilent = true;
     },
-    silenceAfter(text, skipped = 0) {
+    silenceAfter(text, skipped = 0, onSilenced = undefined) {
       skips = skipped;
       trigger = text;
+      onTrigger = onSilenced;
+    },
+    cancelSilenceAfter() {
+      trigger = undefined;
     },
     [Symbol.dispose]() {
       server.close();

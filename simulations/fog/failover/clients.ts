@@ -1,0 +1,71 @@
+import type { AccountKey } from "@mobilecoin-ts/account";
+import type { FogServices } from "@mobilecoin-ts/fog/client";
+import { PHONE_SDKS, PhoneContractError, StrictPhone } from "@mobilecoin-ts/fog/testing";
+import { Wallet } from "@mobilecoin-ts/sdk";
+import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
+import type { Claim } from "./check-claim.ts";
+import { BLOCK_VERSION, type PayingChain } from "./paying-chain.ts";
+
+const rejectPayment = () => Promise.reject(new Error("these wallets only receive payments"));
+
+/** Our wallet and both phone models for one account. */
+export class Clients {
+  readonly #account: AccountKey;
+  readonly #wallet: Wallet;
+  readonly #phones: readonly StrictPhone[];
+  readonly #fog: FogServices;
+  readonly #startedAt: bigint;
+
+  /** @param before Earlier clients, whose wallet state is resumed. The phones always start without state. */
+  constructor(account: AccountKey, fog: FogServices, chain: PayingChain, before?: Clients) {
+    const lastBlockInfo = async () => ({
+      blockIndex: chain.blockCount - 1n,
+      blockVersion: BLOCK_VERSION,
+      minimumFees: new Map([[0n, 400_000_000n]]),
+    });
+    const ledger = new FogNetwork({
+      ...fog,
+      consensus: { propose: rejectPayment, lastBlockInfo },
+      reports: { resolverFor: rejectPayment },
+    });
+    this.#account = account;
+    this.#wallet = new Wallet({
+      account,
+      ledger,
+      stored: before === undefined ? undefined : before.#wallet.store(),
+    });
+    this.#phones = PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk));
+    this.#fog = fog;
+    this.#startedAt = chain.blockCount;
+  }
+
+  /** Returns clients for other servers. The wallet keeps its state, and the phone apps restart. */
+  reconnect(fog: FogServices, chain: PayingChain): Clients {
+    return new Clients(this.#account, fog, chain, this);
+  }
+
+  /** Syncs every client. A phone whose sync fails temporarily claims zero blocks. @throws PhoneContractError */
+  async sync(): Promise<Claim[]> {
+    const common = { account: this.#account, startedAt: this.#startedAt };
+    const wallet = this.#wallet;
+    // A sync may fail while servers are down, but the reported balance must still be correct.
+    await wallet.sync().catch(() => undefined);
+    const claims: Claim[] = [
+      {
+        ...common,
+        client: "wallet",
+        blockCount: wallet.blockCount,
+        balance: wallet.balances().get(0n) ?? 0n,
+        found: wallet.outputs.map(({ amount }) => amount.value),
+      },
+    ];
+    for (const phone of this.#phones) {
+      const synced = await phone.sync(this.#fog).catch((error: unknown) => {
+        if (error instanceof PhoneContractError) throw error;
+        return { blockCount: 0n, balance: 0n };
+      });
+      claims.push({ ...common, ...synced, client: phone.sdk, found: phone.received });
+    }
+    return claims;
+  }
+}

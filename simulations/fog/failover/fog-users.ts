@@ -1,0 +1,85 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { FogConnection } from "../../../packages/devnet/src/fog/fog-access.ts";
+import { type Claim, checkClaim, type Loss } from "./check-claim.ts";
+import { startClientServers } from "./client-servers.ts";
+import { Clients } from "./clients.ts";
+import type { PayingChain } from "./paying-chain.ts";
+
+const SYNC_INTERVAL_MS = 1_000;
+
+/** The users of a Fog deployment. Their clients sync continuously, and every result is recorded. */
+export class FogUsers implements AsyncDisposable {
+  checkCount = 0;
+  readonly #chain: PayingChain;
+  readonly #onProblem: (problem: string) => void;
+  readonly #claims: Claim[] = [];
+  readonly #blockCounts = new Map<Clients, bigint>();
+  #clients: Clients[] = [];
+  #fog: FogConnection | undefined;
+  #syncing: Promise<void> | undefined;
+
+  constructor(chain: PayingChain, onProblem: (problem: string) => void) {
+    this.#chain = chain;
+    this.#onProblem = onProblem;
+  }
+
+  /** Starts view and ledger servers on a database, and syncs with them until `disconnect` is called. */
+  async connect(databaseUrl: string): Promise<void> {
+    const chain = this.#chain;
+    const onFatal = (error: unknown) => this.#onProblem(`a view or ledger server exited: ${error}`);
+    this.#fog = await startClientServers(databaseUrl, chain.ledger, onFatal);
+    const fog = this.#fog;
+    this.#clients = this.#clients.map((clients) => clients.reconnect(fog, chain));
+    if (this.#clients.length === 0) this.install();
+    this.#syncing = this.#keepSyncing();
+  }
+
+  /** Adds clients without any state for each account. */
+  install(): void {
+    const [fog, chain] = [this.#fog, this.#chain];
+    if (fog === undefined) throw new Error("the view and ledger servers are not running");
+    this.#clients.push(...chain.accounts.map((account) => new Clients(account, fog, chain)));
+  }
+
+  /** Returns whether the latest sync of every client covered `blockCount` blocks. */
+  haveReached(blockCount: bigint): boolean {
+    return this.#clients.every((clients) => (this.#blockCounts.get(clients) ?? 0n) >= blockCount);
+  }
+
+  /** Checks the results that were recorded since the last call. */
+  check(loss: Loss): void {
+    for (const claim of this.#claims.splice(0)) {
+      const problem = checkClaim(claim, this.#chain.payments, loss);
+      if (problem !== undefined) this.#onProblem(problem);
+      if (claim.blockCount > 0n) this.checkCount++;
+    }
+  }
+
+  async #keepSyncing(): Promise<void> {
+    for (; this.#fog !== undefined; await sleep(SYNC_INTERVAL_MS)) {
+      for (const clients of this.#clients) {
+        try {
+          const claims = await clients.sync();
+          this.#claims.push(...claims);
+          this.#blockCounts.set(
+            clients,
+            BigInt(Math.min(...claims.map(({ blockCount }) => Number(blockCount)))),
+          );
+        } catch (error) {
+          this.#onProblem(String(error));
+        }
+      }
+    }
+  }
+
+  async disconnect(): Promise<void> {
+    const fog = this.#fog;
+    this.#fog = undefined;
+    await this.#syncing;
+    await fog?.[Symbol.asyncDispose]();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.disconnect();
+  }
+}
