@@ -10,7 +10,7 @@ import { type FogConnection, openFog } from "../../../packages/devnet/src/fog/fo
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { TEST_AUTHORITY, testSite } from "../../../packages/fog/view/src/testing/test-site.ts";
 
-const POLL_INTERVAL_MS = 200;
+const POLL_INTERVAL_MS = 500;
 
 /** Starts a view and a ledger server in this process, and connects to them. Disposing of the connection stops them. */
 export async function startClientServers(

@@ -10,6 +10,8 @@ const rejectPayment = () => Promise.reject(new Error("these wallets only receive
 
 /** Our wallet and both phone models for one account. */
 export class Clients {
+  /** The reason that a sync last failed temporarily. */
+  lastError = "none";
   readonly #account: AccountKey;
   readonly #wallet: Wallet;
   readonly #phones: readonly StrictPhone[];
@@ -49,7 +51,9 @@ export class Clients {
     const common = { account: this.#account, startedAt: this.#startedAt };
     const wallet = this.#wallet;
     // A sync may fail while servers are down, but the reported balance must still be correct.
-    await wallet.sync().catch(() => undefined);
+    await wallet.sync().catch((error: unknown) => {
+      this.lastError = `wallet: ${error}`;
+    });
     const claims: Claim[] = [
       {
         ...common,
@@ -62,6 +66,7 @@ export class Clients {
     for (const phone of this.#phones) {
       const synced = await phone.sync(this.#fog).catch((error: unknown) => {
         if (error instanceof PhoneContractError) throw error;
+        this.lastError = `${phone.sdk}: ${error}`;
         return { blockCount: 0n, balance: 0n };
       });
       claims.push({ ...common, ...synced, client: phone.sdk, found: phone.received });

@@ -5,7 +5,7 @@ import { startClientServers } from "./client-servers.ts";
 import { Clients } from "./clients.ts";
 import type { PayingChain } from "./paying-chain.ts";
 
-const SYNC_INTERVAL_MS = 1_000;
+const SYNC_INTERVAL_MS = 2_000;
 
 /** The users of a Fog deployment. Their clients sync continuously, and every result is recorded. */
 export class FogUsers implements AsyncDisposable {
@@ -44,6 +44,13 @@ export class FogUsers implements AsyncDisposable {
   /** Returns whether the latest sync of every client covered `blockCount` blocks. */
   haveReached(blockCount: bigint): boolean {
     return this.#clients.every((clients) => (this.#blockCounts.get(clients) ?? 0n) >= blockCount);
+  }
+
+  /** Describes how far the clients have synced, and why a sync last failed. */
+  describeProgress(): string {
+    return this.#clients
+      .map((clients) => `${this.#blockCounts.get(clients) ?? 0n} blocks (last error: ${clients.lastError})`)
+      .join(", ");
   }
 
   /** Checks the results that were recorded since the last call. */

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
 import { SeededRandom } from "../../../packages/protocol/scp/src/simulator/random.ts";
 import { installCommand } from "../../../testkit/cli/terminal.ts";
@@ -93,9 +94,15 @@ async function runScenario(
   options: Omit<SiteOptions, "onProblem">,
 ): Promise<ScenarioResult> {
   const problems = new Set<string>();
+  const delay = monitorEventLoopDelay();
+  delay.enable();
   await using site = new Site({ ...options, onProblem: (problem) => problems.add(problem) });
   const takeoverSeconds = await run(site).catch((error: unknown) => void problems.add(String(error)));
   const wrong = [...problems].slice(0, MAX_PROBLEMS);
+  delay.disable();
+  // The relays run in this process, so an overloaded machine looks like a database outage to every server.
+  if (wrong.length > 0)
+    wrong.push(`the longest pause of the simulation's process was ${(delay.max / 1e9).toFixed(1)} s`);
   return {
     name,
     payments: site.chain.payments.length,

@@ -139,7 +139,11 @@ export class Site implements AsyncDisposable {
   /** Waits until every client has synced the blocks that exist now. */
   async waitForClients(): Promise<void> {
     const { blockCount } = this.chain;
-    await this.waitFor(`all clients to sync ${blockCount} blocks`, () => this.users.haveReached(blockCount));
+    await this.waitFor(`all clients to sync ${blockCount} blocks`, () =>
+      this.users.haveReached(blockCount),
+    ).catch((error: unknown) => {
+      throw new Error(`${error}; they have ${this.users.describeProgress()}`);
+    });
   }
 
   pause(ms: number): Promise<void> {
