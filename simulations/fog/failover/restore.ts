@@ -56,13 +56,19 @@ function startNode({ chain }: Site) {
   });
 }
 
-/** Checks that the ranges are adjacent, start at the dump's first unscanned block and end within one expiry window. */
-function checkRanges(site: Site, ranges: readonly BlockRange[], firstUnscanned: bigint): void {
+/** Checks that the ranges are adjacent, start at the dump's first unscanned block and end one expiry window after the command ran. */
+function checkRanges(
+  site: Site,
+  ranges: readonly BlockRange[],
+  firstUnscanned: bigint,
+  earliestEnd: bigint,
+): void {
   let end = firstUnscanned;
   for (const { startBlock, endBlock } of ranges.toSorted((a, b) => Number(a.startBlock - b.startBlock))) {
     site.expect("the start of a missed range", startBlock, end);
     end = endBlock;
   }
+  site.expect(`the missed blocks end at ${end}, not before ${earliestEnd}`, end >= earliestEnd, true);
   site.expect(
     `the missed blocks end at ${end}, within one expiry window`,
     end <= site.chain.blockCount + EXPIRY_WINDOW,
@@ -99,11 +105,12 @@ async function runRestore(
   await users.connect(site.databaseUrl);
   await using node = await startNode(site);
   const words = `fog-restore --yes --consensus ${node.uri.href} ${keysSurvive ? "--surviving" : "--new"} ${listUris(cluster)}`;
+  const earliestEnd = chain.blockCount + EXPIRY_WINDOW;
   await interruptCommand(site, words, { line, fault, cluster });
   if (keysSurvive) return void (await site.checkUsers());
 
   const ranges = await database.missedBlockRanges();
-  checkRanges(site, ranges, firstUnscanned);
+  checkRanges(site, ranges, firstUnscanned, earliestEnd);
   // Phones that start after the last missed block have exactly one correct balance.
   await site.waitFor("the chain to pass the missed blocks", () =>
     ranges.every(({ endBlock }) => endBlock <= chain.blockCount),

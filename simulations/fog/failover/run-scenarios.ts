@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
 import { SeededRandom } from "../../../packages/protocol/scp/src/simulator/random.ts";
+import { startShell } from "../../../testkit/cli/mobilecoin.ts";
 import { installCommand } from "../../../testkit/cli/terminal.ts";
 import { DatabaseProcess } from "../../monitoring/database-process.ts";
 import { RESTORE_SCENARIOS } from "./restore.ts";
@@ -54,6 +55,8 @@ export async function runScenarios(
     ...process.env,
     PATH: installCommand(dataDir),
   };
+  // Only a process that exits normally fills the compile cache, which shortens the start of every server.
+  await startShell("mobilecoin fog-ingest-server --help", { env }).ended;
   const fog = (await MemoryReports.create()).fogAt("insecure-fog://localhost");
   using resources = new DisposableStack();
   // Creating a server blocks this process, and with it the relays, so all are created before the first scenario.
