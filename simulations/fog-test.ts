@@ -23,7 +23,7 @@ replicas stop and restart, and none of their queries may fail. Each account is a
 
 The failover part kills and freezes ingest servers at each step of a takeover, a rotation and a restore. It needs PostgreSQL's programs.
   --scenario TEXT  run only the scenarios whose names contain this text; can be repeated
-  --sample N       run N scenarios of each procedure, which the seed selects (default: all)
+  --sample N       run N scenarios, which the seed selects (default: all)
   --concurrency N  the number of scenarios that run at the same time (default: 3)
 `;
 

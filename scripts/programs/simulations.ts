@@ -142,7 +142,7 @@ export const SIMULATIONS: Catalog = {
       summary: "payments while Fog servers stop, lag, fail over, rotate keys and are restored",
       needs: ["PostgreSQL"],
       tiers: {
-        nightly: { minutes: 2, runs: ["--seed SEED --payments 15 --accounts 6 --sample 1"] },
+        nightly: { minutes: 2, runs: ["--seed SEED --payments 15 --accounts 6 --sample 2"] },
         weekly: { minutes: 120, runs: ["--seed SEED"] },
       },
     },

@@ -30,18 +30,16 @@ export interface ScenarioResult {
   readonly wrong: readonly string[];
 }
 
-/** Returns the scenarios whose names contain one of `filters`, and at most `sample` of each procedure. */
+/** Returns the scenarios whose names contain one of `filters`, or a sample of them. */
 export function selectScenarios(
   filters: readonly string[],
   sample: number | undefined,
   seed: number,
 ): Scenario[] {
-  const random = new SeededRandom(seed);
-  return [TAKEOVER_SCENARIOS, ROTATION_SCENARIOS, RESTORE_SCENARIOS].flatMap((scenarios) =>
-    random
-      .shuffled(scenarios.filter(({ name }) => filters.some((text) => name.includes(text))))
-      .slice(0, sample),
+  const matching = [...TAKEOVER_SCENARIOS, ...ROTATION_SCENARIOS, ...RESTORE_SCENARIOS].filter(({ name }) =>
+    filters.some((text) => name.includes(text)),
   );
+  return new SeededRandom(seed).shuffled(matching).slice(0, sample);
 }
 
 /** Runs each scenario on a new chain and database, and prints one line for each. */
