@@ -41,10 +41,10 @@ test("a holder with a heartbeat is replaced only if it does not store a block th
   expect(findTakeover("ahead", catchingUp)).toBeUndefined();
 });
 
-test("a gap in the observations, or a new holder, restarts the wait", () => {
+test("a gap in the observations does not count, and a new holder restarts the wait", () => {
   expect(findTakeover("ahead", (second) => (second > 10 && second < 100 ? undefined : {}))).toEqual([
     "silent",
-    115,
+    105,
   ]);
   expect(findTakeover("ahead", (second) => ({ epoch: second < 10 ? 1n : 2n }))).toEqual(["silent", 25]);
 });

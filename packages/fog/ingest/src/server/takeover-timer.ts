@@ -37,7 +37,9 @@ export class TakeoverTimer {
   readonly #timeoutMs: number;
   #silence = new Stopwatch();
   #stall = new Stopwatch();
-  #observedAt = Number.NEGATIVE_INFINITY;
+  #observedAtMs = Number.NEGATIVE_INFINITY;
+  /** The total time of observation, without the gaps. */
+  #watchedMs = 0;
 
   constructor(timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
@@ -51,9 +53,10 @@ export class TakeoverTimer {
 
   /** Records an observation at a monotonic time, and returns the reason for a takeover if one is due. */
   observe(lease: LeaseRecord, ledger: LedgerPosition, nowMs: number): TakeoverReason | undefined {
-    const now = nowMs / this.#timeoutMs;
-    if (now - this.#observedAt > MAX_GAP) this.reset();
-    this.#observedAt = now;
+    const gapMs = nowMs - this.#observedAtMs;
+    this.#observedAtMs = nowMs;
+    if (gapMs <= MAX_GAP * this.#timeoutMs) this.#watchedMs += gapMs;
+    const now = this.#watchedMs / this.#timeoutMs;
     const { epoch, state, heartbeat, nextBlock, recentTakeovers } = lease;
     const silence = this.#silence.read(`${epoch} ${heartbeat}`, now);
     const stall = this.#stall.read(ledger === "ahead" ? `${epoch} ${nextBlock}` : undefined, now);
