@@ -295,6 +295,26 @@ describe.skipIf(!hasPostgres())("ingest with leases", () => {
     },
   );
 
+  test("a key is not lost while a backup is waiting to take it over", async () => {
+    await using site = await createSite();
+    const { a, b, key } = await site.startPair();
+    await runSql(site.name, "UPDATE ingest_leases SET takeovers = array_fill(now(), ARRAY[20])");
+    await a[Symbol.asyncDispose]();
+    await expect(b.client.reportLostIngressKey(key)).rejects.toThrow("waiting to take over");
+  });
+
+  test("servers write back a retirement that the database has lost, but accept an operator's unretire", async () => {
+    await using site = await createSite();
+    const { a, key } = await site.startPair();
+    const isRetired = async () => (await site.database.ingressKeyStatus(key))?.retired;
+    await a.client.retire();
+    await runSql(site.name, "UPDATE ingress_keys SET retired = false");
+    await expect.poll(isRetired, { timeout: 20_000 }).toBe(true);
+    await site.database.retireIngressKey(key, false);
+    await sleep(SETTLE_MS);
+    expect(await isRetired()).toBe(false);
+  });
+
   test("a surviving key replaces a lost key's report without a new block", async () => {
     await using site = await createSite();
     const { a, key } = await site.startPair();

@@ -24,7 +24,7 @@ export type IngestErrorCode =
   | "KeyAlreadyRetired"
   /** The ingress key was reported lost, and wallets were instructed to scan the missed blocks themselves. */
   | "KeyReportedLost"
-  /** A key cannot be reported as lost, because a server is scanning with it. */
+  /** A key cannot be reported as lost, because a server is scanning with it or waiting to take it over. */
   | "KeyInUse"
   /** A key cannot be reported as lost, because its record comes from a restored dump and may be outdated. */
   | "DatabaseWasRestored"

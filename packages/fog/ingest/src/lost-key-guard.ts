@@ -12,7 +12,8 @@ export async function requireAbandonedKey(
   { coordination }: RecoveryDatabase,
   key: Uint8Array,
 ): Promise<void> {
-  if (await coordination.isScanning(key)) throw keyInUse(key, "an ingest server");
+  if (await coordination.isInUse(key))
+    throw keyInUse(key, "an ingest server is scanning with it, or holds it and is waiting to take over");
   if (!(await coordination.isRestored(key))) return;
   throw new IngestError(
     "DatabaseWasRestored",
@@ -20,9 +21,9 @@ export async function requireAbandonedKey(
   );
 }
 
-export function keyInUse(key: Uint8Array, server: string): IngestError {
+export function keyInUse(key: Uint8Array, reason: string): IngestError {
   return new IngestError(
     "KeyInUse",
-    `the ingress key ${bytesToHex(key)} is not lost, because ${server} is scanning with it; list the keys with get-ingress-public-key-records --include-retired, or retire this one`,
+    `the ingress key ${bytesToHex(key)} is not lost, because ${reason}; list the keys with get-ingress-public-key-records --include-retired, and if this one is meant, activate the server that holds it`,
   );
 }

@@ -64,9 +64,10 @@ export class IngestCoordination {
     return this.#sql.transaction(async (queries) => {
       await requireLeaseTables(queries);
       await queries.query(
-        `INSERT INTO ingest_standbys (server, checked_at) VALUES ($1, now())
-         ON CONFLICT (server) DO UPDATE SET checked_at = now()`,
+        `INSERT INTO ingest_standbys (server, ingress_public_key, checked_at) VALUES ($1, $2, now())
+         ON CONFLICT (server) DO UPDATE SET ingress_public_key = $2, checked_at = now()`,
         server,
+        key,
       );
       return readLease(queries, key);
     });
@@ -87,12 +88,18 @@ export class IngestCoordination {
     });
   }
 
-  /** Watches a key for three seconds, and returns whether a server sent a heartbeat or stored a block with it. */
-  async isScanning(key: Uint8Array, signal?: AbortSignal): Promise<boolean> {
+  /** Watches a key for three seconds, and returns whether a server is scanning with it or waiting to take it over. */
+  async isInUse(key: Uint8Array, signal?: AbortSignal): Promise<boolean> {
     const readActivity = () =>
       this.#sql.transaction(async (queries) => {
-        const lease = (await ensureIngestTables(queries)) ? await readLease(queries, key) : undefined;
-        return `${lease?.epoch} ${lease?.heartbeat} ${await lastScannedBlock(queries, key)}`;
+        const scanned = await lastScannedBlock(queries, key);
+        if (!(await ensureIngestTables(queries))) return `${scanned}`;
+        const lease = await readLease(queries, key);
+        const [standby] = await queries.query(
+          "SELECT max(checked_at)::text AS at FROM ingest_standbys WHERE ingress_public_key = $1",
+          key,
+        );
+        return `${scanned} ${lease?.epoch} ${lease?.heartbeat} ${standby?.at}`;
       });
     const first = await readActivity();
     for (let waited = 0; waited < OBSERVATION_MS; waited += OBSERVATION_STEP_MS) {

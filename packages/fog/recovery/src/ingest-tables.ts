@@ -12,7 +12,8 @@ const TABLES = {
     heartbeat BIGINT NOT NULL DEFAULT 0,
     next_block BIGINT NOT NULL,
     takeovers TIMESTAMPTZ[] NOT NULL DEFAULT '{}'`,
-  ingest_standbys: "server TEXT PRIMARY KEY, checked_at TIMESTAMPTZ NOT NULL",
+  ingest_standbys:
+    "server TEXT PRIMARY KEY, ingress_public_key BYTEA NOT NULL, checked_at TIMESTAMPTZ NOT NULL",
   ingest_chain_marks: `ingress_public_key BYTEA PRIMARY KEY,
     origin_id BYTEA NOT NULL,
     block_number BIGINT NOT NULL,

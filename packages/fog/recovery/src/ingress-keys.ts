@@ -68,8 +68,17 @@ export function newIngressKey(sql: Sql, key: Uint8Array, startBlock: bigint): Pr
   });
 }
 
+/**
+ * Unretiring extends the expiry by one block. A key's records are thereby ordered by their expiry and then by `retired`,
+ * so that a server can tell an operator's decision from a restored record.
+ */
 export async function retireIngressKey(sql: Sql, key: Uint8Array, retired: boolean): Promise<void> {
-  await sql.query("UPDATE ingress_keys SET retired = $2 WHERE ingress_public_key = $1", key, retired);
+  await sql.query(
+    `UPDATE ingress_keys SET retired = $2, pubkey_expiry = pubkey_expiry + (retired AND NOT lost AND NOT $2)::int
+     WHERE ingress_public_key = $1`,
+    key,
+    retired,
+  );
 }
 
 export async function ingressKeyStatus(
@@ -178,8 +187,9 @@ export function restoreIngressKey(sql: Sql, key: SavedIngressKey): Promise<boole
       `INSERT INTO ingress_keys AS stored (ingress_public_key, start_block, pubkey_expiry, retired, lost)
        VALUES ($1, $2, $3, $4, $5)
        ON CONFLICT (ingress_public_key) DO UPDATE SET pubkey_expiry = greatest(stored.pubkey_expiry, $3),
-         retired = CASE WHEN stored.pubkey_expiry < $3 THEN $4 ELSE stored.retired END, lost = stored.lost OR $5
-       WHERE stored.pubkey_expiry < $3 OR ($5 AND NOT stored.lost)
+         retired = CASE WHEN (stored.pubkey_expiry, stored.retired) < ($3, $4) THEN $4 ELSE stored.retired END,
+         lost = stored.lost OR $5
+       WHERE (stored.pubkey_expiry, stored.retired) < ($3, $4) OR ($5 AND NOT stored.lost)
        RETURNING ${STATUS}`,
       ingressPublicKey,
       toBigint(startBlock),

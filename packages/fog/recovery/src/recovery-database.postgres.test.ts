@@ -300,14 +300,11 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
     const status = { startBlock: 9000n, publicKeyExpiry: 9005n, retired: false, lost: false };
     const restore = (changes: object) =>
       database.restoreIngressKey({ ingressPublicKey, ...status, ...changes });
-    expect([await restore({}), await restore({}), await restore({ retired: true })]).toEqual([
-      true,
-      false,
-      false,
-    ]);
+    expect([await restore({}), await restore({})]).toEqual([true, false]);
     expect(await database.ingressKeyStatus(ingressPublicKey)).toEqual(status);
+    expect([await restore({ retired: true }), await restore({})]).toEqual([true, false]);
+    expect(await database.ingressKeyStatus(ingressPublicKey)).toMatchObject({ retired: true });
     // A later expiry shows that the key was unretired afterwards.
-    await database.retireIngressKey(ingressPublicKey);
     await restore({ publicKeyExpiry: 9006n });
     expect(await database.ingressKeyStatus(ingressPublicKey)).toMatchObject({ retired: false });
     await database.reportLostIngressKey(ingressPublicKey);

@@ -127,7 +127,7 @@ export class RecoveryDatabase implements AsyncDisposable {
     return newIngressKey(this.#sql, key, startBlock);
   }
 
-  /** Retires a key, which stops its reports from being published. Pass `false` to unretire it. */
+  /** Retires a key, which stops its reports from being published. Pass `false` to unretire it, which extends its expiry by one block. */
   retireIngressKey(key: Uint8Array, retired = true): Promise<void> {
     return retireIngressKey(this.#sql, key, retired);
   }
@@ -156,7 +156,7 @@ export class RecoveryDatabase implements AsyncDisposable {
 
   /**
    * Writes back a key's status if the database lacks the key, has an earlier expiry or does not know that the key is
-   * lost. For a lost key, it also reports the missed blocks. Returns whether anything changed.
+   * retired or lost. For a lost key, it also reports the missed blocks. Returns whether anything changed.
    */
   restoreIngressKey(key: SavedIngressKey): Promise<boolean> {
     return restoreIngressKey(this.#sql, key);

@@ -90,6 +90,11 @@ export async function restoreFog(procedure: Procedure, options: RestoreOptions):
   print(
     `The restore is complete: ${describeKey(currentKey)} is active and has reached the network's height.`,
   );
+  if (successor === undefined && fresh.length > 0)
+    print("A surviving key is in use, so the new cluster was not needed.");
+  print(
+    "Check that every view and report server uses the restored database. One that does not will hide new payments.",
+  );
   print("Back up the database now, and keep every state file until that backup is complete.");
 }
 
@@ -144,7 +149,7 @@ async function confirmLoss(
 async function requireUnscanned({ database, signal }: Procedure, { lostKeys }: RestorePlan): Promise<void> {
   await Promise.all(
     lostKeys.map(async ({ ingressPublicKey }) => {
-      if (!(await database.coordination.isScanning(ingressPublicKey, signal))) return;
+      if (!(await database.coordination.isInUse(ingressPublicKey, signal))) return;
       throw new ProcedureError(
         "WrongKey",
         `a server that is not listed is scanning with ${describeKey(ingressPublicKey)}`,

@@ -97,7 +97,7 @@ async function checkRotation(procedure: Procedure, { oldUris, newUris }: Rotatio
     throw new ProcedureError(
       "WrongKey",
       "none of the old servers holds a published ingress key",
-      "pass the cluster that holds the published key as --old; if no server has it, follow docs/operators/tasks/07-lost-key.md",
+      "check that --old and --new are not swapped, and that --old holds the published key; if no server has it, follow docs/operators/tasks/07-lost-key.md",
     );
   }
   requireForwards(findKey(keys, chosen.key), oldKeys);

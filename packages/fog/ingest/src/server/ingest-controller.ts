@@ -80,6 +80,7 @@ export class IngestController {
     const { state, enclave, chain, database } = this.#options;
     await state.whileIdle(async () => {
       if (!equalBytes(enclave.keys.ingressPublicKey, ingressPublicKey)) return;
+      await syncKeyRecords(this.#options);
       const status = await database.ingressKeyStatus(ingressPublicKey);
       if (status === undefined || status.lost) return;
       await Promise.all([enclave.evidence(), chain.verify(), this.#requireNoUnleasedPeer(ingressPublicKey)]);
@@ -193,6 +194,8 @@ export class IngestController {
       );
     }
     const findPosition = async () => {
+      // A restored database must learn of a retirement before this server can publish again.
+      await syncKeyRecords(this.#options);
       // The last block may have been stored in the database but not recorded in the state file.
       const unscanned = await this.#firstUnscanned(ingressPublicKey, nextBlockIndex);
       state.nextBlock = unscanned > nextBlockIndex ? unscanned : nextBlockIndex;
@@ -324,10 +327,10 @@ export class IngestController {
     // A lost key has nothing left to protect, and its server stays active until the next block.
     if ((await database.ingressKeyStatus(key))?.lost === false) {
       if (state.isActive && equalBytes(enclave.keys.ingressPublicKey, key))
-        throw keyInUse(key, "this server");
+        throw keyInUse(key, "this server is scanning with it");
       // Peers of older releases send no heartbeat.
       const [peer] = await backups.findScanning(key);
-      if (peer !== undefined) throw keyInUse(key, `peer ${peer.uri}`);
+      if (peer !== undefined) throw keyInUse(key, `peer ${peer.uri} is scanning with it`);
       await requireAbandonedKey(database, key);
     }
     await database.reportLostIngressKey(key);
@@ -337,6 +340,7 @@ export class IngestController {
   async retire(isRetired: boolean): Promise<void> {
     const { database, enclave } = this.#options;
     await database.retireIngressKey(enclave.keys.ingressPublicKey, isRetired);
+    await syncKeyRecords(this.#options);
   }
 }
 

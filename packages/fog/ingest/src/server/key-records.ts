@@ -34,7 +34,7 @@ export async function syncKeyRecords(
   for (const name of new Set([...saved.keys(), ...stored.keys()])) {
     const [ours, theirs] = [saved.get(name), stored.get(name)];
     if (ours !== undefined && isOlder(theirs, ours)) outdated.push([name, ours]);
-    else if (theirs !== undefined && (isOlder(ours, theirs) || ours?.retired !== theirs.retired)) {
+    else if (theirs !== undefined && isOlder(ours, theirs)) {
       saved.set(name, theirs);
       hasChanged = true;
     }
@@ -52,9 +52,12 @@ export async function syncKeyRecords(
   state.outstandingKeys = new Set(byName(current.filter(isOutstanding)).keys());
 }
 
-/** Returns whether a record is missing or precedes another one. A key's expiry only grows, and a lost key stays lost. */
+/**
+ * Returns whether a record is missing or precedes another one. A key's expiry only grows, and does so if the key is
+ * unretired. A lost key stays lost.
+ */
 function isOlder(record: SavedIngressKey | undefined, other: SavedIngressKey): boolean {
-  return (
-    record === undefined || record.publicKeyExpiry < other.publicKeyExpiry || (other.lost && !record.lost)
-  );
+  if (record === undefined || (other.lost && !record.lost)) return true;
+  if (record.publicKeyExpiry !== other.publicKeyExpiry) return record.publicKeyExpiry < other.publicKeyExpiry;
+  return other.retired && !record.retired;
 }
