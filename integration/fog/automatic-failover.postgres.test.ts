@@ -307,9 +307,15 @@ describe.skipIf(!hasPostgres())("ingest with leases", () => {
     await using site = await createSite();
     const { a, key } = await site.startPair();
     const isRetired = async () => (await site.database.ingressKeyStatus(key))?.retired;
+    const successor = new Uint8Array(32);
+    await site.database.newIngressKey(successor, 99n);
     await a.client.retire();
-    await runSql(site.name, "UPDATE ingress_keys SET retired = false");
+    await runSql(
+      site.name,
+      "WITH lost AS (DELETE FROM ingress_keys WHERE start_block = 99) UPDATE ingress_keys SET retired = false WHERE retired",
+    );
     await expect.poll(isRetired, { timeout: 20_000 }).toBe(true);
+    await expect.poll(() => site.database.ingressKeyStatus(successor)).toBeDefined();
     await site.database.retireIngressKey(key, false);
     await sleep(SETTLE_MS);
     expect(await isRetired()).toBe(false);

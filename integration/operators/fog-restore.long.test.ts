@@ -101,7 +101,9 @@ describe.skipIf(!hasPostgres())("fog-restore", () => {
     expect((await restore()).err).toContain("is not current");
     expect(await site.database.reports()).toEqual([]);
     catchUp();
-    expect(await restore()).toMatchObject({ status: 0 });
+    const mistyped = await site.restore("--new", listUris(fresh), "--yes", "--unknown-key-since", "999");
+    expect(mistyped.err).toContain("at most the network's height");
+    expect(await restore()).toMatchObject({ status: 0, out: expect.stringContaining("iOS SDK skips") });
     expect(await site.database.missedBlockRanges()).toEqual([
       { startBlock: 1n, endBlock: site.blockCount + EXPIRY_WINDOW },
     ]);

@@ -68,17 +68,8 @@ export function newIngressKey(sql: Sql, key: Uint8Array, startBlock: bigint): Pr
   });
 }
 
-/**
- * Unretiring extends the expiry by one block. A key's records are thereby ordered by their expiry and then by `retired`,
- * so that a server can tell an operator's decision from a restored record.
- */
 export async function retireIngressKey(sql: Sql, key: Uint8Array, retired: boolean): Promise<void> {
-  await sql.query(
-    `UPDATE ingress_keys SET retired = $2, pubkey_expiry = pubkey_expiry + (retired AND NOT lost AND NOT $2)::int
-     WHERE ingress_public_key = $1`,
-    key,
-    retired,
-  );
+  await sql.query("UPDATE ingress_keys SET retired = $2 WHERE ingress_public_key = $1", key, retired);
 }
 
 export async function ingressKeyStatus(

@@ -127,7 +127,7 @@ export class RecoveryDatabase implements AsyncDisposable {
     return newIngressKey(this.#sql, key, startBlock);
   }
 
-  /** Retires a key, which stops its reports from being published. Pass `false` to unretire it, which extends its expiry by one block. */
+  /** Retires a key, which stops its reports from being published. Pass `false` to unretire it. */
   retireIngressKey(key: Uint8Array, retired = true): Promise<void> {
     return retireIngressKey(this.#sql, key, retired);
   }

@@ -2,7 +2,10 @@ import { describeKey, greatest } from "./keys.ts";
 import type { RestorePlan } from "./restore-plan.ts";
 
 /** Returns the lines that describe the irreversible part of a restore (docs/operators/phone-sdks.md). */
-export function describeLoss({ lostKeys, ranges, expiryWindow }: RestorePlan, blockCount: bigint): string[] {
+export function describeLoss(
+  { lostKeys, ranges, expiryWindow, isEmpty }: RestorePlan,
+  blockCount: bigint,
+): string[] {
   const lines = lostKeys.map(
     ({ ingressPublicKey }) =>
       `No listed server holds ${describeKey(ingressPublicKey)}, so it will be marked as lost.`,
@@ -18,6 +21,11 @@ export function describeLoss({ lostKeys, ranges, expiryWindow }: RestorePlan, bl
     "  The iOS SDK downloads them in one call, which fails above 16 MiB of outputs. " +
       "It counts a payment twice if Fog also delivers it under another key.",
   );
+  if (isEmpty) {
+    lines.push(
+      "  The backup has no scanned block, so the iOS SDK skips these blocks up to the new key's first one.",
+    );
+  }
   const last = greatest(0n, ...ranges.map(({ endBlock }) => endBlock)) - 1n;
   if (last >= blockCount) {
     lines.push(

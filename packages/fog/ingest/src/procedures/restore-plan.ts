@@ -39,6 +39,8 @@ export interface RestorePlan {
   readonly expiryWindow: bigint;
   /** Whether view stores could pass blocks of `ranges` before the losses are stored, because no lost key stops them. */
   readonly isUrgent: boolean;
+  /** Whether the database has no scanned block, so that the ranges precede the first invocation. */
+  readonly isEmpty: boolean;
 }
 
 /**
@@ -84,23 +86,26 @@ export function planRestore(facts: RestoreFacts): RestorePlan {
   const isUrgent = unknownKeys.some(
     ({ startBlock }) => !lostKeys.some((key) => !key.retired && firstUnscannedBlock(key) <= startBlock),
   );
-  return { lostKeys, losses, ranges, expiryWindow, isUrgent };
+  const isEmpty = keys.every(({ lastScannedBlock }) => lastScannedBlock === undefined);
+  return { lostKeys, losses, ranges, expiryWindow, isUrgent, isEmpty };
 }
 
 /** Returns the placeholders that are needed for keys without a record, and that no earlier run has stored. */
 function findUnknownKeys(facts: RestoreFacts, expiryWindow: bigint): Omit<KeyLoss, "publicKeyExpiry">[] {
   const { keys, surviving, currentKey, unknownKeySince } = facts;
-  const startBlock = greatest(
-    FIRST_MISSABLE_BLOCK,
-    unknownKeySince ?? findUnknownKeyStart(facts, expiryWindow),
-  );
-  const placeholders: Uint8Array[] = [];
-  if (!keys.some((key) => isInUse(key) && isHeld(surviving, key)))
-    placeholders.push(derivePlaceholder(currentKey));
-  if (unknownKeySince !== undefined) placeholders.push(derivePlaceholder(currentKey, startBlock));
-  return placeholders
-    .filter((placeholder) => findKey(keys, placeholder) === undefined)
-    .map((ingressPublicKey) => ({ ingressPublicKey, startBlock }));
+  const declared =
+    unknownKeySince === undefined ? undefined : greatest(FIRST_MISSABLE_BLOCK, unknownKeySince);
+  const placeholders: Omit<KeyLoss, "publicKeyExpiry">[] = [];
+  if (!keys.some((key) => isInUse(key) && isHeld(surviving, key))) {
+    // The operator's block replaces the derived one only if no record gives a bound.
+    const derived = findUnknownKeyStart(facts, expiryWindow);
+    const startBlock = derived > 0n ? derived : (declared ?? FIRST_MISSABLE_BLOCK);
+    placeholders.push({ ingressPublicKey: derivePlaceholder(currentKey), startBlock });
+  }
+  if (declared !== undefined) {
+    placeholders.push({ ingressPublicKey: derivePlaceholder(currentKey, declared), startBlock: declared });
+  }
+  return placeholders.filter(({ ingressPublicKey }) => findKey(keys, ingressPublicKey) === undefined);
 }
 
 /** Returns the first block in which senders may have used a key without a record. */

@@ -50,6 +50,13 @@ export async function restoreFog(procedure: Procedure, options: RestoreOptions):
   await requireSameDatabase(procedure, [...surviving, ...fresh]);
   const keys = await readKeys(database);
   const blockCount = await readNetworkHeight(procedure, options);
+  if (unknownKeySince !== undefined && unknownKeySince > blockCount) {
+    throw new ProcedureError(
+      "NetworkBehind",
+      `--unknown-key-since must be at most the network's height: expected up to ${blockCount}, got ${unknownKeySince}`,
+      "pass a block at or before the key's activation",
+    );
+  }
   print(`Checked the servers against the recovery database. The network has ${blockCount} blocks.`);
 
   const survivors = keys.filter(

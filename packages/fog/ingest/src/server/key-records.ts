@@ -29,12 +29,15 @@ export async function syncKeyRecords(
     new Map(keys.map((key) => [bytesToHex(key.ingressPublicKey), key]));
   const stored = byName(records);
   const saved = byName(state.ingressKeys);
+  // A missing retirement looks like an operator's `unretire`, unless the database has lost other changes too.
+  const hasLostChanges = [...saved].some(([name, ours]) => isOlder(stored.get(name), ours));
   const outdated: [string, SavedIngressKey][] = [];
   let hasChanged = false;
   for (const name of new Set([...saved.keys(), ...stored.keys()])) {
     const [ours, theirs] = [saved.get(name), stored.get(name)];
-    if (ours !== undefined && isOlder(theirs, ours)) outdated.push([name, ours]);
-    else if (theirs !== undefined && isOlder(ours, theirs)) {
+    if (ours !== undefined && (isOlder(theirs, ours) || (hasLostChanges && lacksRetirement(theirs, ours))))
+      outdated.push([name, ours]);
+    else if (theirs !== undefined && (isOlder(ours, theirs) || ours?.retired !== theirs.retired)) {
       saved.set(name, theirs);
       hasChanged = true;
     }
@@ -52,12 +55,13 @@ export async function syncKeyRecords(
   state.outstandingKeys = new Set(byName(current.filter(isOutstanding)).keys());
 }
 
-/**
- * Returns whether a record is missing or precedes another one. A key's expiry only grows, and does so if the key is
- * unretired. A lost key stays lost.
- */
+/** Returns whether a record is missing or precedes another one. A key's expiry only grows, and a lost key stays lost. */
 function isOlder(record: SavedIngressKey | undefined, other: SavedIngressKey): boolean {
-  if (record === undefined || (other.lost && !record.lost)) return true;
-  if (record.publicKeyExpiry !== other.publicKeyExpiry) return record.publicKeyExpiry < other.publicKeyExpiry;
-  return other.retired && !record.retired;
+  return (
+    record === undefined || record.publicKeyExpiry < other.publicKeyExpiry || (other.lost && !record.lost)
+  );
+}
+
+function lacksRetirement(record: SavedIngressKey | undefined, other: SavedIngressKey): boolean {
+  return record?.publicKeyExpiry === other.publicKeyExpiry && other.retired && !record.retired;
 }
