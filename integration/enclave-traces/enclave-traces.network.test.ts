@@ -49,6 +49,15 @@ test("ledger runs identically for spent and unspent key images (T3, T4)", () => 
   });
 });
 
+test("ledger runs identically for every requested output and its era (T8)", () => {
+  expectIdentical("outputs", {
+    "the oldest outputs": "code 2, memo undefined; code 2, memo 66",
+    "the right edge": "code 2, memo undefined; code 2, memo 66",
+    "the same output twice": "code 2, memo 66; code 2, memo 66",
+    "beyond the ledger": "code 1, memo undefined; code 1, memo undefined",
+  });
+});
+
 test("ingest runs identically for blocks that are split between workers (T10)", () => {
   expectIdentical("ingest batch", { "no Fog": "0 found", "one user": "19 found" });
 });

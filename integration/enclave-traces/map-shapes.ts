@@ -1,6 +1,11 @@
 /** The key and value sizes of every map in production, and the layouts and keys that the tests derive from them. */
 import { COUNTER_LENGTH, SECRET_LENGTH } from "../../packages/fog/ingest/src/enclave/egress.ts";
-import { KEY_IMAGE_LENGTH, SPEND_LENGTH } from "../../packages/fog/ledger/src/calls/index.ts";
+import {
+  KEY_IMAGE_LENGTH,
+  OUTPUT_KEY_SIZE,
+  OUTPUT_VALUE_SIZE,
+  SPEND_LENGTH,
+} from "../../packages/fog/ledger/src/calls/index.ts";
 import { type Layout, layoutOf } from "../../packages/fog/oblivious/src/layout.ts";
 import { ALIAS_SIZE } from "../../packages/fog/oblivious/src/partitions/batch-router.ts";
 import { scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
@@ -23,6 +28,7 @@ export const STORE_SHAPES: readonly (readonly [name: string, shape: Shape])[] = 
 export const MAP_SHAPES = [
   ...STORE_SHAPES,
   ["an ingest server's map", INGEST] as const,
+  ["the map of outputs", { keySize: OUTPUT_KEY_SIZE, valueSize: OUTPUT_VALUE_SIZE }] as const,
   ...STORE_SHAPES.filter(([, { keySize }]) => keySize !== ALIAS_SIZE).map(
     ([name, shape]) => [`a partition of ${name}`, { ...shape, keySize: ALIAS_SIZE }] as const,
   ),

@@ -10,6 +10,8 @@ import {
 import {
   checkKeyImagesRequestCodec,
   checkKeyImagesResponseCodec,
+  getOutputsRequestCodec,
+  getOutputsResponseCodec,
   NO_TIMESTAMP,
   viewAnswerCodec,
   viewQueryCodec,
@@ -17,8 +19,11 @@ import {
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { type ShardedService, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
 import type { PartitionThreads } from "@mobilecoin-ts/oblivious";
+import { txOutCodec } from "@mobilecoin-ts/transaction";
 import { packSpends } from "../../packages/fog/ledger/src/calls/index.ts";
 import { KeyImageService } from "../../packages/fog/ledger/src/enclave/key-image-service.ts";
+import { OutputStore } from "../../packages/fog/ledger/src/enclave/output-store.ts";
+import { sampleTxOut } from "../../packages/fog/ledger/src/testing/sample-tx-outs.ts";
 import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
 import { createThreads, scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
 import { MAX_PAYLOAD_LENGTH } from "../../packages/fog/view/src/enclave/findings.ts";
@@ -184,6 +189,26 @@ export const ledgerScenarios: Scenarios = {
   "unspent and spent": check(1n, 255, 1),
   "the same key image twice": check(1n, 2, 2),
   "the zero key image and a later start block": check(2n ** 40n, 0, 9),
+};
+
+/** Returns a scenario that requests outputs from a ledger of 141, which has complete and incomplete tiles in both tiers. */
+function getOutputs(...indices: bigint[]): Scenario {
+  return async (trace) => {
+    const store = new OutputStore(200, 2);
+    const txOuts = Array.from({ length: 141 }, (_, i) => txOutCodec.encode(sampleTxOut(i)));
+    store.add({ firstIndex: 0, txOuts, blockCount: 1n, latestBlockVersion: 3 });
+    store.finishLoading();
+    const request = getOutputsRequestCodec.encode({ indices, merkleRootBlock: 0n });
+    const { results } = getOutputsResponseCodec.decode(await trace(async () => store.answer(request)));
+    return results.map(({ code, output }) => `code ${code}, memo ${output.eMemo?.length}`).join("; ");
+  };
+}
+
+export const outputScenarios: Scenarios = {
+  "the oldest outputs": getOutputs(0n, 1n),
+  "the right edge": getOutputs(140n, 131n),
+  "the same output twice": getOutputs(66n, 66n),
+  "beyond the ledger": getOutputs(141n, 2n ** 64n - 1n),
 };
 
 /** Returns the bytes of more keys than one kernel call takes, by repeating a pattern. */

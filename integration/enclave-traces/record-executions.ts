@@ -125,6 +125,7 @@ const all = {
   ledger: queries.ledgerScenarios,
   "ingest batch": ingestBatchScenarios,
   "view batch": queries.viewBatchScenarios,
+  outputs: queries.outputScenarios,
   "ledger batch": queries.ledgerBatchScenarios,
   concurrent: queries.concurrentScenarios,
   updates: queries.updateScenarios,

@@ -1,11 +1,13 @@
 import type { StoreSettings } from "@mobilecoin-ts/fog-ledger";
+import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal";
 import { type Command, Option } from "commander";
 import { parseWholeNumber } from "../options/shared-options.ts";
 import type { BlockSourceOptions } from "./block-source-options.ts";
 import { MAX_INTEGER_OPTION } from "./server-options.ts";
 import { type PartitionFlags, partitionsOption, type RouterOrStoreOptions } from "./shard-server.ts";
 
-export type LedgerOptions = RouterOrStoreOptions & BlockSourceOptions;
+export type LedgerOptions = RouterOrStoreOptions &
+  BlockSourceOptions & { readonly obliviousOutputs?: number };
 
 export interface MapOptions extends PartitionFlags {
   readonly omapCapacity: number;
@@ -39,4 +41,13 @@ export function storeSettings(options: MapOptions): StoreSettings {
     partitions: options.partitions ?? options.enclaves,
     pollIntervalMs: options.poll_interval_ms,
   };
+}
+
+export function obliviousOutputsOption(): Option {
+  return new Option(
+    "--oblivious-outputs <n>",
+    "hold up to this many outputs in the enclave, at about 850 bytes each, so that this machine does not learn ring members (default: look them up in the ledger)",
+  )
+    .env("MC_OBLIVIOUS_OUTPUTS")
+    .argParser(parseWholeNumber(1, MAX_OUTPUT_CAPACITY));
 }

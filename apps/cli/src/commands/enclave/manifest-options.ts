@@ -21,6 +21,7 @@ export interface ManifestOptions {
   readonly library: readonly string[];
   readonly workers: number;
   readonly capacity?: number;
+  readonly obliviousOutputs?: number;
   readonly sizeGib?: number;
   readonly nodeFlag: readonly string[];
   readonly debug: boolean;
@@ -52,6 +53,12 @@ export function addManifestOptions(command: Command): Command {
     )
     .addOption(
       new Option(
+        "--oblivious-outputs <number>",
+        "Fog ledger's --oblivious-outputs; the enclave then cannot reveal ring members to its host",
+      ).argParser(parseWholeNumber(1, 2 ** 32)),
+    )
+    .addOption(
+      new Option(
         "--size-gib <number>",
         "enclave size in GiB, a power of two (default: the smallest that fits the capacity and workers)",
       ).argParser(parseWholeNumber(2, 1024)),
@@ -76,6 +83,15 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
       advice: "remove the option, or select a Fog program",
     });
   }
+  if (options.obliviousOutputs !== undefined && name !== "fog-ledger") {
+    throw new CliError(`--oblivious-outputs does not apply to --program ${name}`, {
+      advice: "remove the option, or select fog-ledger",
+    });
+  }
+  const outputs =
+    options.obliviousOutputs === undefined
+      ? undefined
+      : (await import("@mobilecoin-ts/fog-ledger/internal")).planOutputManifest(options.obliviousOutputs);
   const workers = countWorkers(name, options.workers);
   const capacity = options.capacity ?? (sizeGib === undefined ? undefined : CAPACITY_FOR_EXPLICIT_SIZE);
   const { file, sha256 } = await measured.bundle(bundleFolder);
@@ -89,7 +105,8 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
     libraries: options.library.map((library) => userPath(library)),
     nodeFlags: nodeFlag,
     ...(sizeGib === undefined ? {} : { size: BigInt(sizeGib) * GIB }),
-    memories: measured.listMemories?.({ capacity, workers }) ?? [],
+    memories: [...(measured.listMemories?.({ capacity, workers }) ?? []), ...(outputs?.memories ?? [])],
+    environment: outputs?.environment,
     workers,
     debug,
     dynamicMemory: edmm,

@@ -6,7 +6,7 @@ import { required } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { addBlockSourceOptions, openBlockSource } from "../../server/block-source-options.ts";
 import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";
-import { type LedgerOptions, LOG_NAME } from "../../server/fog-ledger-options.ts";
+import { type LedgerOptions, LOG_NAME, obliviousOutputsOption } from "../../server/fog-ledger-options.ts";
 import { MAX_INTEGER_OPTION } from "../../server/server-options.ts";
 import { addRouterOrStoreOptions, routerCredentials, runRouterOrStore } from "../../server/shard-server.ts";
 
@@ -38,6 +38,7 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
         .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     );
   addRouterOrStoreOptions(addBlockSourceOptions(command), "fogLedger")
+    .addOption(obliviousOutputsOption())
     .addHelpText(
       "after",
       examples(
@@ -56,6 +57,7 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
         start: async (server, parts) =>
           startLedgerRouter({
             ...server,
+            obliviousOutputs: options.obliviousOutputs,
             provider: parts.keep(await openBlockSource(options, parts)),
             shardUris: options.shardUris,
             queryTries: options.queryRetries,

@@ -9,6 +9,7 @@ import {
   type LedgerOptions,
   LOG_NAME,
   type MapOptions,
+  obliviousOutputsOption,
   storeSettings,
 } from "../../server/fog-ledger-options.ts";
 import { addRouterOrStoreOptions, enclavesOption, runRouterOrStore } from "../../server/shard-server.ts";
@@ -21,6 +22,7 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
       "run the Fog ledger services in one process: key image checks, outputs, membership proofs and blocks for wallets",
     );
   addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "fogLedger")
+    .addOption(obliviousOutputsOption())
     .addOption(enclavesOption())
     .addHelpText(
       "after",
@@ -40,6 +42,7 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
           startFogLedger({
             ...server,
             ...storeSettings(options),
+            obliviousOutputs: options.obliviousOutputs,
             provider: parts.keep(await openBlockSource(options, parts)),
           }),
       }),

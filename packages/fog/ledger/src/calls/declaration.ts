@@ -4,6 +4,7 @@ import { call, defineEnclave } from "@mobilecoin-ts/enclave/declaration";
 import { getOutputsRequestCodec } from "@mobilecoin-ts/fog";
 import { shardCalls } from "@mobilecoin-ts/fog-shards/calls";
 import { foundOutputsCodec, mapSizeCodec, spentBlocksCodec } from "./messages.ts";
+import { newOutputsCodec } from "./output-map.ts";
 
 const MIB = 1024 * 1024;
 
@@ -13,11 +14,35 @@ export const KEY_IMAGE_QUERY_BYTES = 38;
 /** Size limits for up to 2000 outputs with their proofs. */
 const OUTPUTS = { maxInput: 32 * MIB, maxOutput: 32 * MIB };
 
+/** The calls with which a router or a combined server answers requests for outputs. */
+export const outputCalls = {
+  /**
+   * Decrypts a client's request for outputs. The host performs the lookup, so it learns which outputs were
+   * requested. It fails once outputs are oblivious, and always if the manifest says so.
+   */
+  readOutputsRequest: call(attestedMessageCodec, getOutputsRequestCodec, CLIENT_MESSAGE),
+  /** Encrypts the response. */
+  answerOutputs: call(foundOutputsCodec, attestedMessageCodec, OUTPUTS),
+  /** Returns the capacity for outputs that the manifest fixes, or 0 if it fixes none. */
+  readSignedCapacity: call(nothingCodec, mapSizeCodec),
+  /** Allocates the oblivious map of outputs. Can be called only once. */
+  openOutputs: call(mapSizeCodec, nothingCodec),
+  /** Adds the outputs of the next blocks. */
+  addOutputs: call(newOutputsCodec, nothingCodec, { maxInput: 64 * MIB, maxOutput: 64 }),
+  /** Completes the bulk load of the outputs added so far. */
+  finishOutputs: call(nothingCodec, nothingCodec),
+  /** Answers a client's request for outputs from the oblivious map. */
+  getOutputs: call(attestedMessageCodec, attestedMessageCodec, {
+    ...CLIENT_MESSAGE,
+    maxOutput: OUTPUTS.maxOutput,
+  }),
+};
+
 /** The enclave declaration shared by routers and key image stores (07 sections 2.9 and 2.10.1). */
 export const ledgerEnclave = defineEnclave({
   name: "fog-ledger",
   productId: 2,
-  securityVersion: 11,
+  securityVersion: 12,
   calls: {
     ...shardCalls,
     /** Store: allocates the key image map. Can be called only once. */
@@ -26,12 +51,6 @@ export const ledgerEnclave = defineEnclave({
     addBlocks: call(spentBlocksCodec, nothingCodec, { maxInput: 64 * MIB, maxOutput: 64 }),
     /** Store: completes the bulk load of the key images added so far. Later ones are added one at a time. */
     finishLoading: call(nothingCodec, nothingCodec),
-    /**
-     * Router: decrypts a client's request for outputs. The host performs the lookup, so it learns which outputs were
-     * requested.
-     */
-    readOutputsRequest: call(attestedMessageCodec, getOutputsRequestCodec, CLIENT_MESSAGE),
-    /** Router: encrypts the response. */
-    answerOutputs: call(foundOutputsCodec, attestedMessageCodec, OUTPUTS),
+    ...outputCalls,
   },
 });

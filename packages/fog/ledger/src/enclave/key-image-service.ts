@@ -7,6 +7,8 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { KEY_IMAGE_QUERY_BYTES, type MapSize, type SpentBlocks } from "../calls/index.ts";
 import { encodeResults, FINDING_LENGTH, notSpent, takeOver } from "./findings.ts";
 import { KeyImageMap } from "./key-image-map.ts";
+import type { OutputHandlers } from "./output-handlers.ts";
+import { isOutputsRequest } from "./output-records.ts";
 import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } from "./store-progress.ts";
 
 /**
@@ -47,12 +49,14 @@ const storeFindingsCodec: Codec<StoreFindings> = message<StoreFindings>("StoreFi
 export class KeyImageService implements ShardedService<KeyImages, StoreFindings> {
   readonly part = storeFindingsCodec;
   readonly #threads: PartitionThreads | undefined;
+  readonly #outputs: Pick<OutputHandlers, "obliviousCount"> | undefined;
   #map: KeyImageMap | undefined;
   #standing = NOTHING_READ;
 
   /** @param threads The threads among which the map is divided. Without them, every method is synchronous. */
-  constructor(threads?: PartitionThreads) {
+  constructor(threads?: PartitionThreads, outputs?: Pick<OutputHandlers, "obliviousCount">) {
     this.#threads = threads;
+    this.#outputs = outputs;
   }
 
   /** Allocates the key image map. @throws ShardError `InvalidState` if called twice; ObliviousError `Memory` */
@@ -102,6 +106,10 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
   }
 
   readQuery(_aad: Uint8Array, plaintext: Uint8Array): KeyImages {
+    // Both kinds of request share a session, and parsing indexes as key images would branch on them.
+    if (this.#outputs?.obliviousCount !== undefined && isOutputsRequest(plaintext)) {
+      throw new ShardError("InvalidQuery", "invalid query: it is a request for outputs");
+    }
     const { queries } = requestCodec.decode(plaintext);
     if (queries.length > MAX_KEY_IMAGES) {
       throw new ShardError(
@@ -134,8 +142,11 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
       }
       takeOver(findings, answer.findings);
     }
-    const { end, txOutCount, latestBlockVersion } = mergeStandings(answers.map(({ standing }) => standing));
+    let { end, txOutCount, latestBlockVersion } = mergeStandings(answers.map(({ standing }) => standing));
     const maxBlockVersion = Math.max(latestBlockVersion, MAX_BLOCK_VERSION);
+    // Wallets must choose no mixin that the enclave cannot return.
+    const held = this.#outputs?.obliviousCount;
+    if (held !== undefined && held < txOutCount) txOutCount = held;
     // Fields are encoded in tag order, so concatenating the parts is equivalent to encoding one message.
     return concat(
       encodeStanding({ blockCount: end, txOutCount }),

@@ -7,6 +7,7 @@ import { admission } from "./admission.ts";
 import { addBlockService } from "./block-service.ts";
 import { addKeyImageService } from "./key-image-service.ts";
 import type { LedgerEnclave } from "./ledger-server.ts";
+import type { ObliviousOutputs } from "./oblivious-outputs.ts";
 import { addOutputService } from "./output-service.ts";
 import { addTxOutService } from "./tx-out-service.ts";
 
@@ -15,6 +16,7 @@ interface LedgerService extends AsyncDisposable {
   readonly enclave: LedgerEnclave;
   /** The handler for key image queries. */
   readonly queries: ClientQueries;
+  readonly outputs: ObliviousOutputs | undefined;
 }
 
 export interface ClientServicesOptions {
@@ -35,8 +37,14 @@ export function addClientServices(rpc: ConnectRouter, options: ClientServicesOpt
     accept: (request) => service().queries.accept(request),
     log,
   });
-  addKeyImageService(rpc, { queries: () => service().queries, auth, admit });
-  addOutputService(rpc, { enclave: () => service().enclave, provider, auth, admit, log });
+  const queries = () => {
+    // Wallets choose their mixins from the outputs that a key image response counts.
+    service().outputs?.requireReady();
+    return service().queries;
+  };
+  const outputs = () => service().outputs;
+  addKeyImageService(rpc, { queries, auth, admit });
+  addOutputService(rpc, { enclave: () => service().enclave, outputs, provider, auth, admit, log });
   addBlockService(rpc, { provider, admit, log });
   addTxOutService(rpc, { provider, admit, log });
 }

@@ -9,7 +9,13 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { OpMetrics } from "@mobilecoin-ts/service";
-import { KEY_IMAGE_LENGTH, ledgerEnclave, SPEND_LENGTH } from "../calls/index.ts";
+import {
+  KEY_IMAGE_LENGTH,
+  ledgerEnclave,
+  planOutputMap,
+  SIGNED_CAPACITY_VARIABLE,
+  SPEND_LENGTH,
+} from "../calls/index.ts";
 
 /** The enclave calls available to routers and key image stores. */
 export type LedgerEnclave = EnclaveCalls<typeof ledgerEnclave>;
@@ -22,9 +28,20 @@ export const ledgerProgram = enclaveProgram(
     listMapMemories({ capacity, keySize: KEY_IMAGE_LENGTH, valueSize: SPEND_LENGTH }, workers),
 );
 
+/** Returns what a Gramine manifest needs for `capacity` oblivious outputs. */
+export function planOutputManifest(capacity: number): {
+  memories: number[];
+  environment: Record<string, string>;
+} {
+  return {
+    memories: listMapMemories(planOutputMap(capacity)),
+    environment: { [SIGNED_CAPACITY_VARIABLE]: `${capacity}` },
+  };
+}
+
 /** The metrics of Fog's ledger services. Their names match the reference implementation, so its dashboards work. */
 export type LedgerMetrics = OpMetrics<{
-  readonly gauge: StoreGauge | "enclave_attestation_evidence_timestamp";
+  readonly gauge: StoreGauge | `output_${StoreGauge}` | "enclave_attestation_evidence_timestamp";
   readonly counter: "blocks_added_count" | "keyimages_fetched_count";
   readonly duration: "enclave_add_records_time";
 }>;

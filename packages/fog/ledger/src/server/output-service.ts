@@ -9,10 +9,13 @@ import { FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import type { Admit } from "./admission.ts";
 import { readingLedger } from "./ledger-failure.ts";
 import type { LedgerEnclave } from "./ledger-server.ts";
+import type { ObliviousOutputs } from "./oblivious-outputs.ts";
 
 export interface OutputServiceOptions {
   /** Returns the enclave, or throws if it has not started yet. */
   readonly enclave: () => Pick<LedgerEnclave, "readOutputsRequest" | "answerOutputs">;
+  /** Returns the oblivious outputs if they are enabled, or throws if the enclave has not started yet. */
+  readonly outputs: () => Pick<ObliviousOutputs, "answer"> | undefined;
   readonly provider: Pick<BlockProvider, "latestBlock" | "provenTxOuts">;
   readonly auth: ReturnType<typeof attestedAuth>;
   readonly admit: Admit;
@@ -21,16 +24,18 @@ export interface OutputServiceOptions {
 
 /**
  * Registers `fog_ledger.FogMerkleProofAPI`, which serves outputs with membership proofs for rings (07 section 2.10.1).
- * The enclave hides requests from network observers. It cannot hide them from the operator, because the outputs are
- * read from the operator's ledger.
+ * The enclave hides requests from network observers. It hides them from the operator only with oblivious outputs.
  */
 export function addOutputService(router: ConnectRouter, options: OutputServiceOptions): void {
-  const { enclave, provider, auth, admit, log } = options;
+  const { enclave, outputs, provider, auth, admit, log } = options;
   router.service(FogMerkleProofAPI, {
     auth,
     async getOutputs({ aad, channelId, data }, context) {
       admit(context);
       try {
+        const caller = { signal: context.signal, timeoutMs: context.timeoutMs() };
+        const answer = await outputs()?.answer({ aad, channelId, data }, caller);
+        if (answer !== undefined) return answer;
         const { indices } = await enclave().readOutputsRequest({ aad, channelId, data });
         if (indices.length > MAX_REQUESTED_OUTPUTS) {
           throw new ConnectError("Request size exceeds limit", Code.InvalidArgument);

@@ -10,13 +10,14 @@ import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
 import { addClientServices } from "./client-services.ts";
 import { DEFAULT_CAPACITY, KeyImageStore, type StoreSettings } from "./key-image-store.ts";
 import { startLedgerServer } from "./ledger-server.ts";
+import { ObliviousOutputs, type OutputSettings } from "./oblivious-outputs.ts";
 
 /** The source of blocks: either directories that another process writes, or a provider that the caller closes. */
 export type LedgerSource =
   | { readonly ledgerFolder: string; readonly watcherFolder?: string }
   | { readonly provider: BlockProvider };
 
-export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSettings;
+export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSettings & OutputSettings;
 
 /**
  * Starts all of Fog's ledger services in one process, including the key image store. The server is ready once its ledger
@@ -33,7 +34,10 @@ export async function startFogLedger(options: FogLedgerOptions): Promise<ShardSe
     partitions,
     async begin(made) {
       const { enclave } = made;
-      const store = await KeyImageStore.start({ ...options, ...made, provider, blocks: ALL_BLOCKS, log });
+      await using feeds = new AsyncDisposableStack();
+      const common = { ...options, ...made, provider, log };
+      const outputs = feeds.use(await ObliviousOutputs.start({ ...common, registry: metrics }));
+      const store = feeds.use(await KeyImageStore.start({ ...common, blocks: ALL_BLOCKS }));
       const queries = singleStore({
         enclave: store.guardedEnclave,
         partitions,
@@ -41,9 +45,14 @@ export async function startFogLedger(options: FogLedgerOptions): Promise<ShardSe
         service: "fog_ledger",
         metrics,
       });
-      return { enclave, queries, store, [Symbol.asyncDispose]: () => store.close() };
+      const running = feeds.move();
+      return { enclave, queries, store, outputs, [Symbol.asyncDispose]: () => running.disposeAsync() };
     },
-    chain: { role: "fog-ledger", status: ({ store }) => findCombinedStatus(store) },
+    chain: {
+      role: "fog-ledger",
+      status: ({ store, outputs }) =>
+        outputs?.limitStatus(findCombinedStatus(store)) ?? findCombinedStatus(store),
+    },
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),
   });
   parts.use(server);

@@ -12,9 +12,13 @@ import { LedgerRouterAdminAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
 import { addClientServices } from "./client-services.ts";
 import { startLedgerServer } from "./ledger-server.ts";
+import { ObliviousOutputs, type OutputSettings } from "./oblivious-outputs.ts";
 import { keyImageShard } from "./remote-store.ts";
 
-export interface LedgerRouterOptions extends ShardServerOptions, Pick<StoreAccess, "storeCredentials"> {
+export interface LedgerRouterOptions
+  extends ShardServerOptions,
+    OutputSettings,
+    Pick<StoreAccess, "storeCredentials"> {
   /** The source of blocks. The caller is responsible for closing it. */
   readonly provider: BlockProvider;
   /** The key image store URIs. Each may specify its store's block range with `?sharding_strategy=A-B`. */
@@ -38,9 +42,13 @@ export async function startLedgerRouter(options: LedgerRouterOptions): Promise<R
   const tries = queryTries === undefined ? {} : { tries: queryTries };
   const shardOf = (uri: string) => keyImageShard(uri, options);
   const { server, service } = await startLedgerServer(options, {
-    async begin({ enclave }) {
+    async begin(made) {
+      const { enclave } = made;
       const shards = options.shardUris.map(shardOf);
       await using parts = new AsyncDisposableStack();
+      const outputs = parts.use(
+        await ObliviousOutputs.start({ ...options, ...made, registry: metrics, log }),
+      );
       const height = parts.use(new LedgerHeight(provider, log));
       const queries = new ShardRouter({
         enclave,
@@ -56,9 +64,12 @@ export async function startLedgerRouter(options: LedgerRouterOptions): Promise<R
       });
       parts.defer(() => queries.close());
       const running = parts.move();
-      return { enclave, queries, [Symbol.asyncDispose]: () => running.disposeAsync() };
+      return { enclave, queries, outputs, [Symbol.asyncDispose]: () => running.disposeAsync() };
     },
-    chain: { role: "fog-ledger-router", status: ({ queries }) => queries.chainStatus },
+    chain: {
+      role: "fog-ledger-router",
+      status: ({ queries, outputs }) => outputs?.limitStatus(queries.chainStatus) ?? queries.chainStatus,
+    },
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),
   });
   const addShard = shardAdder(service.queries, shardOf);

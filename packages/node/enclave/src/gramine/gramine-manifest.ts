@@ -29,6 +29,8 @@ export interface GramineManifestOptions extends MeasuredFileOptions, EnclaveLoad
    * lack. Defaults to false. The choice changes the measurement.
    */
   readonly allowUnmitigatedPeers?: boolean;
+  /** @internal Environment variables for the program, which are measured. */
+  readonly environment?: Readonly<Record<string, string>> | undefined;
   /** Whether to allocate pages on demand (EDMM). Requires Linux 6.0 and a CPU that supports EDMM. */
   readonly dynamicMemory?: boolean;
   /**
@@ -65,6 +67,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
       log_level: "error",
       argv: ["node", SMALL_WASM_MEMORIES, ...nodeFlags, BUNDLE_PATH],
       env: {
+        ...options.environment,
         LD_LIBRARY_PATH: files.libraryPath,
         // This is only a loopback port. A wrong value makes the enclave unreachable but does no other harm.
         [HOST_PORT_VARIABLE]: { passthrough: true },

@@ -1,0 +1,187 @@
+/**
+ * Encodes outputs and their proofs so that every result has the same length and layout. Numbers are fixed-width varints,
+ * and an absent field is replaced by an unknown one of equal length, which every protobuf parser skips.
+ */
+import { concat } from "@mobilecoin-ts/crypto";
+import { MAX_REQUESTED_OUTPUTS, OUTPUT_CODES } from "@mobilecoin-ts/fog";
+import { ShardError } from "@mobilecoin-ts/fog-shards/trusted";
+import { ENCRYPTED_MEMO_LENGTH, MEMBERSHIP_HASH_LENGTH, type TxOut } from "@mobilecoin-ts/transaction";
+import { f, message, WireError } from "@mobilecoin-ts/wire";
+
+// The protobuf wire types.
+const FIXED_64 = 1;
+const DELIMITED = 2;
+const FIXED_32 = 5;
+
+export const INDEX_LENGTH = 8;
+const RECORD_LENGTH = 287;
+const TOKEN_ID_LENGTH = 8;
+
+/** Returns the tag of a length-delimited field. */
+const tagOf = (field: number): number => (field << 3) | DELIMITED;
+/** The highest field number with a one-byte tag. No message here uses it. */
+const UNKNOWN = 15;
+
+/** Encodes a length-delimited field of fewer than 128 bytes. */
+function delimit(field: number, ...parts: Uint8Array[]): Uint8Array {
+  const contents = concat(...parts);
+  return concat(Uint8Array.of(tagOf(field), contents.length), contents);
+}
+
+/** Returns an output's padded encoding. The output is public here. @throws ShardError `InvalidState` */
+export function encodeRecord({ maskedAmount, targetKey, publicKey, eFogHint, eMemo }: TxOut): Uint8Array {
+  const tokenIdLength = maskedAmount?.maskedTokenId.length;
+  if (maskedAmount === undefined || (tokenIdLength !== 0 && tokenIdLength !== TOKEN_ID_LENGTH)) {
+    throw new ShardError(
+      "InvalidState",
+      "an output has no amount or a malformed token id, so the ledger is invalid",
+    );
+  }
+  const value = Uint8Array.of((2 << 3) | FIXED_64, 0, 0, 0, 0, 0, 0, 0, 0);
+  new DataView(value.buffer).setBigUint64(1, maskedAmount.maskedValue, true);
+  return concat(
+    delimit(
+      maskedAmount.version === 1 ? 1 : 6,
+      delimit(1, delimit(1, maskedAmount.commitment)),
+      value,
+      tokenIdLength === 0
+        ? delimit(UNKNOWN, new Uint8Array(TOKEN_ID_LENGTH))
+        : delimit(3, maskedAmount.maskedTokenId),
+    ),
+    delimit(2, delimit(1, targetKey)),
+    delimit(3, delimit(1, publicKey)),
+    delimit(4, delimit(1, eFogHint)),
+    // The Swift SDK rejects an empty memo.
+    delimit(eMemo === undefined ? UNKNOWN : 5, delimit(1, eMemo ?? new Uint8Array(ENCRYPTED_MEMO_LENGTH))),
+  );
+}
+
+const packedIndexes = f.repeatedBytesViews(1);
+
+/** `GetOutputsRequest` with its indexes as bytes, packed or not. The regular codec would leak their magnitudes. */
+const requestCodec = message<{ readonly parts: readonly Uint8Array[] }>("GetOutputsRequest", {
+  parts: {
+    ...packedIndexes,
+    read(reader, tag, wireType, parts, state) {
+      if (parts.length >= MAX_REQUESTED_OUTPUTS) throw invalidRequest();
+      if (wireType !== FIXED_64) return packedIndexes.read(reader, tag, wireType, parts, state);
+      const index = new Uint8Array(INDEX_LENGTH);
+      reader.copyInto(reader.pos + INDEX_LENGTH, index, 0);
+      return [...parts, index];
+    },
+  },
+});
+
+/** Returns the concatenated indexes of a `GetOutputsRequest`. @throws ShardError `InvalidQuery` */
+export function readIndexes(request: Uint8Array): Uint8Array {
+  try {
+    const { parts } = requestCodec.decode(request);
+    const indexes = concat(...parts);
+    const isWhole = parts.every(({ length }) => length % INDEX_LENGTH === 0);
+    if (isWhole && indexes.length <= MAX_REQUESTED_OUTPUTS * INDEX_LENGTH) return indexes;
+  } catch (error) {
+    // A decoding error could quote the request.
+    if (!(error instanceof WireError)) throw error;
+  }
+  throw invalidRequest();
+}
+
+function invalidRequest(): ShardError {
+  return new ShardError("InvalidQuery", `invalid request: expected at most ${MAX_REQUESTED_OUTPUTS} indexes`);
+}
+
+/** Returns whether a message starts with packed indexes, judging only by their length. No key image entry has such a length. */
+export function isOutputsRequest([tag, length = 1]: Uint8Array): boolean {
+  return tag === tagOf(1) && length % INDEX_LENGTH === 0;
+}
+
+/** A result whose fields are all secret. */
+export interface SecretResult {
+  /** The index as the client sent it. */
+  readonly requested: Uint8Array;
+  /** All ones if the output exists, and zero otherwise. */
+  readonly exists: number;
+  /** The output's index, or 0 if it does not exist. */
+  readonly index: number;
+  readonly record: Uint8Array;
+  /** The leaf's hash, and then its sibling on each level. */
+  readonly hashes: Uint8Array;
+}
+
+const NUMBER_LENGTH = 5;
+const RANGE_LENGTH = 2 * NUMBER_LENGTH;
+const ELEMENT_LENGTH = 2 + RANGE_LENGTH + 4 + MEMBERSHIP_HASH_LENGTH;
+
+/** Writes the `results` field of a `GetOutputsResponse`, without a branch or an address that depends on a result. */
+export class ResultWriter {
+  readonly bytes: Uint8Array;
+  readonly #highestIndex: number;
+  readonly #height: number;
+  readonly #proofLength: number;
+  readonly #resultLength: number;
+  #at = 0;
+
+  constructor(resultCount: number, txOutCount: number, height: number) {
+    this.#highestIndex = Math.max(txOutCount - 1, 0);
+    this.#height = height;
+    this.#proofLength = 2 * NUMBER_LENGTH + (height + 1) * (2 + ELEMENT_LENGTH);
+    this.#resultLength = 1 + INDEX_LENGTH + 5 + 3 + RECORD_LENGTH + 3 + this.#proofLength;
+    this.bytes = new Uint8Array(resultCount * (3 + this.#resultLength));
+  }
+
+  write({ requested, exists, index, record, hashes }: SecretResult): void {
+    const choose = (present: number, absent: number) => (present & exists) | (absent & ~exists);
+    this.#open(1, this.#resultLength);
+    this.#byte((1 << 3) | FIXED_64);
+    this.#copy(requested);
+    this.#byte((2 << 3) | FIXED_32);
+    this.#byte(choose(OUTPUT_CODES.exists, OUTPUT_CODES.doesNotExist));
+    this.#at += 3;
+    this.#open(choose(3, UNKNOWN), RECORD_LENGTH);
+    this.#copy(record.subarray(0, RECORD_LENGTH));
+    this.#open(choose(4, UNKNOWN), this.#proofLength);
+    this.#number(1, index);
+    this.#number(2, this.#highestIndex);
+    this.#element(index, 0, hashes, 0);
+    for (let level = 0; level < this.#height; level++)
+      this.#element((index >> level) ^ 1, level, hashes, level + 1);
+  }
+
+  #element(position: number, level: number, hashes: Uint8Array, i: number): void {
+    this.#openShort(3, ELEMENT_LENGTH);
+    this.#openShort(1, RANGE_LENGTH);
+    this.#number(1, position << level);
+    this.#number(2, ((position + 1) << level) - 1);
+    this.#openShort(2, 2 + MEMBERSHIP_HASH_LENGTH);
+    this.#openShort(1, MEMBERSHIP_HASH_LENGTH);
+    this.#copy(hashes.subarray(i * MEMBERSHIP_HASH_LENGTH, (i + 1) * MEMBERSHIP_HASH_LENGTH));
+  }
+
+  #number(field: number, value: number): void {
+    this.#byte(field << 3);
+    this.#byte(value | 0x80);
+    this.#byte((value >> 7) | 0x80);
+    this.#byte((value >> 14) | 0x80);
+    this.#byte(value >> 21);
+  }
+
+  #open(field: number, length: number): void {
+    this.#byte(tagOf(field));
+    this.#byte(length | 0x80);
+    this.#byte(length >> 7);
+  }
+
+  #openShort(field: number, length: number): void {
+    this.#byte(tagOf(field));
+    this.#byte(length);
+  }
+
+  #byte(value: number): void {
+    this.bytes[this.#at++] = value;
+  }
+
+  #copy(bytes: Uint8Array): void {
+    this.bytes.set(bytes, this.#at);
+    this.#at += bytes.length;
+  }
+}

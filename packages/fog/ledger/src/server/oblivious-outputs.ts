@@ -1,0 +1,186 @@
+import { Code, ConnectError } from "@connectrpc/connect";
+import type { AttestedMessage } from "@mobilecoin-ts/attestation";
+import type { EnclaveSite } from "@mobilecoin-ts/enclave";
+import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
+import { ALL_BLOCKS, ShardError, type StoreGauge, StoreStatus } from "@mobilecoin-ts/fog-shards";
+import { type Caller, QueryQueue, queryCost } from "@mobilecoin-ts/fog-shards/internal";
+import { abortable } from "@mobilecoin-ts/runtime";
+import { type Logger, type MetricsRegistry, PeriodicTask } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
+import { countTiers } from "../calls/index.ts";
+import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
+
+/** The maximum number of blocks per read. */
+const MAX_READ_SIZE = 1000;
+/** The number of missing blocks beyond which the outputs are too old to build rings from. */
+const MAX_LAG = 100n;
+/** How long a request waits for the latest blocks before it is answered from the loaded ones. */
+const CATCH_UP_TIMEOUT_MS = 1_000;
+const BYTES_PER_INDEX = 8;
+
+export interface OutputSettings {
+  /**
+   * The number of outputs that the enclave can hold in oblivious memory, at about 850 bytes each. With it, the host does
+   * not learn which outputs a wallet requests. By default, the host looks them up in its ledger.
+   */
+  readonly obliviousOutputs?: number | undefined;
+}
+
+export interface ObliviousOutputsOptions extends OutputSettings {
+  readonly enclave: LedgerEnclave;
+  readonly provider: BlockProvider;
+  readonly site: EnclaveSite;
+  readonly pollIntervalMs?: number | undefined;
+  readonly metrics: LedgerMetrics;
+  readonly registry: MetricsRegistry;
+  readonly log: Logger;
+  readonly onFatal: (error: unknown) => void;
+}
+
+/** Feeds every output to the enclave, and passes it the requests for them. It never falls back to the host's ledger. */
+export class ObliviousOutputs implements AsyncDisposable {
+  readonly #options: ObliviousOutputsOptions;
+  readonly #status: StoreStatus;
+  readonly #queue: QueryQueue;
+  readonly #lookupsPerIndex: number;
+  readonly #closing = new AbortController();
+  readonly #polling: PeriodicTask;
+  #loading: Promise<void> | undefined;
+  #blockCount = 0n;
+  #txOutCount = 0;
+  /** The ledger's height at the latest read. */
+  #sourceBlocks = 0n;
+  #readSize = MAX_READ_SIZE;
+
+  private constructor(options: ObliviousOutputsOptions, capacity: number) {
+    const { metrics, registry, onFatal, pollIntervalMs = 250 } = options;
+    const log = options.log.child({ map: "outputs" });
+    this.#options = options;
+    const gauges = { gauge: (op: StoreGauge, value: number) => metrics.gauge(`output_${op}`, value) };
+    this.#status = new StoreStatus({ capacity, blocks: ALL_BLOCKS, metrics: gauges, log, onFatal });
+    this.#queue = new QueryQueue({ service: "fog_ledger", metrics: registry });
+    this.#lookupsPerIndex = 1 + countTiers(capacity);
+    this.#polling = new PeriodicTask(() => this.#load(), {
+      name: "output feed",
+      intervalMs: pollIntervalMs,
+      logger: log,
+    });
+  }
+
+  /**
+   * Starts loading outputs, or returns undefined if the mode is off.
+   *
+   * @throws ShardError `InvalidState` if the option differs from the enclave's manifest; EnclaveError
+   */
+  static async start(options: ObliviousOutputsOptions): Promise<ObliviousOutputs | undefined> {
+    const { enclave, obliviousOutputs: capacity = 0, site } = options;
+    const { capacity: signed } = await enclave.readSignedCapacity({});
+    if ((site.kind.startsWith("gramine") || signed > 0) && signed !== capacity) {
+      throw new ShardError(
+        "InvalidState",
+        `--oblivious-outputs must match the enclave's manifest: expected ${signed || "none"}, got ${capacity || "none"}; pass the same value to the server and to mobilecoin enclave manifest`,
+      );
+    }
+    if (capacity === 0) return undefined;
+    await enclave.openOutputs({ capacity });
+    return new ObliviousOutputs(options, capacity);
+  }
+
+  /** Returns a server's status, given its status without the outputs. */
+  limitStatus(status: ChainStatus | undefined): ChainStatus {
+    const notReadyReason = status?.notReadyReason ?? this.#notReadyReason;
+    if (status !== undefined && status.servedBlocks < this.#blockCount) return { ...status, notReadyReason };
+    return { ...status, servedBlocks: this.#blockCount, notReadyReason };
+  }
+
+  /** Checks that the map is current enough for a wallet to choose mixins from it. @throws ConnectError UNAVAILABLE */
+  requireReady(): void {
+    const reason = this.#notReadyReason;
+    if (reason === undefined) return;
+    throw new ConnectError(
+      reason === "loadingStopped"
+        ? "the server's map of outputs is full; the operator must restart it with a larger --oblivious-outputs"
+        : "the server has not finished loading outputs",
+      Code.Unavailable,
+    );
+  }
+
+  /** Returns the encrypted response to a request. @throws ConnectError UNAVAILABLE; EnclaveError */
+  async answer(request: AttestedMessage, caller: Caller): Promise<AttestedMessage> {
+    this.requireReady();
+    // A wallet may have learned of a block since the last poll. A failure is logged by the next poll.
+    await abortable(this.#load(), AbortSignal.timeout(CATCH_UP_TIMEOUT_MS)).catch(() => undefined);
+    this.requireReady();
+    const cost = queryCost(request, BYTES_PER_INDEX / this.#lookupsPerIndex);
+    const { answerClient } = this.#status.guard({ answerClient: this.#options.enclave.getOutputs });
+    return this.#queue.query(cost, caller, () => answerClient(request));
+  }
+
+  get #notReadyReason(): string | undefined {
+    return (
+      this.#status.chainFacts.notReadyReason ??
+      (this.#blockCount + MAX_LAG < this.#sourceBlocks ? "farBehind" : undefined)
+    );
+  }
+
+  /** Loads all available blocks. Concurrent callers share one pass. */
+  #load(): Promise<void> {
+    this.#loading ??= this.#loadAll()
+      .catch((error: unknown) => {
+        if (!this.#status.stopIfRejected(error)) throw error;
+      })
+      .finally(() => {
+        this.#loading = undefined;
+      });
+    return this.#loading;
+  }
+
+  async #loadAll(): Promise<void> {
+    const { provider, enclave } = this.#options;
+    const { signal } = this.#closing;
+    while (!this.#status.hasStopped) {
+      signal.throwIfAborted();
+      // Count the pending blocks first, so that the initial load cannot miss those that become visible in between.
+      const pending = this.#status.isLoaded ? 0n : ((await provider.pendingBlockCount?.()) ?? 0n);
+      this.#sourceBlocks = await provider.blockCount();
+      if (this.#blockCount < this.#sourceBlocks) await this.#loadNext();
+      else if (this.#status.isLoaded || pending > 0n) return;
+      else await this.#status.finishLoading({ finishLoading: enclave.finishOutputs }, signal);
+    }
+  }
+
+  async #loadNext(): Promise<void> {
+    const { provider, enclave } = this.#options;
+    const size = Math.min(this.#readSize, Number(this.#sourceBlocks - this.#blockCount));
+    // If the read fails, the next one is smaller, in case the response was too large.
+    this.#readSize = Math.ceil(size / 4);
+    const { blocks } = await provider.blocks(
+      Array.from({ length: size }, (_, i) => this.#blockCount + BigInt(i)),
+    );
+    this.#readSize = MAX_READ_SIZE;
+    let txOuts: Uint8Array[] = [];
+    for (const [i, found] of blocks.entries()) {
+      if (found === undefined) throw new RangeError("the ledger lacks a block below its height");
+      txOuts = txOuts.concat(found.txOuts);
+      if (txOuts.length < this.#status.batchSize && i < blocks.length - 1) continue;
+      const blockCount = found.block.index + 1n;
+      await enclave.addOutputs({
+        firstIndex: this.#txOutCount,
+        txOuts,
+        blockCount,
+        latestBlockVersion: found.block.version,
+      });
+      this.#blockCount = blockCount;
+      this.#txOutCount += txOuts.length;
+      this.#status.added(txOuts.length);
+      this.#status.reached(blockCount);
+      txOuts = [];
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#closing.abort();
+    this.#status[Symbol.dispose]();
+    await this.#polling.close();
+  }
+}

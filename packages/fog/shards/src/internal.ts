@@ -1,0 +1,1 @@
+export { type Caller, QueryQueue, queryCost } from "./server/query-queue.ts";
