@@ -1,7 +1,13 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
+import {
+  blockVersion,
+  createTxOut,
+  fakeFogHint,
+  membershipProofCodec,
+  txOutCodec,
+} from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test } from "vitest";
-import { getOutputsRequestCodec, getOutputsResponseCodec } from "../output-messages.ts";
+import { getOutputsRequestCodec, getOutputsResponseCodec, OUTPUT_CODES } from "../output-messages.ts";
 import { MemoryLedgerService } from "../testing/index.ts";
 import type { EnclaveCall } from "./enclave-call.ts";
 import { provenTxOuts } from "./proven-tx-outs.ts";
@@ -79,4 +85,42 @@ test("finds a sent output by its public key", async () => {
     blockCount: 2n,
     blockIndices: [undefined, 1n],
   });
+});
+
+test("rejects a low output count in the same way, whichever outputs are requested or missing", async () => {
+  const errors = await Promise.all(
+    [[0n], [0n, 3n], [4n, 9n]].map((indices) =>
+      ledger.client.provenTxOuts(indices, { minTxOutCount: 10n }).then(() => "accepted", String),
+    ),
+  );
+  expect(errors).toEqual(Array(3).fill(expect.stringContaining("reports 3 outputs")));
+  const understated: EnclaveCall = async (request) => {
+    const response = getOutputsResponseCodec.decode(await ledger.services.getOutputs(request));
+    return getOutputsResponseCodec.encode({ ...response, txOutCount: 2n });
+  };
+  await expect(provenTxOuts(understated, [2n])).rejects.toMatchObject({ code: "Behind" });
+  await expect(provenTxOuts(understated, [1n], { minTxOutCount: 2n })).resolves.toHaveLength(1);
+});
+
+test("accepts fixed-width varints and unknown padding fields at every level", async () => {
+  const join = (...parts: Uint8Array[]) => Uint8Array.from(parts.flatMap((part) => [...part]));
+  const fixedWidth = (value: number) =>
+    Uint8Array.of(0x80 | value, 0x80 | (value >> 7), 0x80 | (value >> 14), 0);
+  const field = (number: number, ...parts: Uint8Array[]) => {
+    const body = join(...parts);
+    return join(Uint8Array.of((number << 3) | 2), fixedWidth(body.length), body);
+  };
+  const varint = (number: number, value: number) => join(Uint8Array.of(number << 3), fixedWidth(value));
+  const padding = field(15, new Uint8Array(9));
+  const expected = await ledger.client.provenTxOuts([0n]);
+  const { txOut, proof } = expected[0]!;
+  const result = field(
+    1,
+    Uint8Array.of((2 << 3) | 5, OUTPUT_CODES.exists, 0, 0, 0),
+    field(3, txOutCodec.encode(txOut), padding),
+    field(4, varint(1, 0), membershipProofCodec.encode(proof), padding),
+    padding,
+  );
+  const padded: EnclaveCall = async () => join(result, varint(2, 1), varint(3, 3));
+  expect(await provenTxOuts(padded, [0n], { minTxOutCount: 3n })).toEqual(expected);
 });

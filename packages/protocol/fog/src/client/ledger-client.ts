@@ -103,9 +103,14 @@ export class LedgerClient {
    * Returns outputs in request order, with membership proofs for a single ledger state. The server's host can see the
    * indices.
    *
+   * @param options `minTxOutCount` is the number of outputs that the server must have, even if the indices are lower.
+   * Without it, a server that holds part of the ledger learns from a failure that some index is in the other part.
    * @throws FogError `Behind` if the server does not have them all yet, or RangeError for more than 2000 outputs.
    */
-  provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
+  provenTxOuts(
+    indices: readonly bigint[],
+    options?: CallOptions & { readonly minTxOutCount?: bigint },
+  ): Promise<readonly ProvenTxOut[]> {
     return provenTxOuts(this.#options.getOutputs, indices, options);
   }
 

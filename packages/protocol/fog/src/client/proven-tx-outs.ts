@@ -33,7 +33,7 @@ const MAX_ATTEMPTS = 5;
 export async function provenTxOuts(
   getOutputs: EnclaveCall,
   indices: readonly bigint[],
-  options?: CallOptions,
+  { minTxOutCount = 0n, ...options }: CallOptions & { readonly minTxOutCount?: bigint } = {},
 ): Promise<readonly ProvenTxOut[]> {
   // Request everything at once and in ascending order, so that real inputs cannot be distinguished from mixins.
   const ascending = [...new Set(indices)].sort((a, b) => (a < b ? -1 : 1));
@@ -43,8 +43,10 @@ export async function provenTxOuts(
   const plaintext = getOutputsRequestCodec.encode({ indices: ascending, merkleRootBlock: 0n });
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     const response = await getOutputs({ plaintext }, options);
-    const { results } = decodeResponse(getOutputsResponseCodec, response);
-    requireAll(ascending, results);
+    const { results, txOutCount } = decodeResponse(getOutputsResponseCodec, response);
+    if (txOutCount < minTxOutCount || ascending.some((index) => index >= txOutCount))
+      throw outputsAreMissing(txOutCount);
+    requireAll(ascending, results, txOutCount);
     if (!haveOneRoot(results)) continue;
     const found = new Map(
       results.map(({ index, output, proof }) => [index, { index, txOut: output, proof }]),
@@ -54,17 +56,23 @@ export async function provenTxOuts(
   throw new FogError("Behind", "the ledger is growing too fast for Fog ledger to return consistent proofs");
 }
 
-function requireAll(indices: readonly bigint[], results: readonly OutputResult[]): void {
+/** Returns the error for missing outputs, which is the same whichever of them is missing. */
+function outputsAreMissing(txOutCount: bigint): FogError {
+  return new FogError(
+    "Behind",
+    `Fog ledger reports ${txOutCount} outputs, and does not have all that are needed yet`,
+  );
+}
+
+function requireAll(indices: readonly bigint[], results: readonly OutputResult[], txOutCount: bigint): void {
   for (const [i, index] of indices.entries()) {
     const result = results[i];
     if (result?.index !== index) {
       throw new FogError("BadAnswer", "Fog ledger returned different outputs from those requested");
     }
-    if (result.code === OUTPUT_CODES.doesNotExist) {
-      throw new FogError("Behind", `Fog ledger does not have output ${index} yet`);
-    }
+    if (result.code === OUTPUT_CODES.doesNotExist) throw outputsAreMissing(txOutCount);
     if (result.code !== OUTPUT_CODES.exists) {
-      throw new FogError("BadAnswer", `Fog ledger could not read output ${index}`);
+      throw new FogError("BadAnswer", "Fog ledger could not read a requested output");
     }
   }
 }
