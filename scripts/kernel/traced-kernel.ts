@@ -126,8 +126,10 @@ export function tracedKernel(code: Uint8Array, options: TraceOptions = {}): Trac
   };
   const probes = {
     condition: (site: number, _: number, value: number) => record(site, value === 0 ? 0 : 1, value),
-    load: (site: number, offset: number, base: number) => record(site, place(base + offset, false), base),
-    store: (site: number, offset: number, base: number) => record(site, place(base + offset, true), base),
+    load: (site: number, offset: number, base: number) =>
+      record(site, place((base >>> 0) + offset, false), base),
+    store: (site: number, offset: number, base: number) =>
+      record(site, place((base >>> 0) + offset, true), base),
     word: (site: number, _: number, value: number) => record(site, value, value),
     long: (site: number, _: number, value: bigint) => record(site, Number(value % 0x7fff_ffffn), value),
   };

@@ -1,3 +1,4 @@
+import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { type TracedKernel, tracedKernel } from "../../../../../scripts/kernel/traced-kernel.ts";
 import { kernelCode } from "../generated/kernel.ts";
 import type { KernelExports, KernelImports, Operation } from "../kernel.ts";
@@ -61,7 +62,7 @@ class Instance {
 
   constructor({ host, env }: KernelImports, only: string | undefined) {
     const fillRandom = (address: number, length: number): undefined => {
-      this.pool = { address, length };
+      this.pool = { address: address >>> 0, length };
       host.fillRandom?.(address, length);
     };
     this.kernel = tracedKernel(CODE, {
@@ -73,11 +74,11 @@ class Instance {
 
   addTree(tree: number): void {
     const { call } = this.kernel;
-    const root = call("rootOf", tree);
+    const root = call("rootOf", tree) >>> 0;
     const nodeSize = call("nodeSizeOf", tree);
     const leafCount = call("leafCountOf", tree);
     const end = root + (2 * leafCount - 1) * nodeSize;
-    const pathAddress = call("pathAddress", tree);
+    const pathAddress = call("pathAddress", tree) >>> 0;
     this.trees.push({ root, end, nodeSize, leafCount, pathAddress, pathCount: 0, leaves: [] });
   }
 
@@ -153,14 +154,17 @@ export class TracedTable {
 
   /** Returns a function that restores the current state, and replaces all randomness that has not been used yet. */
   snapshot(): (seed: number) => void {
-    const copies = this.#instances.map(({ kernel, pool }) => ({ kernel, pool, restore: kernel.snapshot() }));
+    const restores = this.#instances.map(({ kernel }) => kernel.snapshot());
     return (seed) => {
-      this.#random = seeded(seed);
-      for (const { kernel, pool, restore } of copies) {
-        restore();
-        kernel.memory.set(this.#random(pool.length), pool.address);
-      }
+      for (const restore of restores) restore();
+      this.setRandom(seeded(seed));
     };
+  }
+
+  /** Replaces the source of randomness, and all randomness that has not been used yet. */
+  setRandom(random: RandomBytes): void {
+    this.#random = random;
+    for (const { kernel, pool } of this.#instances) kernel.memory.set(random(pool.length), pool.address);
   }
 
   /** Returns the host's view of `run`. */

@@ -21,6 +21,7 @@ export function chooseOutputs(
   count: number,
   txOutCount: bigint,
   excluded: readonly bigint[],
+  drawBelow: (limit: number) => number = randomInt,
 ): readonly bigint[] {
   const needed = outputsNeeded(count, excluded);
   if (txOutCount < needed) {
@@ -32,7 +33,7 @@ export function chooseOutputs(
   const taken = new Set(excluded);
   const chosen: bigint[] = [];
   while (chosen.length < count) {
-    const index = BigInt(randomInt(Number(txOutCount)));
+    const index = BigInt(drawBelow(Number(txOutCount)));
     if (taken.has(index)) continue;
     taken.add(index);
     chosen.push(index);
