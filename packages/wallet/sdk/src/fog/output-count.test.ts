@@ -7,13 +7,13 @@ const sizes = [
 ];
 
 test.each([
-  [3_999_999n, 9_999_997n, 10_010_000n],
-  [4_000_000n, 10_000_000n, 10_010_000n],
-  [4_000_001n, 10_000_000n, 10_010_064n],
-  [9_000_000n, 10_000_000n, 10_011_024n],
+  [3_999_999n, 9_999_997n, 10_000_000n],
+  [4_000_000n, 10_000_000n, 10_000_000n],
+  [4_000_001n, 10_000_000n, 10_000_064n],
+  [9_000_000n, 10_000_000n, 10_001_024n],
 ])("with %i blocks, Fog ledger's output count must be from %i to %i", (blockCount, least, most) => {
   const accepts = (txOutCount: bigint) => isCountSupported({ blockCount, txOutCount }, 4_000_000n, sizes);
-  expect([least - 1n, least, most, most + 1n].filter(accepts)).toEqual([least, most]);
+  expect([least - 1n, least, most, most + 1n].map(accepts)).toEqual([false, true, true, false]);
 });
 
 test("missing or outdated headers support no output count", () => {

@@ -1,15 +1,12 @@
 /**
  * Fog ledger reports the output count from which mixins are drawn. An inflated count would place the mixins beyond the
  * ledger, and a deflated one would replace them or show whether the input is recent. The count must therefore agree
- * with a node's block headers. It is never corrected to match them, because the node alone would then control it.
+ * with a node's block headers. Outputs that the headers do not cover are used only if an input needs them (`fetchRings`).
  */
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { LedgerHeights } from "../network/scanned-block.ts";
 
-/** Fog can be ahead of a node by one in this many outputs. At most that fraction of the mixins can be exposed. */
-const LEAD_DIVISOR = 1000n;
-
-/** That fraction is too strict for a small ledger, so each of the first blocks that the node lacks adds to it. */
+/** Fog ledger can be ahead of a node. Each of the first blocks that the node lacks allows this many more outputs. */
 const LEAD_OUTPUTS_PER_BLOCK = 64n;
 const MAX_LEAD_BLOCKS = 16n;
 
@@ -32,5 +29,5 @@ export function isCountSupported(
   if (fog.txOutCount < shared.txOutCount) return false;
   // An honest server can count the outputs of blocks whose key images it has not loaded yet.
   const leadOutputs = LEAD_OUTPUTS_PER_BLOCK * (lead < MAX_LEAD_BLOCKS ? lead : MAX_LEAD_BLOCKS);
-  return fog.txOutCount <= latest.txOutCount + latest.txOutCount / LEAD_DIVISOR + leadOutputs;
+  return fog.txOutCount <= latest.txOutCount + leadOutputs;
 }

@@ -188,7 +188,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     return this.#access.prefetch(options);
   }
 
-  provenTxOuts(indices: readonly bigint[], options?: CallOptions): Promise<readonly ProvenTxOut[]> {
+  provenTxOuts(
+    indices: readonly bigint[],
+    options?: CallOptions & Pick<NetworkStateOptions, "minTxOutCount">,
+  ): Promise<readonly ProvenTxOut[]> {
     return this.#access.provenTxOuts(indices, options);
   }
 

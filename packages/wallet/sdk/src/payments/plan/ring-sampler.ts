@@ -1,13 +1,17 @@
 /**
- * An input keeps its ring. Fog ledger's operator sees every ring that a wallet requests, and two independent rings for
- * one input would have only that input in common. Each mixin is therefore derived from a secret, the input's index and
- * the mixin's slot, so that every attempt on every device selects it again without stored state.
+ * A ring's members are equally plausible inputs, and an input keeps its ring. Fog ledger's operator can see every ring
+ * that a wallet requests. People tend to spend recent outputs, so the mixins come from the input's own aligned group of
+ * outputs, where any member could have selected the others. Two independent rings for one input would have little else
+ * in common, so the selection is derived from a secret and the input's index.
  *
- * Do not change the derivation: devices that run different releases must agree on it.
+ * Devices that run different releases must agree on the derivation. Changing it exposes inputs that are retried.
  */
-import { blake2b256, blake2b512, compareBytes, u32le, u64le } from "@mobilecoin-ts/crypto";
+import { blake2b256, compareBytes, u64le } from "@mobilecoin-ts/crypto";
 import { RING_SIZE } from "@mobilecoin-ts/transaction";
-import { randomBelow, requireMixins } from "./mixins.ts";
+import { requireMixins } from "./mixins.ts";
+
+/** The number of consecutive outputs from which a ring is drawn. It can hold all rings of the largest transaction. */
+const GROUP_SIZE = 256n;
 
 /** The maximum number of witnesses in a transaction. They replace at most half of one ring's mixins. */
 export const MAX_WITNESSES = (RING_SIZE - 1) / 2;
@@ -16,6 +20,8 @@ export interface SampledInput {
   readonly globalIndex: bigint;
   /** The 32-byte secret from which the ring is derived. Anyone who has it can recognize the real input. */
   readonly secret: Uint8Array;
+  /** The ring of an earlier attempt to spend the input. Its members are preferred to the derived ones. */
+  readonly storedRing?: readonly bigint[] | undefined;
 }
 
 interface RingConstraints {
@@ -23,43 +29,51 @@ interface RingConstraints {
   readonly offered?: readonly bigint[];
   /** Up to `MAX_WITNESSES` outputs that must appear in the transaction's rings. */
   readonly witnesses?: readonly bigint[];
+  /**
+   * Outputs that cannot be ring members. If an input is listed, its ring gets a twelfth member, which the caller must
+   * request but not use, so that the request looks like the replacement of a mixin.
+   */
+  readonly unusable?: readonly bigint[];
 }
 
 /** A mixin's position in a ring. */
 interface Slot {
-  readonly seed: Uint8Array;
-  /** The number of candidates that were rejected because they were already ring members. */
-  collisions: number;
+  /** The outputs that the ring has not tried yet. All slots of a ring share them. */
+  readonly candidates: Iterator<bigint, never>;
   index: bigint;
 }
 
 /**
  * Returns the global indexes of each input's ring, with the real input first. The mixins are uniformly distributed over
- * the ledger. A slot changes only if the ledger's growth moves it to a new output, or because of a collision or a witness.
+ * the existing outputs of the input's group, and come from earlier groups if it has too few. A mixin changes only if a
+ * new output in that group replaces it, or because of a collision or a witness.
  *
  * @throws SdkError `NotEnoughMixins`, as `chooseMixins` does.
  */
 export function sampleRings(
   inputs: readonly SampledInput[],
   txOutCount: bigint,
-  { offered = [], witnesses = [] }: RingConstraints = {},
+  { offered = [], witnesses = [], unusable = [] }: RingConstraints = {},
 ): readonly (readonly bigint[])[] {
   const real = inputs.map(({ globalIndex }) => globalIndex);
-  requireMixins(real, txOutCount, offered);
-  const rings = inputs.map(({ globalIndex, secret }) => {
+  requireMixins(real, txOutCount, [...offered, ...unusable]);
+  const rings = inputs.map(({ globalIndex, secret, storedRing = [] }) => {
     const seed = blake2b256("mobilecoin-ts ring", secret, u64le(globalIndex));
-    const slots = Array.from({ length: RING_SIZE - 1 }, (_, position): Slot => {
-      const slotSeed = blake2b256("mobilecoin-ts ring slot", seed, u32le(position));
-      return { seed: slotSeed, collisions: 0, index: drawIndex(slotSeed, 0, txOutCount) };
-    });
+    const candidates = listCandidates(seed, globalIndex, txOutCount, storedRing);
     // Complete each ring separately first, so that other inputs affect only the slots that they collide with.
-    resolveCollisions(slots, new Set([globalIndex]), txOutCount);
+    const slots = Array.from(
+      { length: RING_SIZE - 1 },
+      (): Slot => ({ candidates, index: candidates.next().value }),
+    );
+    // Witnesses take the first slots, which should hold the mixins that new outputs would replace first.
+    slots.reverse();
+    if (unusable.includes(globalIndex)) slots.push({ candidates, index: globalIndex });
     return { globalIndex, slots, rank: blake2b256("mobilecoin-ts ring rank", seed) };
   });
   // A rank is independent of the input's position, and reveals neither the seed nor which input is older.
   const slots = [...rings].sort((a, b) => compareBytes(a.rank, b.rank)).flatMap((ring) => ring.slots);
-  const members = new Set([...real, ...offered]);
-  resolveCollisions(slots, members, txOutCount);
+  const members = new Set([...real, ...offered, ...unusable]);
+  resolveCollisions(slots, members);
   // A displaced member is known to be a mixin, so witnesses always take the first slots.
   const missing = [...new Set(witnesses)].filter((index) => !members.has(index));
   for (const slot of slots.slice(0, MAX_WITNESSES)) {
@@ -72,32 +86,36 @@ export function sampleRings(
  * Adds the slots' outputs to `members`, and redraws those that are already there. All slots claim their outputs before
  * any replacement does, so a collision never spreads to another slot.
  */
-function resolveCollisions(slots: readonly Slot[], members: Set<bigint>, txOutCount: bigint): void {
+function resolveCollisions(slots: readonly Slot[], members: Set<bigint>): void {
   const queue = [...slots];
   for (const slot of queue) {
     if (members.has(slot.index)) {
-      slot.index = drawIndex(slot.seed, ++slot.collisions, txOutCount);
+      slot.index = slot.candidates.next().value;
       queue.push(slot);
     } else members.add(slot.index);
   }
 }
 
 /**
- * Returns a consistent hash below `txOutCount`: the first such value in a descending sequence, in which each value is
- * uniform below the previous one. The result is exactly uniform. The sequence does not depend on the count, so growth
- * from n to m outputs changes the result with probability 1 - n/m, which is the least that uniformity allows.
+ * Yields every output except the input: the stored ring, the input's group, the earlier groups from newest to oldest,
+ * and then the later ones. A keyed hash orders each group. It ignores the count, so growth only inserts outputs.
  */
-function drawIndex(seed: Uint8Array, collisions: number, txOutCount: bigint): bigint {
-  let counter = 0;
-  let unread: Uint8Array = new Uint8Array(0);
-  const readBytes = (length: number) => {
-    if (unread.length < length)
-      unread = blake2b512("mobilecoin-ts ring mixin", seed, u32le(collisions), u32le(counter++));
-    const bytes = unread.subarray(0, length);
-    unread = unread.subarray(length);
-    return bytes;
-  };
-  let index = 1n << 64n;
-  while (index >= txOutCount) index = randomBelow(index, readBytes);
-  return index;
+function* listCandidates(
+  seed: Uint8Array,
+  input: bigint,
+  txOutCount: bigint,
+  storedRing: readonly bigint[],
+): Generator<bigint, never> {
+  const isEligible = (index: bigint) => index < txOutCount && index !== input;
+  yield* storedRing.filter(isEligible);
+  const home = input / GROUP_SIZE;
+  for (let step = 0n; step * GROUP_SIZE < txOutCount; step++) {
+    const first = (step <= home ? home - step : step) * GROUP_SIZE;
+    yield* Array.from({ length: Number(GROUP_SIZE) }, (_, offset) => first + BigInt(offset))
+      .filter((index) => isEligible(index) && !storedRing.includes(index))
+      .map((index) => ({ index, rank: blake2b256("mobilecoin-ts ring neighbor", seed, u64le(index)) }))
+      .sort((a, b) => compareBytes(a.rank, b.rank))
+      .map(({ index }) => index);
+  }
+  throw new RangeError(`the ledger's ${txOutCount} outputs cannot fill the rings`);
 }

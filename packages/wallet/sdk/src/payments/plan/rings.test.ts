@@ -5,6 +5,7 @@ import {
   GIFT_CODE_SUBADDRESS,
 } from "@mobilecoin-ts/account";
 import { FogError } from "@mobilecoin-ts/fog";
+import type { TxOut } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { ConsensusConnection } from "../../network/consensus-connection.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
@@ -216,4 +217,78 @@ test("a node that lacks the input's block neither delays a payment nor changes i
   await wallet.prepareUnsigned(invoice);
   expect(listRequests()).toEqual([deriveRequest()]);
   expect(headers).toHaveBeenCalledOnce();
+});
+
+test("outputs that no node confirms do not become mixins", async () => {
+  expect(count, "most of the input's group must be missing").toBeLessThan(100n);
+  await using wallet = await open();
+  const { outputs: inputs } = await wallet.sync();
+  misreport(count + 250n, 4n);
+  const requests = vi
+    .spyOn(client, "provenTxOuts")
+    .mockImplementation((indices) => network.provenTxOuts(indices));
+  await fetchRings(network.fog, { account, inputs, state: await stateForRings(network.fog, 0n) });
+  expect(requests.mock.calls).toEqual([[deriveRequest(), { minTxOutCount: count + 250n }]]);
+});
+
+test("a payment's stored ring is kept after the input's group has grown", async () => {
+  await using wallet = await open();
+  const listRequests = watchRequests();
+  const payment = await wallet.pay(invoice);
+  network.fund(invoice.to, Array<bigint>(100).fill(1n));
+  network.fate = "appended";
+  await wallet.cancel(payment, QUICKLY);
+  expect(listRequests()).toEqual([deriveRequest(), deriveRequest()]);
+});
+
+const NOT_A_POINT = new Uint8Array(32).fill(255);
+
+test("an input can be spent although the ledger surrounds it with outputs that have invalid keys", async () => {
+  const poisoned = await MemoryFogNetwork.create();
+  const owner = AccountKey.random(undefined, poisoned.reports.fogAt("insecure-fog://localhost"));
+  poisoned.fund(invoice.to, Array<bigint>(11).fill(1n));
+  poisoned.fund(owner.defaultSubaddress, [5n * MOB]);
+  const others = await network.provenTxOuts(Array.from({ length: 40 }, (_, i) => BigInt(i)));
+  poisoned.append(others.map(({ txOut }) => ({ ...txOut, targetKey: NOT_A_POINT })));
+  await using wallet = await openWallet({ account: owner, network: poisoned.fog });
+  await wallet.pay(invoice);
+  expect(poisoned.proposed[0]!.prefix.inputs[0]!.proofs.filter(({ index }) => index > 11n)).toEqual([]);
+});
+
+test.each<[string, (own: TxOut, other: TxOut) => readonly [TxOut, TxOut]]>([
+  ["another target key", (own, other) => [{ ...own, targetKey: other.targetKey }, other]],
+  ["another amount", (own, other) => [{ ...own, maskedAmount: other.maskedAmount }, other]],
+  ["an invalid target key", (own, other) => [{ ...own, targetKey: NOT_A_POINT }, other]],
+  ["no amount", (own, other) => [{ ...own, maskedAmount: undefined }, other]],
+  ["another member's contents", (_, other) => [other, other]],
+  ["another member's position", (own, other) => [other, own]],
+])("Fog sees the same requests whether it gives the input or a mixin %s", async (_, alter) => {
+  const [mixin, other] = deriveRequest() as [bigint, bigint];
+  const observations = [];
+  for (const altered of [count - 1n, mixin]) {
+    await using wallet = await open();
+    await wallet.sync();
+    const [first, second] = await network.provenTxOuts([altered, other]);
+    const replaced = alter(first!.txOut, second!.txOut);
+    const outputs = vi.spyOn(client, "provenTxOuts").mockImplementation(async (indices) =>
+      (await network.provenTxOuts(indices)).map((member) => ({
+        ...member,
+        txOut: replaced[[altered, other].indexOf(member.index)] ?? member.txOut,
+      })),
+    );
+    const rejection = { accepted: false, result: "InvalidTxOutMembershipProof", message: "invalid" } as const;
+    const spies = [
+      vi.spyOn(client, "checkKeyImages"),
+      vi.spyOn(network.view, "query"),
+      vi.spyOn(network, "propose").mockResolvedValue(rejection),
+    ];
+    const error = await wallet.pay(invoice).then(() => expect.unreachable(), String);
+    observations.push([
+      error,
+      outputs.mock.calls.map(([indices]) => indices),
+      spies.map(({ mock }) => mock.calls.length),
+    ]);
+    vi.restoreAllMocks();
+  }
+  expect(observations[0]).toEqual(observations[1]);
 });
