@@ -37,6 +37,10 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
           (await import("./startup-figures.ts")).startupFigures(kind, records, { seconds }),
       })),
     ),
+    ...(isQuick ? [20_000] : [1_000_000, 10_000_000]).map((count) => ({
+      name: `outputs.${count}.`,
+      measure: async () => (await import("./output-figures.ts")).outputFigures(count),
+    })),
     {
       name: "throughput.partitions.",
       measure: async () =>

@@ -2,7 +2,7 @@
  * Encodes outputs and their proofs so that every result has the same length and layout. Numbers are fixed-width varints,
  * and an absent field is replaced by an unknown one of equal length, which every protobuf parser skips.
  */
-import { concat } from "@mobilecoin-ts/crypto";
+import { concat, u64le } from "@mobilecoin-ts/crypto";
 import { MAX_REQUESTED_OUTPUTS, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { ShardError } from "@mobilecoin-ts/fog-shards/trusted";
 import { ENCRYPTED_MEMO_LENGTH, MEMBERSHIP_HASH_LENGTH, type TxOut } from "@mobilecoin-ts/transaction";
@@ -15,21 +15,68 @@ const FIXED_32 = 5;
 
 export const INDEX_LENGTH = 8;
 const RECORD_LENGTH = 287;
+const AMOUNT_LENGTH = 55;
 const TOKEN_ID_LENGTH = 8;
+const NO_TOKEN_ID = new Uint8Array(TOKEN_ID_LENGTH);
+const NO_MEMO = new Uint8Array(ENCRYPTED_MEMO_LENGTH);
 
 /** Returns the tag of a length-delimited field. */
 const tagOf = (field: number): number => (field << 3) | DELIMITED;
 /** The highest field number with a one-byte tag. No message here uses it. */
 const UNKNOWN = 15;
 
-/** Encodes a length-delimited field of fewer than 128 bytes. */
-function delimit(field: number, ...parts: Uint8Array[]): Uint8Array {
-  const contents = concat(...parts);
-  return concat(Uint8Array.of(tagOf(field), contents.length), contents);
+/** Writes consecutive bytes into zeroed memory. */
+class Cursor {
+  readonly bytes: Uint8Array;
+  at = 0;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
+
+  byte(value: number): void {
+    this.bytes[this.at++] = value;
+  }
+
+  copy(bytes: Uint8Array): void {
+    this.bytes.set(bytes, this.at);
+    this.at += bytes.length;
+  }
+
+  /** Starts a length-delimited field of fewer than 128 bytes. */
+  open(field: number, length: number): void {
+    this.byte(tagOf(field));
+    this.byte(length);
+  }
+
+  /** Starts a length-delimited field whose length takes two bytes. */
+  openLong(field: number, length: number): void {
+    this.open(field, length | 0x80);
+    this.byte(length >> 7);
+  }
+
+  /** Writes a message whose only field is `bytes`. */
+  wrap(field: number, bytes: Uint8Array): void {
+    this.open(field, 2 + bytes.length);
+    this.open(1, bytes.length);
+    this.copy(bytes);
+  }
+
+  /** Writes a varint field in five bytes. */
+  number(field: number, value: number): void {
+    this.byte(field << 3);
+    this.byte(value | 0x80);
+    this.byte((value >> 7) | 0x80);
+    this.byte((value >> 14) | 0x80);
+    this.byte(value >> 21);
+  }
 }
 
-/** Returns an output's padded encoding. The output is public here. @throws ShardError `InvalidState` */
-export function encodeRecord({ maskedAmount, targetKey, publicKey, eFogHint, eMemo }: TxOut): Uint8Array {
+/** Writes an output's padded encoding into zeroed memory. The output is public here. @throws ShardError `InvalidState` */
+export function writeRecord(
+  target: Uint8Array,
+  { maskedAmount, targetKey, publicKey, eFogHint, eMemo }: TxOut,
+): void {
   const tokenIdLength = maskedAmount?.maskedTokenId.length;
   if (maskedAmount === undefined || (tokenIdLength !== 0 && tokenIdLength !== TOKEN_ID_LENGTH)) {
     throw new ShardError(
@@ -37,23 +84,18 @@ export function encodeRecord({ maskedAmount, targetKey, publicKey, eFogHint, eMe
       "an output has no amount or a malformed token id, so the ledger is invalid",
     );
   }
-  const value = Uint8Array.of((2 << 3) | FIXED_64, 0, 0, 0, 0, 0, 0, 0, 0);
-  new DataView(value.buffer).setBigUint64(1, maskedAmount.maskedValue, true);
-  return concat(
-    delimit(
-      maskedAmount.version === 1 ? 1 : 6,
-      delimit(1, delimit(1, maskedAmount.commitment)),
-      value,
-      tokenIdLength === 0
-        ? delimit(UNKNOWN, new Uint8Array(TOKEN_ID_LENGTH))
-        : delimit(3, maskedAmount.maskedTokenId),
-    ),
-    delimit(2, delimit(1, targetKey)),
-    delimit(3, delimit(1, publicKey)),
-    delimit(4, delimit(1, eFogHint)),
-    // The Swift SDK rejects an empty memo.
-    delimit(eMemo === undefined ? UNKNOWN : 5, delimit(1, eMemo ?? new Uint8Array(ENCRYPTED_MEMO_LENGTH))),
-  );
+  const cursor = new Cursor(target);
+  cursor.open(maskedAmount.version === 1 ? 1 : 6, AMOUNT_LENGTH);
+  cursor.wrap(1, maskedAmount.commitment);
+  cursor.byte((2 << 3) | FIXED_64);
+  cursor.copy(u64le(maskedAmount.maskedValue));
+  cursor.open(tokenIdLength === 0 ? UNKNOWN : 3, TOKEN_ID_LENGTH);
+  cursor.copy(tokenIdLength === 0 ? NO_TOKEN_ID : maskedAmount.maskedTokenId);
+  cursor.wrap(2, targetKey);
+  cursor.wrap(3, publicKey);
+  cursor.wrap(4, eFogHint);
+  // The Swift SDK rejects an empty memo.
+  cursor.wrap(eMemo === undefined ? UNKNOWN : 5, eMemo ?? NO_MEMO);
 }
 
 const packedIndexes = f.repeatedBytesViews(1);
@@ -119,7 +161,7 @@ export class ResultWriter {
   readonly #height: number;
   readonly #proofLength: number;
   readonly #resultLength: number;
-  #at = 0;
+  readonly #cursor: Cursor;
 
   constructor(resultCount: number, txOutCount: number, height: number) {
     this.#highestIndex = Math.max(txOutCount - 1, 0);
@@ -127,61 +169,32 @@ export class ResultWriter {
     this.#proofLength = 2 * NUMBER_LENGTH + (height + 1) * (2 + ELEMENT_LENGTH);
     this.#resultLength = 1 + INDEX_LENGTH + 5 + 3 + RECORD_LENGTH + 3 + this.#proofLength;
     this.bytes = new Uint8Array(resultCount * (3 + this.#resultLength));
+    this.#cursor = new Cursor(this.bytes);
   }
 
   write({ requested, exists, index, record, hashes }: SecretResult): void {
     const choose = (present: number, absent: number) => (present & exists) | (absent & ~exists);
-    this.#open(1, this.#resultLength);
-    this.#byte((1 << 3) | FIXED_64);
-    this.#copy(requested);
-    this.#byte((2 << 3) | FIXED_32);
-    this.#byte(choose(OUTPUT_CODES.exists, OUTPUT_CODES.doesNotExist));
-    this.#at += 3;
-    this.#open(choose(3, UNKNOWN), RECORD_LENGTH);
-    this.#copy(record.subarray(0, RECORD_LENGTH));
-    this.#open(choose(4, UNKNOWN), this.#proofLength);
-    this.#number(1, index);
-    this.#number(2, this.#highestIndex);
+    this.#cursor.openLong(1, this.#resultLength);
+    this.#cursor.byte((1 << 3) | FIXED_64);
+    this.#cursor.copy(requested);
+    this.#cursor.byte((2 << 3) | FIXED_32);
+    this.#cursor.byte(choose(OUTPUT_CODES.exists, OUTPUT_CODES.doesNotExist));
+    this.#cursor.at += 3;
+    this.#cursor.openLong(choose(3, UNKNOWN), RECORD_LENGTH);
+    this.#cursor.copy(record.subarray(0, RECORD_LENGTH));
+    this.#cursor.openLong(choose(4, UNKNOWN), this.#proofLength);
+    this.#cursor.number(1, index);
+    this.#cursor.number(2, this.#highestIndex);
     this.#element(index, 0, hashes, 0);
     for (let level = 0; level < this.#height; level++)
       this.#element((index >> level) ^ 1, level, hashes, level + 1);
   }
 
   #element(position: number, level: number, hashes: Uint8Array, i: number): void {
-    this.#openShort(3, ELEMENT_LENGTH);
-    this.#openShort(1, RANGE_LENGTH);
-    this.#number(1, position << level);
-    this.#number(2, ((position + 1) << level) - 1);
-    this.#openShort(2, 2 + MEMBERSHIP_HASH_LENGTH);
-    this.#openShort(1, MEMBERSHIP_HASH_LENGTH);
-    this.#copy(hashes.subarray(i * MEMBERSHIP_HASH_LENGTH, (i + 1) * MEMBERSHIP_HASH_LENGTH));
-  }
-
-  #number(field: number, value: number): void {
-    this.#byte(field << 3);
-    this.#byte(value | 0x80);
-    this.#byte((value >> 7) | 0x80);
-    this.#byte((value >> 14) | 0x80);
-    this.#byte(value >> 21);
-  }
-
-  #open(field: number, length: number): void {
-    this.#byte(tagOf(field));
-    this.#byte(length | 0x80);
-    this.#byte(length >> 7);
-  }
-
-  #openShort(field: number, length: number): void {
-    this.#byte(tagOf(field));
-    this.#byte(length);
-  }
-
-  #byte(value: number): void {
-    this.bytes[this.#at++] = value;
-  }
-
-  #copy(bytes: Uint8Array): void {
-    this.bytes.set(bytes, this.#at);
-    this.#at += bytes.length;
+    this.#cursor.open(3, ELEMENT_LENGTH);
+    this.#cursor.open(1, RANGE_LENGTH);
+    this.#cursor.number(1, position << level);
+    this.#cursor.number(2, ((position + 1) << level) - 1);
+    this.#cursor.wrap(2, hashes.subarray(i * MEMBERSHIP_HASH_LENGTH, (i + 1) * MEMBERSHIP_HASH_LENGTH));
   }
 }

@@ -12,7 +12,7 @@ import {
   planOutputMap,
   TILE_LEVELS,
 } from "../calls/index.ts";
-import { encodeRecord, INDEX_LENGTH, ResultWriter, readIndexes } from "./output-records.ts";
+import { INDEX_LENGTH, ResultWriter, readIndexes, writeRecord } from "./output-records.ts";
 import { TILE_LENGTH, TiledTree } from "./tiled-tree.ts";
 
 const MISSING = new Uint8Array(OUTPUT_VALUE_SIZE);
@@ -40,6 +40,7 @@ function locate(bytes: Uint8Array, count: number): { exists: number; index: numb
  */
 export class OutputStore {
   readonly #capacity: number;
+  readonly #tiers: number;
   readonly #map: ObliviousMap;
   readonly #tree: TiledTree;
   #txOutCount = 0;
@@ -54,6 +55,7 @@ export class OutputStore {
       );
     }
     this.#capacity = capacity;
+    this.#tiers = tiers;
     this.#map = new ObliviousMap(planOutputMap(capacity));
     this.#tree = new TiledTree(capacity, tiers);
   }
@@ -74,19 +76,26 @@ export class OutputStore {
         `the ledger has ${count} outputs, but --oblivious-outputs is ${this.#capacity}`,
       );
     }
-    const outputs = txOuts.map((bytes) => txOutCodec.decode(bytes));
-    const records = outputs.map(encodeRecord);
-    const tiles = this.#tree.append(outputs.map(txOutMerkleLeaf));
-    const keys = new Uint8Array((records.length + tiles.length) * OUTPUT_KEY_SIZE);
-    const values = new Uint8Array((records.length + tiles.length) * OUTPUT_VALUE_SIZE);
+    // Each tier has at most one more tile than its share of the outputs.
+    const maxEntries = txOuts.length + Math.ceil(txOuts.length / (2 ** TILE_LEVELS - 1)) + this.#tiers;
+    const keys = new Uint8Array(maxEntries * OUTPUT_KEY_SIZE);
+    const values = new Uint8Array(maxEntries * OUTPUT_VALUE_SIZE);
     let entries = 0;
-    const put = (depth: number, position: number, value: Uint8Array) => {
+    const addEntry = (depth: number, position: number): Uint8Array => {
       writeKey(keys, entries, depth, position);
-      values.set(value, entries++ * OUTPUT_VALUE_SIZE);
+      return values.subarray(entries * OUTPUT_VALUE_SIZE, ++entries * OUTPUT_VALUE_SIZE);
     };
-    for (const [i, record] of records.entries()) put(0, firstIndex + i, record);
-    for (const { tier, position, hashes } of tiles) put(tier + 1, position, hashes);
-    this.#map.load(keys, values);
+    const leaves = txOuts.map((bytes, i) => {
+      const txOut = txOutCodec.decode(bytes);
+      writeRecord(addEntry(0, firstIndex + i), txOut);
+      return txOutMerkleLeaf(txOut);
+    });
+    for (const { tier, position, hashes } of this.#tree.append(leaves))
+      addEntry(tier + 1, position).set(hashes);
+    this.#map.load(
+      keys.subarray(0, entries * OUTPUT_KEY_SIZE),
+      values.subarray(0, entries * OUTPUT_VALUE_SIZE),
+    );
     this.#txOutCount = count;
     this.#standing = { blockCount, latestBlockVersion };
   }

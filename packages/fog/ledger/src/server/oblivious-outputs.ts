@@ -20,7 +20,7 @@ const BYTES_PER_INDEX = 8;
 
 export interface OutputSettings {
   /**
-   * The number of outputs that the enclave can hold in oblivious memory, at about 850 bytes each. With it, the host does
+   * The number of outputs that the enclave can hold in oblivious memory, at about 1 KB each. With it, the host does
    * not learn which outputs a wallet requests. By default, the host looks them up in its ledger.
    */
   readonly obliviousOutputs?: number | undefined;
