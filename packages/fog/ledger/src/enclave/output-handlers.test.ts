@@ -1,4 +1,9 @@
-import { getOutputsRequestCodec, getOutputsResponseCodec } from "@mobilecoin-ts/fog";
+import {
+  checkKeyImagesResponseCodec,
+  getOutputsRequestCodec,
+  getOutputsResponseCodec,
+} from "@mobilecoin-ts/fog";
+import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { expect, test } from "vitest";
 import { KeyImageService } from "./key-image-service.ts";
 import { OutputHandlers } from "./output-handlers.ts";
@@ -27,3 +32,17 @@ test("a request for outputs that the host passes off as a key image query fails 
     expect(() => service.readQuery(NOTHING, request)).toThrow("is a request for outputs");
   }
 });
+
+test.for([
+  [undefined, 9n],
+  [5n, 5n],
+  [12n, 9n],
+])(
+  "with %s outputs in the map and 9 in the stores, a key image response counts %s",
+  ([obliviousCount, expected]) => {
+    const standing = { start: 0n, end: 3n, txOutCount: 9n, latestBlockVersion: 3 };
+    const parts = [{ blocks: ALL_BLOCKS, part: { standing, findings: NOTHING } }];
+    const response = new KeyImageService(undefined, { obliviousCount }).collate([], parts);
+    expect(checkKeyImagesResponseCodec.decode(response).txOutCount).toBe(expected);
+  },
+);

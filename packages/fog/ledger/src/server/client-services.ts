@@ -37,13 +37,13 @@ export function addClientServices(rpc: ConnectRouter, options: ClientServicesOpt
     accept: (request) => service().queries.accept(request),
     log,
   });
-  const queries = () => {
+  const query: ClientQueries["query"] = async (...call) => {
     // Wallets choose their mixins from the outputs that a key image response counts.
-    service().outputs?.requireReady();
-    return service().queries;
+    await service().outputs?.catchUp();
+    return service().queries.query(...call);
   };
   const outputs = () => service().outputs;
-  addKeyImageService(rpc, { queries, auth, admit });
+  addKeyImageService(rpc, { query, auth, admit });
   addOutputService(rpc, { enclave: () => service().enclave, outputs, provider, auth, admit, log });
   addBlockService(rpc, { provider, admit, log });
   addTxOutService(rpc, { provider, admit, log });

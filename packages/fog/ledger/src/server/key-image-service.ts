@@ -5,20 +5,20 @@ import { FogKeyImageAPI, LedgerAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb
 import type { Admit } from "./admission.ts";
 
 export interface KeyImageServiceOptions {
-  /** Returns the query handler, or throws if the service has not started yet. */
-  readonly queries: () => ClientQueries;
+  /** Answers a query, or throws if the service has not started yet. */
+  readonly query: ClientQueries["query"];
   readonly auth: ReturnType<typeof attestedAuth>;
   readonly admit: Admit;
 }
 
 /** Registers `fog_ledger.FogKeyImageAPI` and its streaming equivalent, `LedgerAPI` (07 sections 2.9 and 2.9.3). */
 export function addKeyImageService(router: ConnectRouter, options: KeyImageServiceOptions): void {
-  const { queries, auth, admit } = options;
+  const { query, auth, admit } = options;
   router.service(FogKeyImageAPI, {
     auth,
     checkKeyImages({ aad, channelId, data }, context) {
       admit(context);
-      return queries().query({ aad, channelId, data }, context.signal, context.timeoutMs());
+      return query({ aad, channelId, data }, context.signal, context.timeoutMs());
     },
   });
   router.service(LedgerAPI, {
@@ -31,11 +31,7 @@ export function addKeyImageService(router: ConnectRouter, options: KeyImageServi
             break;
           case "checkKeyImages": {
             const { aad, channelId, data } = requestData.value;
-            const value = await queries().query(
-              { aad, channelId, data },
-              context.signal,
-              context.timeoutMs(),
-            );
+            const value = await query({ aad, channelId, data }, context.signal, context.timeoutMs());
             yield { responseData: { case: "checkKeyImageResponse", value } };
             break;
           }

@@ -74,12 +74,10 @@ test("a full map fails requests and the health check, instead of falling back", 
   expect(lookUps).not.toHaveBeenCalled();
 });
 
-test("a router advertises only the outputs in its map, even if its stores know more", async () => {
+test("a router loads the outputs of a new block before it advertises them", async () => {
   await using site = await createSite();
   const { wallet } = await site.start("router", 100, 3_600_000);
   site.ledger.grow(1);
   await expect.poll(async () => (await wallet.checkKeyImages()).blockCount).toBe(5n);
-  expect((await wallet.checkKeyImages()).txOutCount).toBe(12n);
-  await wallet.outputs(0n);
   expect((await wallet.checkKeyImages()).txOutCount).toBe(15n);
 });

@@ -93,8 +93,19 @@ export class ObliviousOutputs implements AsyncDisposable {
     return { ...status, servedBlocks: this.#blockCount, notReadyReason };
   }
 
-  /** Checks that the map is current enough for a wallet to choose mixins from it. @throws ConnectError UNAVAILABLE */
-  requireReady(): void {
+  /**
+   * Loads the blocks that a wallet may have learned of since the last poll.
+   *
+   * @throws ConnectError UNAVAILABLE if the map is not current enough for a wallet to choose mixins from it
+   */
+  async catchUp(): Promise<void> {
+    this.#requireReady();
+    // A failure is logged by the next poll.
+    await abortable(this.#load(), AbortSignal.timeout(CATCH_UP_TIMEOUT_MS)).catch(() => undefined);
+    this.#requireReady();
+  }
+
+  #requireReady(): void {
     const reason = this.#notReadyReason;
     if (reason === undefined) return;
     throw new ConnectError(
@@ -107,10 +118,7 @@ export class ObliviousOutputs implements AsyncDisposable {
 
   /** Returns the encrypted response to a request. @throws ConnectError UNAVAILABLE; EnclaveError */
   async answer(request: AttestedMessage, caller: Caller): Promise<AttestedMessage> {
-    this.requireReady();
-    // A wallet may have learned of a block since the last poll. A failure is logged by the next poll.
-    await abortable(this.#load(), AbortSignal.timeout(CATCH_UP_TIMEOUT_MS)).catch(() => undefined);
-    this.requireReady();
+    await this.catchUp();
     const cost = queryCost(request, BYTES_PER_INDEX / this.#lookupsPerIndex);
     const { answerClient } = this.#status.guard({ answerClient: this.#options.enclave.getOutputs });
     return this.#queue.query(cost, caller, () => answerClient(request));
