@@ -328,20 +328,20 @@ groups:
           summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewrecordsarequeued"
       - alert: FogStoreIsNearlyFull
-        expr: (fog_view_gauge{op="map_entries"} / ignoring (op) fog_view_gauge{op="map_capacity"} >= 0.8 unless ignoring (op) fog_view_gauge{op="range_is_complete"} == 1) or (fog_ledger_gauge{op="map_entries"} / ignoring (op) fog_ledger_gauge{op="map_capacity"} >= 0.8 unless ignoring (op) fog_ledger_gauge{op="range_is_complete"} == 1)
+        expr: (fog_view_gauge{op="map_entries"} / ignoring (op) fog_view_gauge{op="map_capacity"} >= 0.8 unless ignoring (op) fog_view_gauge{op="range_is_complete"} == 1) or (fog_ledger_gauge{op="map_entries"} / ignoring (op) fog_ledger_gauge{op="map_capacity"} >= 0.8 unless ignoring (op) fog_ledger_gauge{op="range_is_complete"} == 1) or label_replace((max without (op) (fog_ledger_gauge{op="output_map_entries"}) / max without (op) (fog_ledger_gauge{op="output_map_capacity"})) >= 0.8, "map", "outputs", "", "")
         for: 15m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity"
+          summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoreisnearlyfull"
       - alert: FogStoreIsFull
-        expr: (fog_view_gauge{op="loading_has_stopped"} == 1) or (fog_ledger_gauge{op="loading_has_stopped"} == 1)
+        expr: (fog_view_gauge{op="loading_has_stopped"} == 1) or (fog_ledger_gauge{op="loading_has_stopped"} == 1) or label_replace(max without (op) (fog_ledger_gauge{op="output_loading_has_stopped"}) == 1, "map", "outputs", "", "")
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has stopped loading blocks and is not ready"
+          summary: "{{ $labels.instance }} has stopped loading blocks and is not ready{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoreisfull"
       - alert: FogStoreDoesNotAnswer
         expr: rate({__name__=~"fog_(view|ledger)_router_bulk_query_retry"}[5m]) > 0.1

@@ -1,5 +1,6 @@
 import { RANGE_RESERVE, REPORT_RESERVE } from "../../apps/cli/src/health/conditions.ts";
 import { FAULTS } from "../../apps/cli/src/health/faults.ts";
+import type { Query } from "../../apps/cli/src/health/query.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
@@ -9,6 +10,12 @@ const view = (op: string, labels = "") => `fog_view_gauge{op="${op}"${labels}}`;
 /** Returns the union of a query over the gauges of view stores and of key image stores. */
 const inAnyStore = (query: (gauge: (op: string) => string) => string) =>
   ["fog_view", "fog_ledger"].map((group) => `(${query((op) => `${group}_gauge{op="${op}"}`)})`).join(" or ");
+
+/** Adds a query over the output map. Its label keeps `or` from dropping it if the same server's key image map matches. */
+const orInOutputMap = (stores: string, outputs: Query) =>
+  `${stores} or label_replace(${outputs.promql}, "map", "outputs", "", "")`;
+
+const fogLedger = (op: string) => `fog_ledger_gauge{op="${op}",instance="l"}`;
 
 const ledger = (labels: string) => `ledger_db_gauge{op="num_blocks",${labels}}`;
 
@@ -203,27 +210,51 @@ export const fogAlerts: AlertGroup = {
     },
     {
       name: "FogStoreIsNearlyFull",
-      when: inAnyStore(
-        (gauge) =>
-          `${gauge("map_entries")} / ignoring (op) ${gauge("map_capacity")} >= 0.8 unless ignoring (op) ${gauge("range_is_complete")} == 1`,
+      when: orInOutputMap(
+        inAnyStore(
+          (gauge) =>
+            `${gauge("map_entries")} / ignoring (op) ${gauge("map_capacity")} >= 0.8 unless ignoring (op) ${gauge("range_is_complete")} == 1`,
+        ),
+        FAULTS.outputMapNearlyFull,
       ),
       lasting: "15m",
       severity: "warning",
       summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity",
-      todo: "The store's oblivious map cannot grow, and the store stops loading blocks when the map is full. Before that happens, start a replacement with a larger `--omap-capacity` and enough memory for it, or [add a shard](tasks/08-scale.md) for new blocks. A store that has loaded its entire block range does not trigger this alert.",
+      details: "{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}",
+      todo: 'The store\'s oblivious map cannot grow, and the store stops loading blocks when the map is full. Before that happens, start a replacement with a larger `--omap-capacity` and enough memory for it, or [add a shard](tasks/08-scale.md) for new blocks. A store that has loaded its entire block range does not trigger this alert. If the alert has the label `map="outputs"`, it concerns the output map of a Fog ledger server or router, which holds the whole ledger, so a shard does not help. [Raise `--oblivious-outputs`](tasks/08-scale.md#grow-the-output-map) instead.',
       example: {
         [view("map_entries", ',instance="v"')]: "900x30",
         [view("map_capacity", ',instance="v"')]: "1000x30",
+        [fogLedger("map_entries")]: "900x30",
+        [fogLedger("map_capacity")]: "1000x30",
+        [fogLedger("output_map_entries")]: "1600x30",
+        [fogLedger("output_map_capacity")]: "2000x30",
+      },
+      exampleLabels: ['instance="v"', 'instance="l",map=""', 'instance="l",map="outputs"'],
+      counterexample: {
+        [fogLedger("output_map_entries")]: "1599x30",
+        [fogLedger("output_map_capacity")]: "2000x30",
       },
     },
     {
       name: "FogStoreIsFull",
-      when: inAnyStore((gauge) => `${gauge("loading_has_stopped")} == 1`),
+      when: orInOutputMap(
+        inAnyStore((gauge) => `${gauge("loading_has_stopped")} == 1`),
+        FAULTS.outputMapFull,
+      ),
       lasting: "1m",
       severity: "critical",
       summary: "{{ $labels.instance }} has stopped loading blocks and is not ready",
-      todo: "The store's oblivious map is full, or its enclave rejected an invalid record. The `Failed adding` log message has the reason. Routers no longer use the store, so unless a replica is ready, users see no payments from the start of a view store's block range onward, and a full key image store makes every sync fail. Restart it with a larger `--omap-capacity`, or [split its block range](tasks/08-scale.md).",
-      example: { [view("loading_has_stopped", ',instance="v"')]: "1x30" },
+      details:
+        "{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}",
+      todo: "The store's oblivious map is full, or its enclave rejected an invalid record. The `Failed adding` log message has the reason. Routers no longer use the store, so unless a replica is ready, users see no payments from the start of a view store's block range onward, and a full key image store makes every sync fail. Restart it with a larger `--omap-capacity`, or [split its block range](tasks/08-scale.md). If the alert has the label `map=\"outputs\"`, it concerns the output map of a Fog ledger server or router. That server rejects all key image and output requests, so its wallets can neither sync nor pay, and its replicas fill up at the same block. [Raise `--oblivious-outputs`](tasks/08-scale.md#grow-the-output-map).",
+      example: {
+        [view("loading_has_stopped", ',instance="v"')]: "1x30",
+        [fogLedger("loading_has_stopped")]: "0x30",
+        [fogLedger("output_loading_has_stopped")]: "1x30",
+      },
+      exampleLabels: ['instance="v"', 'instance="l",map="outputs"'],
+      counterexample: { [fogLedger("output_loading_has_stopped")]: "0x30" },
     },
     {
       name: "FogStoreDoesNotAnswer",

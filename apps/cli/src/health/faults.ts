@@ -8,6 +8,9 @@ import { Query } from "./query.ts";
 const MAX_STANDBY_WAIT_SECONDS = 10;
 const MAX_OPEN_FILES_SHARE = 0.8;
 const MIN_FREE_DISK_SHARE = 0.1;
+const NEARLY_FULL_MAP_SHARE = 0.8;
+
+const selectOutputMap = (op: string) => selectGauge("fog_ledger", `output_${op}`).maxWithout("op");
 
 export const FAULTS = {
   noQuorum: selectGauge("consensus_scp", "has_quorum").apply("==", 0),
@@ -20,6 +23,10 @@ export const FAULTS = {
     MAX_STANDBY_WAIT_SECONDS,
   ),
   slotBehind: Query.select("fog_recovery_db_slot_wait_seconds").apply(">=", MAX_STANDBY_WAIT_SECONDS),
+  outputMapNearlyFull: selectOutputMap("map_entries")
+    .apply("/", selectOutputMap("map_capacity"))
+    .apply(">=", NEARLY_FULL_MAP_SHARE),
+  outputMapFull: selectOutputMap("loading_has_stopped").apply("==", 1),
   openFilesNearLimit: Query.select("process_open_fds")
     .apply("/", Query.select("process_max_fds"))
     .apply(">", MAX_OPEN_FILES_SHARE),

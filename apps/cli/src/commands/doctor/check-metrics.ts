@@ -70,6 +70,7 @@ export function checkMetrics(
   checkQuorum(check, metrics, isForked || isWaiting);
   checkLedgerSync(check, metrics, stallReason);
   checkFog(check, metrics);
+  checkOutputMap(check, metrics);
   checkCertificates(check, metrics);
   const held = metrics.by("fog_ingest_key_held", "ingress_key");
   const heldKeys = new Map(held.map(([key, value]) => [key, value === 1]));
@@ -293,6 +294,26 @@ function checkFog(check: ServerCheck, metrics: Metrics): void {
       about,
       "the store has stopped loading blocks, because it is full or rejected a record",
       "read the reason in its log, and restart it with a larger --omap-capacity if it is full",
+    );
+  }
+}
+
+function checkOutputMap({ findings, about }: ServerCheck, metrics: Metrics): void {
+  const advice =
+    "restart the server with a larger --oblivious-outputs; on SGX, first sign a manifest with that value";
+  if (metrics.shows(FAULTS.outputMapFull)) {
+    findings.problem(
+      about,
+      "the server has stopped loading outputs, because its output map is full or rejected an output, so wallets cannot sync or pay",
+      `read the reason in its log, and if the map is full, ${advice}`,
+    );
+  } else if (metrics.shows(FAULTS.outputMapNearlyFull)) {
+    const entries = metrics.value("fog_ledger_gauge", "output_map_entries");
+    const capacity = metrics.value("fog_ledger_gauge", "output_map_capacity");
+    findings.warning(
+      about,
+      `the output map is nearly full: it holds ${entries} of ${capacity} outputs`,
+      advice,
     );
   }
 }

@@ -255,6 +255,19 @@ test.each<[string[], RegExp]>([
   [["fog_recovery_db_connections_lost 2"], /^warning: 2 connections to the recovery database/],
   [['fog_ingest{op="blocks_lost_count"} 3'], /^warning: the recovery database lost 3 blocks/],
   [['fog_view_gauge{op="loading_has_stopped"} 1'], /^problem: the store has stopped loading/],
+  [
+    ['fog_ledger_gauge{op="output_map_entries"} 80', 'fog_ledger_gauge{op="output_map_capacity"} 100'],
+    /^warning: the output map is nearly full: it holds 80 of 100 outputs$/,
+  ],
+  [
+    [
+      'fog_ledger_gauge{op="loading_has_stopped"} 0',
+      'fog_ledger_gauge{op="output_map_entries"} 99',
+      'fog_ledger_gauge{op="output_map_capacity"} 100',
+      'fog_ledger_gauge{op="output_loading_has_stopped"} 1',
+    ],
+    /^problem: the server has stopped loading outputs/,
+  ],
   [["process_open_fds 230", "process_max_fds 256"], /^problem: .* file descriptors: 230 .* 256$/],
   [
     ['disk_available_bytes{path="/l"} 0', 'disk_size_bytes{path="/l"} 1e9'],
