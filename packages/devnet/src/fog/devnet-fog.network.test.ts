@@ -112,6 +112,15 @@ test("the validator and the Fog servers report the same position on the chain", 
   }
 });
 
+test("Fog ledger holds every output in oblivious memory, with room beyond the ledger that it started with", async () => {
+  const readGauge = async (op: string) => {
+    const text = await devnet.fog!.metrics["fog-ledger"].text();
+    return Number(new RegExp(`op="output_map_${op}"} (\\d+)`).exec(text)?.[1]);
+  };
+  await expect.poll(() => readGauge("entries")).toBe(Number(devnet.store.txOutCount()));
+  expect(await readGauge("capacity")).toBeGreaterThan(2 ** 17);
+});
+
 test("apps pay over plain HTTP using the network's published description", async () => {
   const { app } = devnet.plan.services!;
   await using ledger = connectNetwork(await localNetwork({ url: `${app}/network.json` }));
