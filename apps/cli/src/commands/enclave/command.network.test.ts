@@ -124,7 +124,20 @@ describe("mobilecoin enclave", () => {
     expect(out).toContain("--max-old-space-size=2048");
   });
 
+  it("signs Fog ledger's output capacity, and sizes the enclave for it", async () => {
+    await run("manifest", "--program", "fog-ledger");
+    expect(out).not.toContain("MC_SIGNED_OUTPUT_CAPACITY");
+    expect(out).toContain('enclave_size = "8192M"');
+    out = "";
+    await run("manifest", "--program", "fog-ledger", "--oblivious-outputs", "12582912");
+    expect(out).toContain('MC_SIGNED_OUTPUT_CAPACITY = "12582912"');
+    expect(out).toContain('enclave_size = "32768M"');
+  });
+
   it.each([
+    ["--program", "fog-view", "--oblivious-outputs", "1000"],
+    ["--program", "fog-ledger", "--oblivious-outputs", "0"],
+    ["--program", "fog-ledger", "--oblivious-outputs", "36000001"],
     ["--workers", "many"],
     ["--size-gib", "1"],
     ["--size-gib", "3"],

@@ -89,9 +89,7 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
     });
   }
   const outputs =
-    options.obliviousOutputs === undefined
-      ? undefined
-      : (await import("@mobilecoin-ts/fog-ledger/internal")).planOutputManifest(options.obliviousOutputs);
+    options.obliviousOutputs === undefined ? undefined : await planOutputs(options.obliviousOutputs);
   const workers = countWorkers(name, options.workers);
   const capacity = options.capacity ?? (sizeGib === undefined ? undefined : CAPACITY_FOR_EXPLICIT_SIZE);
   const { file, sha256 } = await measured.bundle(bundleFolder);
@@ -113,6 +111,17 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
     allowUnmitigatedPeers,
   });
   return `${template.trimEnd()}\n`;
+}
+
+/** Returns the manifest's settings for an output map. @throws CliError if no server accepts the capacity. */
+async function planOutputs(capacity: number) {
+  const { MAX_OUTPUT_CAPACITY, planOutputManifest } = await import("@mobilecoin-ts/fog-ledger/internal");
+  if (capacity > MAX_OUTPUT_CAPACITY) {
+    throw new CliError(`--oblivious-outputs must be at most ${MAX_OUTPUT_CAPACITY}, got ${capacity}`, {
+      advice: "lower the value",
+    });
+  }
+  return planOutputManifest(capacity);
 }
 
 function collect(value: string, before: readonly string[]): readonly string[] {
