@@ -114,6 +114,30 @@ test("automatic failover is off by default, and on in the example", () => {
   expect(JSON.stringify([...renderChart(undefined, {})])).not.toContain("MC_AUTOMATIC_FAILOVER");
 });
 
+test("oblivious outputs are off by default, and only the ledger routers hold them", () => {
+  expect(JSON.stringify([...renderChart(undefined, {})])).not.toContain("MC_OBLIVIOUS_OUTPUTS");
+  const { server } = render({});
+  expect(server("StatefulSet/fog-ledger")).toMatchObject({
+    MC_OBLIVIOUS_OUTPUTS: "12582912",
+    memory: "12Gi",
+  });
+  for (const workload of ["Deployment/fog-view", "StatefulSet/key-image-store-0"])
+    expect(server(workload)).not.toHaveProperty("MC_OBLIVIOUS_OUTPUTS");
+  const off = render({ fog: { ledger: { obliviousOutputs: 0 } } });
+  expect(off.server("StatefulSet/fog-ledger")).toMatchObject({ memory: "2Gi" });
+});
+
+test("on SGX, the ledger enclave must have room for both of its maps", () => {
+  const renderOnSgx = (size: number) =>
+    render({
+      enclaves: "sgx",
+      sgx: { enclaveGiB: { "fog-ledger": size } },
+      fog: { ledger: { obliviousOutputs: 5_000_000 } },
+    });
+  expect(() => renderOnSgx(8)).toThrow("at least 9 GiB, but sgx.enclaveGiB.fog-ledger is 8");
+  expect(renderOnSgx(16).server("StatefulSet/fog-ledger")).toMatchObject({ memory: "17Gi" });
+});
+
 test("pod settings apply to every pod, and a section's settings extend them", () => {
   const toleration = (key: string) => ({ key, operator: "Exists" });
   const apart = { topologyKey: "rack", labelSelector: { matchLabels: { team: "ledger" } } };
@@ -127,7 +151,11 @@ test("pod settings apply to every pod, and a section's settings extend them", ()
     serviceAccountName: "chain",
     podSecurityContext: { runAsUser: 1_000_680_000, runAsGroup: 0 },
     consensus: { serviceAccountName: "validator", podSecurityContext: { supplementalGroups: [109] } },
-    sgx: { nodeSelector: { pool: "sgx" }, tolerations: [toleration("sgx")] },
+    sgx: {
+      enclaveGiB: { "fog-ledger": 32 },
+      nodeSelector: { pool: "sgx" },
+      tolerations: [toleration("sgx")],
+    },
     fog: { podLabels: { team: "fog" } },
   });
   expect(specs.get("StatefulSet/node1")?.template).toMatchObject({

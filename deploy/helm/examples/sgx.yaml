@@ -2,12 +2,16 @@
 chainId: example
 image: registry.example.com/mobilecoin-ts:0.7.0-sgx
 enclaves: sgx
+sgx:
+  # The size that results from `mobilecoin enclave manifest --program fog-ledger --oblivious-outputs 12582912`.
+  enclaveGiB: { fog-ledger: 32 }
 fog:
   shards: [0-4000000, 4000000-]
   view:
     storeReplicas: 2
   ledger:
     storeReplicas: 2
+    obliviousOutputs: 12582912
   ingest:
     automaticFailover: true
   overseer:

@@ -5,6 +5,7 @@ fog:
     storeReplicas: 2
   ledger:
     storeReplicas: 2
+    obliviousOutputs: 12582912
   ingest:
     automaticFailover: true
   overseer:

@@ -1798,10 +1798,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 9Gi
+              memory: 33Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 9Gi
+              memory: 33Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
@@ -1833,6 +1833,8 @@ spec:
               value: fog.example.com:443
             - name: MC_KEY_IMAGE_SHARD_URIS
               value: insecure-key-image-store://key-image-store-0-0:3228/,insecure-key-image-store://key-image-store-0-1:3228/,insecure-key-image-store://key-image-store-1-0:3228/,insecure-key-image-store://key-image-store-1-1:3228/
+            - name: MC_OBLIVIOUS_OUTPUTS
+              value: "12582912"
             - name: MC_ENCLAVE_MODE
               value: gramine
             - name: MC_GRAMINE_MANIFEST
@@ -2149,10 +2151,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 9Gi
+              memory: 33Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 9Gi
+              memory: 33Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
@@ -2509,10 +2511,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 9Gi
+              memory: 33Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 9Gi
+              memory: 33Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false

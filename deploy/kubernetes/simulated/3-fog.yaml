@@ -1739,9 +1739,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 2Gi
+              memory: 12Gi
             limits:
-              memory: 2Gi
+              memory: 12Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -1772,6 +1772,8 @@ spec:
               value: fog.example.com:443
             - name: MC_KEY_IMAGE_SHARD_URIS
               value: insecure-key-image-store://key-image-store-0-0:3228/,insecure-key-image-store://key-image-store-0-1:3228/,insecure-key-image-store://key-image-store-1-0:3228/,insecure-key-image-store://key-image-store-1-1:3228/
+            - name: MC_OBLIVIOUS_OUTPUTS
+              value: "12582912"
             - name: MC_ENCLAVE_MODE
               value: process
             - name: MC_DEVELOPMENT_ROOT

@@ -15,8 +15,8 @@ import { checkExplorer, checkOverseer, checkWalletService, readGatewayNetwork } 
 import { kubectl } from "./kubectl.ts";
 import { Storage } from "./storage.ts";
 
-/** The capacities of Fog stores and ingest. Only these values differ from the manifests, which need over 20 GB. */
-const CAPACITIES = ["MC_OMAP_CAPACITY", "MC_USER_CAPACITY"];
+/** The capacities of Fog's oblivious maps. Only these values differ from the manifests, which need over 20 GB. */
+const CAPACITIES = ["MC_OMAP_CAPACITY", "MC_OBLIVIOUS_OUTPUTS", "MC_USER_CAPACITY"];
 
 /** Deploys the `simulated` manifests as the manual describes, uses the network, and then disturbs it. */
 export function* kubernetesScenario(sandbox: Sandbox): Checks {

@@ -13,7 +13,17 @@ StatefulSet, which replaces one pod at a time and waits until it is ready. Route
   {{- /* Partitions are padded by 6%, and each thread gets an allowance of 64 MiB. */}}
   {{- $tableBytes = addf (mulf $tableBytes 1.06) (mul .values.partitions 67108864) }}
 {{- end }}
-{{- $servers := list (dict "app" .name "name" .name "command" (print .name "-router") "replicas" .values.routers "tableBytes" 0) }}
+{{- $outputs := .values.obliviousOutputs | default 0 | int64 }}
+{{- $outputBytes := mul $outputs 850 }}
+{{- if and $outputs (eq $.Values.enclaves "sgx") }}
+  {{- /* Routers and stores share one manifest, which has room for both maps and 3 GiB for the runtime. */}}
+  {{- $needed := divf (addf $tableBytes $outputBytes) 1073741824 | ceil | int | add 3 }}
+  {{- $size := get $.Values.sgx.enclaveGiB .name | int }}
+  {{- if gt $needed $size }}
+    {{- fail (printf "fog.ledger.obliviousOutputs needs an enclave of at least %d GiB, but sgx.enclaveGiB.%s is %d: sign the enclave with --oblivious-outputs %d, and set its size" $needed .name $size $outputs) }}
+  {{- end }}
+{{- end }}
+{{- $servers := list (dict "app" .name "name" .name "command" (print .name "-router") "replicas" .values.routers "tableBytes" $outputBytes) }}
 {{- $replicas := .values.storeReplicas | default 1 | int }}
 {{- $uris := list }}
 {{- range $index, $blocks := $fog.shards }}
@@ -81,6 +91,9 @@ StatefulSet, which replaces one pod at a time and waits until it is ready. Route
             {{- else }}
             - { name: MC_CLIENT_RESPONDER_ID, value: "{{ $fog.host }}:443" }
             - { name: {{ $kind.shardsVariable }}, value: {{ join "," $uris | quote }} }
+            {{- if $outputs }}
+            - { name: MC_OBLIVIOUS_OUTPUTS, value: {{ quote $outputs }} }
+            {{- end }}
             {{- end }}
             {{- include "mobilecoin.enclaveEnv" $pod | nindent 12 }}
           {{- if and .blocks (not $kind.hasLedger) }}
