@@ -1739,9 +1739,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 12Gi
+              memory: 14Gi
             limits:
-              memory: 12Gi
+              memory: 14Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

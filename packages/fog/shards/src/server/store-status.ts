@@ -224,7 +224,7 @@ export class StoreStatus implements Disposable {
       log.fatal("the enclave cannot accept more records; restart the store with more capacity");
     } else if (this.#entries >= capacity * NEARLY_FULL && !this.#isRangeComplete) {
       this.#remindedAt = systemClock.now();
-      log.warn(this.#progress(), "the oblivious map is nearly full; increase its capacity or add a shard");
+      log.warn(this.#progress(), "the oblivious map is nearly full; increase its capacity");
     }
   }
 }
