@@ -29,7 +29,9 @@ export async function offerStateOf(
   const { blockCount } = source.outputs;
   const { txIn, txOutGlobalIndices } = offer;
   const minTxOutCount = txOutCountFor(txOutGlobalIndices);
-  const { txOutCount, blockVersion, blockCount: height } = await network.networkState({ minTxOutCount });
+  // The count is checked and then required, so that a server with part of the ledger cannot locate the offer by a failure.
+  const state = await network.networkState({ minTxOutCount, minBlockCount: 0n });
+  const { txOutCount, blockVersion, blockCount: height } = state;
   // Blocks that the wallet has not synced yet may contain the offer's input or the swap that accepted the offer.
   const requireSynced = () => {
     if (blockCount >= height) return;
@@ -38,7 +40,9 @@ export async function offerStateOf(
   };
   const isKnown = minTxOutCount <= txOutCount;
   if (!isKnown) requireSynced();
-  const members = isKnown ? await network.provenTxOuts(txOutGlobalIndices) : [];
+  const members = isKnown
+    ? await network.provenTxOuts(txOutGlobalIndices, { minTxOutCount: txOutCount })
+    : [];
   if (!txIn.ring.every((txOut, i) => members[i] !== undefined && txOutEquals(txOut, members[i].txOut))) {
     throw invalidOffer("its ring members are not in the ledger");
   }

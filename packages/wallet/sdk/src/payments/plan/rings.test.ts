@@ -231,6 +231,14 @@ test("outputs that no node confirms do not become mixins", async () => {
   expect(requests.mock.calls).toEqual([[deriveRequest(), { minTxOutCount: count + 250n }]]);
 });
 
+test("inspecting an offer requires all of the ledger's outputs, not only the offer's", async () => {
+  await using wallet = await open();
+  const { bytes } = await offer(wallet);
+  const requests = vi.spyOn(client, "provenTxOuts");
+  await wallet.swaps.inspect(bytes);
+  expect(requests.mock.calls.map(([, options]) => options?.minTxOutCount)).toEqual([count]);
+});
+
 test("a payment's stored ring is kept after the input's group has grown", async () => {
   await using wallet = await open();
   const listRequests = watchRequests();
