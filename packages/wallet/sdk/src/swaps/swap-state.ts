@@ -30,7 +30,7 @@ export async function offerStateOf(
   const { txIn, txOutGlobalIndices } = offer;
   const minTxOutCount = txOutCountFor(txOutGlobalIndices);
   // The count is checked and then required, so that a server with part of the ledger cannot locate the offer by a failure.
-  const state = await network.networkState({ minTxOutCount, minBlockCount: 0n });
+  const state = await network.networkState({ minTxOutCount, minBlockCount: blockCount });
   const { txOutCount, blockVersion, blockCount: height } = state;
   // Blocks that the wallet has not synced yet may contain the offer's input or the swap that accepted the offer.
   const requireSynced = () => {
