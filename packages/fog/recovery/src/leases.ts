@@ -19,7 +19,7 @@ export interface Lease {
 
 /** The state `unleased` means that the latest active server uses no lease, so a backup must not replace it. */
 const STATES = ["held", "released", "unleased"] as const;
-export type LeaseState = (typeof STATES)[number];
+type LeaseState = (typeof STATES)[number];
 
 export interface LeaseRecord extends Omit<Lease, "ingressPublicKey"> {
   readonly state: LeaseState;
