@@ -22,7 +22,7 @@ function findTakeover(ledger: LedgerPosition, read: (second: number) => Partial<
   return undefined;
 }
 
-test("a backup that can scan the next block acts before one that cannot tell whether its ledger grows", () => {
+test("a backup that can scan the next block acts before one whose ledger may have stalled", () => {
   expect(findTakeover("ahead", () => ({}))).toEqual(["silent", 15]);
   expect(findTakeover("current", () => ({}))).toEqual(["silent", 18]);
   expect(findTakeover("ahead", () => ({ state: "released" }))).toEqual(["released", 0]);
