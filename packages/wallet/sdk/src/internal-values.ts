@@ -6,13 +6,8 @@ export { findFailureReason, type SdkFailureReason } from "./failures/failure-rea
 export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
-export {
-  decideOutcome,
-  isKeyError,
-  readKeyRejection,
-  readStoredOutcome,
-  type UnknownReason,
-} from "./payments/key-outcome.ts";
+export { isKeyError, readKeyRejection } from "./payments/key-errors.ts";
+export { decideOutcome, readStoredOutcome, type UnknownReason } from "./payments/key-outcome.ts";
 export { createIdempotencyKey } from "./payments/random-key.ts";
 export { RunningCalls } from "./payments/running-calls.ts";
 export {

@@ -8,7 +8,7 @@ import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { type CallLease, type CallRecord, updateCallRecord } from "./call-records.ts";
 import { keyReused } from "./errors.ts";
-import { isReusedInLedger, readKeyRejection } from "./key-outcome.ts";
+import { isReusedInLedger, readKeyRejection } from "./key-errors.ts";
 import { LEASE_MS } from "./submit/leases.ts";
 import { canonicalTerms, type NamedTerms } from "./terms.ts";
 

@@ -15,7 +15,7 @@ import { keyContested, markStopped, outcomeUnknown, sweepKeyReused } from "./err
 import { KeyEvidence, type KeyState } from "./evidence/key-evidence.ts";
 import { historyMemos, type Intent } from "./intent.ts";
 import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
-import { isKeyError } from "./key-outcome.ts";
+import { isKeyError } from "./key-errors.ts";
 import type { PayOptions } from "./payee.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { blockIndexOf } from "./submit/result.ts";

@@ -3,8 +3,7 @@
  * wallet service, the hooks and the apps supply its inputs and word its reason. A key is `unpaid` only if no input leaves
  * a way for it to be in the ledger. This module must not import cryptography, because pages load it.
  */
-import { CodedError } from "@mobilecoin-ts/runtime";
-import { SdkError } from "../error.ts";
+import { readKeyRejection } from "./key-errors.ts";
 import type { PaymentOutcome } from "./outcome.ts";
 import type { PaymentProgress } from "./status.ts";
 
@@ -80,26 +79,6 @@ export async function readStoredOutcome(
   key: string,
 ): Promise<PaymentOutcome> {
   return decideOutcome(await wallet.payment(key).catch(() => "unreadable" as const)).outcome;
-}
-
-/** Returns why an error of the SDK or the service rejects a call's key, or undefined if it does not. */
-export function readKeyRejection(error: unknown): "cancelled" | "otherTerms" | undefined {
-  if (!isKeyError(error) || error.code !== "IdempotencyKeyReused") return undefined;
-  return error.data.by === "cancellation" ? "cancelled" : "otherTerms";
-}
-
-/** Returns whether an error means that the ledger shows another payment, and not a cancellation, under the key. */
-export function isReusedInLedger(error: unknown): boolean {
-  return (
-    readKeyRejection(error) === "otherTerms" && error instanceof SdkError && error.data.outcome === undefined
-  );
-}
-
-/** Returns whether an error reports another use of the key, which matters more to a caller than a stop. */
-export function isKeyError(error: unknown): error is CodedError<string> {
-  // Unlike `CodedError`, `SdkError` also matches the errors of another copy of the SDK.
-  const isCoded = error instanceof SdkError || error instanceof CodedError;
-  return isCoded && ["IdempotencyKeyReused", "IdempotencyKeyContested"].includes(error.code);
 }
 
 function unknown(reason: UnknownReason): KeyOutcome {

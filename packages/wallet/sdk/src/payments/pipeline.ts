@@ -31,7 +31,7 @@ import {
   requireSameTerms,
   requireSendable,
 } from "./journal/state.ts";
-import { isKeyError } from "./key-outcome.ts";
+import { isKeyError } from "./key-errors.ts";
 import { type BuildContext, hasOutdatedFees } from "./plan/build.ts";
 import { Drafter } from "./plan/drafter.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";

@@ -1,7 +1,8 @@
 import { isCodedError } from "../error.ts";
 import { sweepKeyReused } from "./errors.ts";
 import type { Journal } from "./journal/journal.ts";
-import { decideOutcome, isReusedInLedger, readKeyRejection } from "./key-outcome.ts";
+import { isReusedInLedger, readKeyRejection } from "./key-errors.ts";
+import { decideOutcome } from "./key-outcome.ts";
 import { attachOutcome, type ErrorOutcome, findStatedOutcome, withOutcome } from "./outcome.ts";
 import { describeProgress } from "./status.ts";
 import type { Tracker } from "./submit/tracker.ts";

@@ -1,6 +1,6 @@
 import type { Journal } from "./journal/journal.ts";
 import { explainStop } from "./journal/state.ts";
-import { isKeyError } from "./key-outcome.ts";
+import { isKeyError } from "./key-errors.ts";
 import type { RepeatOptions } from "./terms.ts";
 
 /** A call that may build or send a payment. */

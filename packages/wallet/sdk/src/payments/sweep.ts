@@ -15,7 +15,7 @@ import type { PaymentContext } from "./context.ts";
 import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./errors.ts";
 import type { Intent } from "./intent.ts";
 import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
-import { isReusedInLedger } from "./key-outcome.ts";
+import { isReusedInLedger } from "./key-errors.ts";
 import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
 import { type Payee, type PayOptions, readTarget } from "./payee.ts";
 import type { Payment } from "./payment.ts";
