@@ -90,6 +90,20 @@ test("creates a ledger again if a power cut interrupted the creation of its file
     await expectUsableLedger(file);
 });
 
+test("any writer creates an unfinished file again, but a reader leaves it unchanged", async () => {
+  const file = join(directory, "data.mdb");
+  writeFileSync(file, new Uint8Array(8192));
+  const open = (readOnly: boolean) => openEnvironment(directory, { readOnly, maxTables: 1, mark: "notes" });
+  expect(() => open(true)).toThrow("its creation was interrupted");
+  expect(readFileSync(file)).toHaveLength(8192);
+  const writer = open(false);
+  writer.openDB({ name: "notes" }).putSync(Uint8Array.of(1), Uint8Array.of(2));
+  await writer.close();
+  const reopened = open(false);
+  expect(reopened.openDB({ name: "notes" }).doesExist(Uint8Array.of(1))).toBe(true);
+  await reopened.close();
+});
+
 test("finishes a ledger if a power cut interrupted the creation of any table", async () => {
   const files = await recordCreation();
   for (let commit = 1; commit < files.length; commit++) {

@@ -2,6 +2,8 @@ import { createHook } from "node:async_hooks";
 import { existsSync, truncateSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
+import { reasonOf } from "@mobilecoin-ts/runtime";
+import { FileLock } from "@mobilecoin-ts/runtime/files";
 import { open, type RootDatabase, type RootDatabaseOptionsWithPath } from "lmdb";
 import { DATA_FILE, inspectDataFile, needsRollback } from "./data-file.ts";
 import { requireRoomForLockFile } from "./disk-space.ts";
@@ -12,6 +14,8 @@ export type Environment = RootDatabase<Uint8Array, Uint8Array>;
 
 /** The text that LMDB adds to an error if it has also printed the failure. */
 const FAILED_PAGE_WRITE = "Attempting to write page";
+const REPAIR_LOCK_FILE = "repair.lock";
+const REPAIR_TIMEOUT_MS = 5_000;
 
 export interface EnvironmentOptions {
   readonly readOnly: boolean;
@@ -32,23 +36,42 @@ export function hasEnvironment(directory: string): boolean {
   return state === "ready" || state === "interrupted";
 }
 
-/** Empties a data file whose creation a power cut interrupted. The caller must be the directory's only writer. */
-export function discardUnfinishedEnvironment(directory: string): void {
-  const file = join(directory, DATA_FILE);
-  if (inspectDataFile(file) === "unfinished") truncateSync(file);
-}
-
 /**
- * Opens the environment in a directory. The environment must be empty or belong to the caller.
+ * Opens the environment in a directory. The environment must be empty or belong to the caller. A writer repairs an
+ * environment whose creation or last commit a power cut interrupted.
  *
  * @throws LedgerError area `store`: `ForeignDatabase` if it contains another application's tables, `CannotLock` if it
  * is in use by a process in another container that has the same process id, `Corrupt`, `VersionIncompatible` or `IO`.
  */
-export function openEnvironment(
+export function openEnvironment(directory: string, options: EnvironmentOptions): Environment {
+  if (!options.readOnly || existsSync(directory)) requireRoomForLockFile(directory);
+  using _lock = options.readOnly ? undefined : discardUnfinishedFile(directory);
+  return openChecked(directory, options);
+}
+
+/**
+ * Empties a data file whose creation a power cut interrupted. The returned lock must be held until the file has been
+ * created again, because another writer would otherwise empty it once more.
+ */
+function discardUnfinishedFile(directory: string): Disposable | undefined {
+  const file = join(directory, DATA_FILE);
+  if (inspectDataFile(file) !== "unfinished") return undefined;
+  using cleanup = new DisposableStack();
+  try {
+    const lock = new FileLock(join(directory, REPAIR_LOCK_FILE), REPAIR_TIMEOUT_MS);
+    cleanup.defer(() => lock.close());
+    if (lock.take() && inspectDataFile(file) === "unfinished") truncateSync(file);
+  } catch (cause) {
+    const reason = `cannot repair ${file} (${reasonOf(cause)}); check that you have write permission for its directory`;
+    throw new LedgerError("store", "IO", reason, { cause, data: { file } });
+  }
+  return cleanup.move();
+}
+
+function openChecked(
   directory: string,
   { readOnly, maxTables: maxDbs, mark, readAhead = true }: EnvironmentOptions,
 ): Environment {
-  if (!readOnly || existsSync(directory)) requireRoomForLockFile(directory);
   const root = openWithReaderSlot(directory, {
     path: directory,
     // Without this, the library treats a directory name that contains a dot as a file name.

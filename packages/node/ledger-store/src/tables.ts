@@ -5,12 +5,7 @@ import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { Codec } from "@mobilecoin-ts/wire";
 import type { Database, Transaction } from "lmdb";
 import { explainFailedWrite } from "./disk-space.ts";
-import {
-  discardUnfinishedEnvironment,
-  type Environment,
-  type EnvironmentOptions,
-  openEnvironment,
-} from "./environment.ts";
+import { type Environment, type EnvironmentOptions, openEnvironment } from "./environment.ts";
 import {
   decodeFormatVersion,
   encodeFormatVersion,
@@ -114,7 +109,6 @@ export class LedgerTables {
     this.#writerLock = needsLock ? WriterLock.take(directory) : undefined;
     let root: Environment | undefined;
     try {
-      if (needsLock) discardUnfinishedEnvironment(directory);
       root = openEnvironment(directory, { readOnly, maxTables: MAX_TABLES, mark: NAMES.metadata, readAhead });
       this.#root = root;
       this.#unlocked = hasReaderTable(root) ? undefined : UnlockedReadGuard.begin(directory);
