@@ -55,6 +55,14 @@ test("serves a web app with its headers, and no files outside its directory", as
   }
 });
 
+test.each(["/explorer", "/wallet", "/api/v1"])(
+  "the redirect from %s stays under a proxy's path",
+  async (path) => {
+    const location = (await fetch(url + path, { redirect: "manual" })).headers.get("location");
+    expect(new URL(location ?? "", `https://proxy.test/chain${path}`).pathname).toBe(`/chain${path}/`);
+  },
+);
+
 test("lists the services that the web wallet can offer", async () => {
   expect(await (await fetch(`${url}/services.json`)).json()).toEqual({ faucet: true, explorer: true });
 });

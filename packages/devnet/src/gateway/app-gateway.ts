@@ -1,4 +1,4 @@
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import type { Credentials } from "@mobilecoin-ts/sdk";
 import { type MetricsRegistry, metricsAnswer, staticFiles } from "@mobilecoin-ts/service";
 import {
@@ -44,8 +44,9 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
   const app = jsonApp("GET /network.json and POST /faucet; see / for more");
   /** Routes the paths under `/name/` to a handler. Also redirects `/name` to `/name/`, so that relative links work. */
   const mount = (name: string, handler: NodeHandler): void => {
+    // The redirect is relative, so that it works under a proxy's path prefix.
     app.use(`/${name}`, async (c, next) =>
-      c.env.incoming.url?.startsWith(`/${name}/`) ? next() : c.redirect(`/${name}/`, 308),
+      c.env.incoming.url?.startsWith(`/${name}/`) ? next() : c.redirect(`${posix.basename(name)}/`, 308),
     );
     app.use(`/${name}/*`, nodeRoute(handler));
   };
