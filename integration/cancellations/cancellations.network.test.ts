@@ -64,6 +64,27 @@ test("a cancel ends an approved sweep in its merges, and its approval", async ()
   expect(await sweep()).toMatchObject(STOPPED);
 });
 
+test("a shutdown ends a sweep in its merges with Closed, and a repeat finishes it", async () => {
+  const { call, createKey, ledger, recipient, restart, sync } = await openExchange({ outputs: 17 });
+  const apiKey = await createKey();
+  const sweep = () =>
+    call("build_and_submit_sweep", { idempotency_key: "a", recipient_public_address: recipient }, apiKey);
+  ledger.fate = "forgotten";
+  const sweeping = sweep();
+  await eventually(() => expect(ledger.proposed).not.toEqual([]));
+  await restart();
+  expect(await sweeping).toMatchObject({
+    code: "Closed",
+    facts: { idempotency_key: "a", outcome: "unknown" },
+  });
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  await sync();
+  await eventually(async () =>
+    expect(await sweep()).toMatchObject({ transaction_log: { status: "succeeded" } }),
+  );
+});
+
 test("a cancel ends the calls that are waiting for the network", async () => {
   const { cancel, call, order, ledger, getEngine, accountId, listApprovals } = await openExchange();
   const engine = getEngine();

@@ -9,6 +9,8 @@ import type { AccountContext, AccountWallet } from "../wallet/account-wallet.ts"
 
 export interface LogsContext extends AccountContext {
   readonly queries: Queries;
+  /** Aborts when the service starts to shut down. */
+  readonly shutdown?: AbortSignal | undefined;
 }
 
 /** An account that pays. A resync replaces `opened`, so callers must not store it. */

@@ -1,6 +1,6 @@
 /** Tracks an account's spending calls, and gathers the facts from which the SDK decides the outcome of their errors. */
 import { CodedError } from "@mobilecoin-ts/runtime";
-import { SdkError } from "@mobilecoin-ts/sdk";
+import { readOutcome, SdkError } from "@mobilecoin-ts/sdk";
 import { markStopped } from "@mobilecoin-ts/sdk/internal";
 import {
   decideOutcome,
@@ -8,6 +8,7 @@ import {
   readKeyRejection,
   type UnknownReason,
 } from "@mobilecoin-ts/sdk/internal/values";
+import { WalletServiceError } from "../../model/error.ts";
 import {
   hasUnknownOutcome,
   isUnsent,
@@ -55,10 +56,12 @@ export class SpendingCalls {
    * @param task Receives a signal that aborts if `abort` is called for the payment.
    */
   async run<T>(call: Call, task: (stopped: AbortSignal) => Promise<T>): Promise<T> {
+    const { opened } = this.#account;
     try {
       return await this.track(call, task);
     } catch (error) {
-      throw await this.#addOutcome(error, call);
+      const isClosing = opened.isClosed || this.#context.shutdown?.aborted === true;
+      throw await this.#addOutcome(isClosing ? explainAbort(error) : error, call);
     }
   }
 
@@ -138,6 +141,16 @@ export class SpendingCalls {
     const advice = `check ${log ? `transaction log ${log.id}` : "the account's statement"}, or repeat the original request`;
     return toUnknownOutcome(error, failed, uncertainty, rejection === "otherTerms" ? advice : undefined);
   }
+}
+
+/** Replaces an `AbortError`, which the APIs would report as an unexpected failure. An unknown outcome stays unknown. */
+function explainAbort(cause: unknown): unknown {
+  if (!(cause instanceof Error && cause.name === "AbortError")) return cause;
+  return new WalletServiceError(
+    "Closed",
+    "the call was interrupted, because the account was resynced or removed, or the service is shutting down",
+    { cause, data: readOutcome(cause).outcome === "unpaid" ? {} : { outcome: "unknown" } },
+  );
 }
 
 export function stoppedByCancellation(): SdkError {
