@@ -24,9 +24,12 @@ describe.skipIf(chromium === undefined)("app screens", () => {
     expect(found).toEqual([]);
   });
 
-  test("the Send list distinguishes two contacts with the same name", async () => {
-    await gallery.show("pay/recipient-same-name");
-    const rows = await gallery.frame.getByRole("button", { name: "Alice Moreau" }).allInnerTexts();
+  test.for([
+    ["pay/recipient-same-name", "button"],
+    ["contacts/same-name", "link"],
+  ] as const)("%s distinguishes two contacts with the same name", async ([story, role]) => {
+    await gallery.show(story);
+    const rows = await gallery.frame.getByRole(role, { name: "Alice Moreau" }).allInnerTexts();
     expect(rows).toEqual([
       expect.stringContaining(SAMPLE_CODE.slice(0, 8)),
       expect.stringContaining(SAMPLE_CODE.slice(4, 12)),

@@ -1,7 +1,8 @@
-import { amount, Initial, List, Row, Seal, Verbatim, When } from "@mobilecoin-ts/ui";
+import { amount, Initial, List, Row, Seal, ShortCode, Verbatim, When } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
 import { timeOf } from "../home/entry-facts.ts";
 import { useHiddenAmounts } from "../home/hidden-amounts.ts";
+import { wordsOf } from "../pay/payee.ts";
 import { type Contact, type HistoryEntry, tokenOf, useSession, useWholeHistory } from "../session/index.ts";
 import { lastEntries } from "./last-entries.ts";
 import { messages } from "./messages.ts";
@@ -12,12 +13,15 @@ export interface ContactListProps {
   readonly current: string | undefined;
 }
 
+/** Lists contacts with their last payments. Contacts that share a name also show their addresses. */
 export function ContactList({ contacts, current }: ContactListProps) {
   const { history, historyState } = useWholeHistory();
   const last = useMemo(() => lastEntries(history), [history]);
+  const names = contacts.map(({ name }) => wordsOf(name).join(" "));
+  const isShared = names.map((name) => names.indexOf(name) !== names.lastIndexOf(name));
   return (
     <List label={messages.title}>
-      {contacts.map(({ id, name, isVerified }) => (
+      {contacts.map(({ id, name, code, isVerified }, index) => (
         <Row
           key={id}
           to={`/people/${encodeURIComponent(id)}`}
@@ -28,7 +32,17 @@ export function ContactList({ contacts, current }: ContactListProps) {
               <Verbatim>{name}</Verbatim> {isVerified && <Seal small label={messages.verified} />}
             </>
           }
-          detail={(last.has(id) || historyState === "complete") && <LastPayment entry={last.get(id)} />}
+          detail={
+            <>
+              {isShared[index] && (
+                <>
+                  <ShortCode value={code} />
+                  <br />
+                </>
+              )}
+              {(last.has(id) || historyState === "complete") && <LastPayment entry={last.get(id)} />}
+            </>
+          }
         />
       ))}
     </List>

@@ -40,6 +40,10 @@ export const stories = {
   "contacts/list": story({}, <Contacts />),
   "contacts/empty": story({ people: [], view: emptyView }, <Contacts />),
   "contacts/many": story({ people: many }, <Contacts />),
+  "contacts/same-name": story(
+    { people: [alice!, { ...alice!, id: "p9", code: SAMPLE_CODE.slice(4, -4), isVerified: false }, bakery!] },
+    <Contacts />,
+  ),
   "contacts/details": story({ wallet }, <Contacts id="p1" />),
   "contacts/details-long": story({ wallet }, <Contacts id="p3" />),
   "contacts/details-new": story({ wallet, view: emptyView }, <Contacts id="p2" />),

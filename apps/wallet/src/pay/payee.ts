@@ -103,7 +103,8 @@ export function contactsNamed<Named extends Pick<Contact, "name">>(
   });
 }
 
-function wordsOf(text: string): readonly string[] {
+/** Returns the words of a name, without case or accents. */
+export function wordsOf(text: string): readonly string[] {
   const plain = text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
   return plain.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== "");
 }
