@@ -14,6 +14,8 @@ const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES ?? "";
 
 const STORE_FLAGS = `--omap-capacity ${DEFAULT_MANIFEST_CAPACITY} --partitions ${Math.max(1, WORKERS)}`;
+/** The first row of the manual's table of enclave sizes. The server and its manifest need the same value. */
+const OUTPUT_FLAG = "--oblivious-outputs=4000000";
 const SERVERS = [
   { command: "consensus-node", program: "consensus", flags: `--enclave-workers ${WORKERS}` },
   {
@@ -22,7 +24,7 @@ const SERVERS = [
     flags: `--user-capacity ${DEFAULT_USER_CAPACITY} --enclave-workers ${WORKERS}`,
   },
   { command: "fog-view", program: "fog-view", flags: STORE_FLAGS },
-  { command: "fog-ledger", program: "fog-ledger", flags: STORE_FLAGS },
+  { command: "fog-ledger", program: "fog-ledger", flags: `${STORE_FLAGS} ${OUTPUT_FLAG}` },
 ];
 
 /** Spends half of the Fog wallet's 1 MOB, and waits until only the change is unspent. */
@@ -61,7 +63,8 @@ test("a Fog wallet receives and sends a payment on the first hour's network", { 
       steps.some(({ commands }) => commands.match(line)),
       command,
     ).toBe(true);
-    await buildManifest(directory, program);
+    const outputFlags = program === "fog-ledger" ? [OUTPUT_FLAG] : [];
+    await buildManifest(directory, program, ["--workers", `${WORKERS}`, ...outputFlags]);
     // The last occurrence of a flag takes precedence.
     const replacement = `$& --enclave-mode gramine-direct --gramine-manifest ${program} ${flags}`;
     steps = steps.map((step) => ({ ...step, commands: step.commands.replace(line, replacement) }));
