@@ -64,7 +64,7 @@ test("a cancel ends an approved sweep in its merges, and its approval", async ()
   expect(await sweep()).toMatchObject(STOPPED);
 });
 
-test("a shutdown ends a sweep in its merges with Closed, and a repeat finishes it", async () => {
+test("a shutdown ends a sweep in its merges with an unknown outcome, and a repeat finishes it", async () => {
   const { call, createKey, ledger, recipient, restart, sync } = await openExchange({ outputs: 17 });
   const apiKey = await createKey();
   const sweep = () =>
@@ -74,7 +74,8 @@ test("a shutdown ends a sweep in its merges with Closed, and a repeat finishes i
   await eventually(() => expect(ledger.proposed).not.toEqual([]));
   await restart();
   expect(await sweeping).toMatchObject({
-    code: "Closed",
+    code: "OutcomeUnknown",
+    message: expect.stringMatching(/shutting down; retry only with idempotency_key "a"$/),
     facts: { idempotency_key: "a", outcome: "unknown" },
   });
   ledger.fate = "appended";

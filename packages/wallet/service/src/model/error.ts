@@ -45,7 +45,7 @@ export type WalletServiceErrorCode =
   | "SourceDamaged"
   /** The database cannot be migrated. The message explains what to do. */
   | "SourceUnsupported"
-  /** The service is shutting down, or a resync or removal of the account interrupted the call. */
+  /** The service is shutting down, or a resync or removal of the account interrupted a build. */
   | "Closed"
   /** The API key is missing, unknown or revoked. */
   | "Unauthorized"

@@ -125,9 +125,18 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
         stopped.throwIfAborted();
         return isUnsigned ? wallet.prepareUnsigned(payees, options) : wallet.prepare(payees, options);
       };
-      const { id } = isUnsigned
-        ? await this.#logged(idempotencyKey, notes, prepare)
-        : await this.#signed(idempotencyKey, notes, prepare);
+      const building = isUnsigned
+        ? this.#logged(idempotencyKey, notes, prepare)
+        : this.#signed(idempotencyKey, notes, prepare);
+      const { id } = await building.catch((error: unknown) => {
+        // A build takes no signal, so it aborts only if the account's wallet closes.
+        if (!(error instanceof Error && error.name === "AbortError")) throw error;
+        throw new WalletServiceError(
+          "Closed",
+          "the transaction was not built, because the account was resynced or removed, or the service is shutting down",
+          { cause: error },
+        );
+      });
       stopped.throwIfAborted();
       return await this.describe(id);
     });

@@ -78,6 +78,19 @@ export function toUnknownOutcome(
   return new SdkError(cause.code, message, { ...options, cause: cause.cause });
 }
 
+/** Returns the error for a call that a shutdown or a closed wallet aborted. The wallet may still have been storing its payment. */
+export function toInterruption(cause: Error, call: FailedCall): SdkError {
+  const retryKey = findRetryKey(call);
+  const problem =
+    "the call was interrupted, because the account was resynced or removed, or the service is shutting down";
+  const advice =
+    retryKey === undefined ? "repeat the same request" : `retry only with idempotency_key "${retryKey}"`;
+  return new SdkError("OutcomeUnknown", `${problem}; ${advice}`, {
+    cause,
+    data: { ...listFacts({}, call.id, retryKey), outcome: "unknown" },
+  });
+}
+
 /** Returns the error to report for a call whose payment cannot land. Its code and message stay the same. */
 export function toUnpaidOutcome(error: unknown, call: FailedCall): unknown {
   if (!(error instanceof SdkError || error instanceof WalletServiceError)) return error;

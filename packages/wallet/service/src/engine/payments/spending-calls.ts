@@ -1,6 +1,6 @@
 /** Tracks an account's spending calls, and gathers the facts from which the SDK decides the outcome of their errors. */
 import { CodedError } from "@mobilecoin-ts/runtime";
-import { readOutcome, SdkError } from "@mobilecoin-ts/sdk";
+import { SdkError } from "@mobilecoin-ts/sdk";
 import { markStopped } from "@mobilecoin-ts/sdk/internal";
 import {
   decideOutcome,
@@ -8,10 +8,10 @@ import {
   readKeyRejection,
   type UnknownReason,
 } from "@mobilecoin-ts/sdk/internal/values";
-import { WalletServiceError } from "../../model/error.ts";
 import {
   hasUnknownOutcome,
   isUnsent,
+  toInterruption,
   toUnknownOutcome,
   toUnpaidOutcome,
   type Uncertainty,
@@ -60,8 +60,11 @@ export class SpendingCalls {
     try {
       return await this.track(call, task);
     } catch (error) {
+      const reported = await this.#addOutcome(error, call);
       const isClosing = opened.isClosed || this.#context.shutdown?.aborted === true;
-      throw await this.#addOutcome(isClosing ? explainAbort(error) : error, call);
+      // The APIs would report an abort as an unexpected failure.
+      const isAbort = reported instanceof Error && reported.name === "AbortError";
+      throw isClosing && isAbort ? toInterruption(reported, call) : reported;
     }
   }
 
@@ -141,16 +144,6 @@ export class SpendingCalls {
     const advice = `check ${log ? `transaction log ${log.id}` : "the account's statement"}, or repeat the original request`;
     return toUnknownOutcome(error, failed, uncertainty, rejection === "otherTerms" ? advice : undefined);
   }
-}
-
-/** Replaces an `AbortError`, which the APIs would report as an unexpected failure. An unknown outcome stays unknown. */
-function explainAbort(cause: unknown): unknown {
-  if (!(cause instanceof Error && cause.name === "AbortError")) return cause;
-  return new WalletServiceError(
-    "Closed",
-    "the call was interrupted, because the account was resynced or removed, or the service is shutting down",
-    { cause, data: readOutcome(cause).outcome === "unpaid" ? {} : { outcome: "unknown" } },
-  );
 }
 
 export function stoppedByCancellation(): SdkError {
