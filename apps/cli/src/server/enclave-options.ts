@@ -142,7 +142,7 @@ const LOADERS = {
 } as const;
 
 /** Returns the manifest's file and the command that runs it. @throws CliError if the manifest is missing */
-function findManifest(kind: keyof typeof LOADERS, option: string | undefined) {
+export function findManifest(kind: keyof typeof LOADERS, option: string | undefined) {
   const { program, title, suffix, tools } = LOADERS[kind];
   const name = required(option, "--gramine-manifest", kind);
   const manifestFile = `${name}${suffix}`;

@@ -4,6 +4,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command, Option } from "commander";
 import { isRequired } from "../../options/required-options.ts";
 import { userPath } from "../../options/user-path.ts";
+import { type EnclaveOptions, findManifest } from "../../server/enclave-options.ts";
 import { checkDirectory, checkFile, checkTlsFiles } from "./check-files.ts";
 import { checkLedger } from "./check-ledger.ts";
 import type { Findings } from "./findings.ts";
@@ -38,6 +39,23 @@ export async function checkOptions(findings: Findings, server: Command): Promise
       await checkDatabase(findings, value, DEFAULT_TIMEOUT_SECONDS * 1000, server.name());
     } else await checkPath(findings, option, name, value, server.name());
   }
+  checkGramineManifest(findings, server.opts());
+}
+
+function checkGramineManifest(
+  findings: Findings,
+  { enclaveMode, gramineManifest }: Partial<EnclaveOptions>,
+): void {
+  if (enclaveMode !== "gramine" && enclaveMode !== "gramine-direct") return;
+  const found = findings.trying(
+    "--gramine-manifest",
+    () => findManifest(enclaveMode, gramineManifest),
+    "pass the path, without its extension, of a manifest from mobilecoin enclave manifest",
+  );
+  if (found !== undefined)
+    findings.skip(
+      `the contents of ${found.manifestFile}, which the server compares with its options at startup`,
+    );
 }
 
 async function checkPath(

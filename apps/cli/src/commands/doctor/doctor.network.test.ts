@@ -1,3 +1,6 @@
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { Writable } from "node:stream";
 import { type RunningServer, silentLogger, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -124,3 +127,20 @@ test.for([
   expect(output).toContain("[hidden]");
   expect(output).not.toContain("hunter2");
 });
+
+test.each([
+  ["gramine", ".manifest.sgx"],
+  ["gramine-direct", ".manifest"],
+])(
+  "reports a missing %s manifest, and that the contents of another were not checked",
+  async (mode, suffix) => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), "doctor-"));
+    const name = join(directory.path, "ledger");
+    const words = ["doctor", "fog-ledger-router", "--enclave-mode", mode, "--gramine-manifest", name];
+    expect(await outputOf(words)).toContain(`${name}${suffix} not found`);
+    writeFileSync(name + suffix, "");
+    const output = await outputOf(words);
+    expect(output).not.toContain("not found");
+    expect(output).toContain(`Not checked: the contents of ${name}${suffix}`);
+  },
+);
