@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { numberedBlock, sampleChain } from "@mobilecoin-ts/ledger/testing";
@@ -45,6 +45,14 @@ test("an index resumes where it stopped, and is rebuilt for a different chain wi
   await using other = ledgerOf("other", [chain[0]!, numberedBlock(chain[0]!.block)]);
   await using fresh = await openFor(other);
   expect(fresh.blockCount()).toBe(0n);
+});
+
+test("the error for a corrupt index says to delete it, because it has no backup", async () => {
+  writeFileSync(join(directory, "data.mdb"), new Uint8Array(65_536));
+  await expect(ExplorerIndex.open(directory, new Uint8Array(32))).rejects.toMatchObject({
+    code: "Corrupt",
+    message: expect.stringContaining("delete its data.mdb"),
+  });
 });
 
 test("two processes that extend one index do not count anything twice", async () => {

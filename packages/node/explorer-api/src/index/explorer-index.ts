@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { compareBytes, concat, readU64be, u64be, utf8 } from "@mobilecoin-ts/crypto";
+import { LedgerError } from "@mobilecoin-ts/ledger";
 import { type Environment, openEnvironment } from "@mobilecoin-ts/ledger-store";
 import type { Database } from "lmdb";
 import {
@@ -75,7 +76,7 @@ export class ExplorerIndex implements AsyncDisposable {
   readonly #signers: SignerIndex;
 
   private constructor(directory: string) {
-    this.#root = openEnvironment(directory, { readOnly: false, maxTables: 9, mark: MARKER });
+    this.#root = openIndexEnvironment(directory);
     const table = (name: string): Table =>
       this.#root.openDB<Uint8Array, Uint8Array>({ name, keyEncoding: "binary", encoding: "binary" });
     this.#metadata = table(MARKER);
@@ -91,7 +92,7 @@ export class ExplorerIndex implements AsyncDisposable {
    *
    * @param subject A fingerprint of the origin block and the keys used to read the chain.
    * @param isValid Returns whether the existing contents are still valid.
-   * @throws LedgerError (area `store`) `ForeignDatabase`, `CannotLock` or `IO`.
+   * @throws LedgerError (area `store`) `Corrupt`, `ForeignDatabase`, `CannotLock` or `IO`.
    */
   static async open(
     directory: string,
@@ -270,5 +271,16 @@ function distinctKeyPrefixes(table: Table): bigint[] {
     found.push(first);
     if (first === MAX_U64) return found;
     start = u64be(first + 1n);
+  }
+}
+
+/** Opens an index's environment. A corrupt file is not deleted automatically, because it may be another database. */
+function openIndexEnvironment(directory: string): Environment {
+  try {
+    return openEnvironment(directory, { readOnly: false, maxTables: 9, mark: MARKER });
+  } catch (cause) {
+    if (!(cause instanceof LedgerError && cause.code === "Corrupt")) throw cause;
+    const message = `the explorer's index in ${directory} is corrupt; delete its data.mdb, and the explorer rebuilds it`;
+    throw new LedgerError("store", "Corrupt", message, { cause, data: cause.data });
   }
 }
