@@ -150,3 +150,14 @@ test("the log names an account that cannot sync, once a minute", async () => {
   await polls.poll();
   expect(lines).toMatchObject([warning, warning]);
 });
+
+test("closing does not wait for nodes that hang", async () => {
+  const network = ledgerOfStrangers(1);
+  const engine = await testEngine({ network });
+  await engine.createAccount();
+  await synced(engine, network);
+  const hanging = vi.spyOn(network, "networkState").mockReturnValue(new Promise(() => {}));
+  // Both the poll of the heights and that of the fees must be waiting.
+  await expect.poll(() => hanging.mock.calls.length, { timeout: 10_000 }).toBe(2);
+  await expect(engine.close()).resolves.toBeUndefined();
+});
