@@ -42,7 +42,7 @@ export function checkManifest(file: string, needs: ServerNeeds): void {
   const flags = `--workers ${needs.workers ?? 0}${needs.capacity ? ` --capacity ${needs.capacity}` : ""}`;
   throw new EnclaveError(
     "StartFailed",
-    `this server needs ${problem}; reduce its capacity, workers or partitions, or generate the manifest with ${flags} and its other options unchanged, and sign it`,
+    `this server needs ${problem}; reduce its capacity, workers or partitions, or generate the manifest with ${flags}, keeping its other options, and sign it`,
   );
 }
 
