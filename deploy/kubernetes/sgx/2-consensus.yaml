@@ -175,7 +175,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -205,7 +205,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -317,7 +317,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -355,7 +355,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -384,7 +384,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -509,7 +509,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -539,7 +539,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -651,7 +651,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -689,7 +689,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -718,7 +718,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -843,7 +843,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -873,7 +873,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -985,7 +985,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1023,7 +1023,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1052,7 +1052,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m

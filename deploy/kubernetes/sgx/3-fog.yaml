@@ -390,7 +390,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -499,7 +499,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -557,7 +557,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -655,7 +655,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -722,7 +722,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -751,7 +751,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -880,7 +880,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -908,7 +908,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -945,7 +945,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1006,7 +1006,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1098,7 +1098,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1127,7 +1127,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1238,7 +1238,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1317,7 +1317,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1346,7 +1346,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1448,7 +1448,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1527,7 +1527,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1556,7 +1556,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1668,7 +1668,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1696,7 +1696,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1733,7 +1733,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1794,7 +1794,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1869,7 +1869,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1898,7 +1898,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2021,7 +2021,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2049,7 +2049,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2086,7 +2086,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -2147,7 +2147,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2229,7 +2229,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2258,7 +2258,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2381,7 +2381,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2409,7 +2409,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2446,7 +2446,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -2507,7 +2507,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2589,7 +2589,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2618,7 +2618,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.7.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.8.0-sgx
           resources:
             requests:
               cpu: 50m

@@ -167,7 +167,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -193,7 +193,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -223,7 +223,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "2"
@@ -329,7 +329,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -367,7 +367,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -481,7 +481,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -507,7 +507,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -537,7 +537,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "2"
@@ -643,7 +643,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -681,7 +681,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -795,7 +795,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -821,7 +821,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -851,7 +851,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "2"
@@ -957,7 +957,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -995,7 +995,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m

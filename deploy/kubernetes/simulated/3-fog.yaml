@@ -390,7 +390,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -499,7 +499,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -557,7 +557,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -647,7 +647,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -674,7 +674,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -735,7 +735,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -853,7 +853,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -879,7 +879,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -907,7 +907,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -944,7 +944,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -1005,7 +1005,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -1091,7 +1091,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1191,7 +1191,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1218,7 +1218,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -1291,7 +1291,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1382,7 +1382,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1409,7 +1409,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -1482,7 +1482,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1583,7 +1583,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1609,7 +1609,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1637,7 +1637,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -1674,7 +1674,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -1735,7 +1735,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -1804,7 +1804,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1916,7 +1916,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1942,7 +1942,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -1970,7 +1970,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -2007,7 +2007,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -2068,7 +2068,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -2144,7 +2144,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -2256,7 +2256,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -2282,7 +2282,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -2310,7 +2310,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -2347,7 +2347,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -2408,7 +2408,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
@@ -2484,7 +2484,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m

@@ -107,7 +107,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: gateway
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -243,7 +243,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -271,7 +271,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 250m
@@ -308,7 +308,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 100m
@@ -369,7 +369,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: explorer
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 500m
@@ -513,7 +513,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: check-secrets
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -537,7 +537,7 @@ spec:
             - secretRef:
                 name: wallet-service
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: 50m
@@ -566,7 +566,7 @@ spec:
             - "1"
       containers:
         - name: wallet-service
-          image: registry.example.com/mobilecoin-ts:0.7.0
+          image: registry.example.com/mobilecoin-ts:0.8.0
           resources:
             requests:
               cpu: "1"
