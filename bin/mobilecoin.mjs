@@ -3,6 +3,9 @@
 // JavaScript so that it can report an unsupported Node.js version.
 import { existsSync, readFileSync } from "node:fs";
 
+// Without a listener, Node.js opens an unauthenticated debugger on this signal.
+process.on("SIGUSR1", () => {});
+
 const at = (path) => new URL(`../${path}`, import.meta.url);
 const { engines } = JSON.parse(readFileSync(at("package.json"), "utf8"));
 const least = engines.node.replace(">=", "");

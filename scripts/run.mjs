@@ -10,6 +10,9 @@ import { fileURLToPath } from "node:url";
 import { findNode, linkPinnedNode, pinnedNode } from "./pinned-node/find-node.mjs";
 import { npmCommand } from "./pinned-node/npm-command.mjs";
 
+// Without a listener, Node.js opens an unauthenticated debugger on this signal.
+process.on("SIGUSR1", () => {});
+
 const root = fileURLToPath(new URL("..", import.meta.url));
 const installStamp = join(root, "node_modules/.mobilecoin-install");
 
@@ -52,7 +55,7 @@ if (task === "prepare") {
 const node = await installAndFindNode();
 // The compile cache halves the startup time of commands, and the tests start hundreds of them.
 process.env.NODE_COMPILE_CACHE ??= join(root, ".state/compile-cache");
-run(node, ["scripts/setup.ts"], "Setup");
+run(node, ["--disable-sigusr1", "scripts/setup.ts"], "Setup");
 if (entry.length > 0) await runForUser(entry);
 
 function requireNode() {
@@ -64,7 +67,7 @@ function requireNode() {
 
 /** Runs the command, then exits with the same status or signal. */
 async function runForUser(entry) {
-  const child = spawn(node, [join(root, entry[0]), ...entry.slice(1), ...args], {
+  const child = spawn(node, ["--disable-sigusr1", join(root, entry[0]), ...entry.slice(1), ...args], {
     stdio: "inherit",
     ...commandContext(),
   });

@@ -3,6 +3,7 @@ import { createWriteStream, type WriteStream } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { withNodeMemorySettings } from "@mobilecoin-ts/consensus/memory";
+import { CHILD_SIGNAL_FLAGS } from "@mobilecoin-ts/service/internal";
 import { DevnetError, type DevnetErrorCode } from "./error.ts";
 import type { NodeFaults } from "./node-faults.ts";
 import type { NodeHost, NodeReply, NodeRequest, NodeStatus } from "./node-host.ts";
@@ -66,7 +67,7 @@ export class ChildNode implements NodeHost {
       // Messages contain bigints.
       serialization: "advanced",
       detached: true,
-      execArgv: [...execArgv],
+      execArgv: [...CHILD_SIGNAL_FLAGS, ...execArgv],
       env,
     });
     const log = createWriteStream(join(node.folder, "node.log"), { flags: "a" });

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
+import { CHILD_SIGNAL_FLAGS } from "@mobilecoin-ts/service/internal";
 import { DevnetError } from "./error.ts";
 import type { MineOptions } from "./network-command.ts";
 
@@ -19,7 +20,7 @@ export async function runMiner(
   signal?.throwIfAborted();
   const entry = fileURLToPath(new URL("./mine-process.ts", import.meta.url));
   // Use a separate process group, so that the network handles Ctrl-C.
-  const child = spawn(process.execPath, [entry, dataDir, `${count}`], {
+  const child = spawn(process.execPath, [...CHILD_SIGNAL_FLAGS, entry, dataDir, `${count}`], {
     stdio: ["ignore", "ignore", "pipe", "ipc"],
     detached: true,
   });

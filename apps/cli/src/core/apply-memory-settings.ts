@@ -22,5 +22,9 @@ export function applyMemorySettings([name = "", subcommand]: readonly string[]):
   const wanted = withNodeMemorySettings(current);
   if (wanted === current || mayLoseInheritedDescriptors()) return;
   const { execPath, argv } = process;
-  process.execve?.(execPath, [execPath, ...wanted.execArgv, ...argv.slice(1)], wanted.env);
+  process.execve?.(
+    execPath,
+    [execPath, "--disable-sigusr1", ...wanted.execArgv, ...argv.slice(1)],
+    wanted.env,
+  );
 }

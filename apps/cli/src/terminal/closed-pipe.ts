@@ -3,12 +3,12 @@ import type { Writable } from "node:stream";
 const closedPipes = new WeakSet<object>();
 
 /**
- * Discards output once its reader has closed the pipe, as `| head` does. The command continues, so that it finishes a
- * payment and exits with its own status.
+ * Discards output once its reader has closed the pipe, as `| head` does, or its terminal has closed. The command
+ * continues, so that it finishes a payment and exits with its own status.
  */
 export function tolerateClosedPipe(stream: Writable): void {
   stream.on("error", (error: NodeJS.ErrnoException) => {
-    if (error.code !== "EPIPE") throw error;
+    if (error.code !== ("isTTY" in stream ? "EIO" : "EPIPE")) throw error;
     closedPipes.add(error);
   });
 }

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, mkdirSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { CHILD_SIGNAL_FLAGS } from "@mobilecoin-ts/service/internal";
 import { DevnetError } from "../error.ts";
 
 export interface NetworkProcessOptions {
@@ -33,7 +34,7 @@ export async function startNetwork(options: NetworkProcessOptions): Promise<Chil
   const entry = fileURLToPath(new URL("./network-process.ts", import.meta.url));
   mkdirSync(options.folder, { recursive: true, mode: 0o700 });
   const log = openSync(join(options.folder, "log"), "a");
-  const child = spawn(process.execPath, [entry, JSON.stringify(options)], {
+  const child = spawn(process.execPath, [...CHILD_SIGNAL_FLAGS, entry, JSON.stringify(options)], {
     stdio: ["ignore", log, log, "ipc"],
     // Ctrl-C should reach only the tests. The network stops when they exit.
     detached: true,

@@ -6,3 +6,4 @@ export {
   reportChainStatus,
 } from "./chain/chain-status.ts";
 export { DependencyWatch } from "./chain/dependency-watch.ts";
+export { CHILD_SIGNAL_FLAGS } from "./run/child-signals.ts";

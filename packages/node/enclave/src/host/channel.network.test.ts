@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { mkdtempDisposableSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect, test } from "vitest";
-import { loopbackChannel } from "./channel.ts";
+import { loopbackChannel, processChannel } from "./channel.ts";
 
 const events = { onFrame: () => undefined, onEnd: () => undefined };
 
@@ -15,6 +17,20 @@ function isRunning(word: string): boolean {
     }
   });
 }
+
+test.skipIf(process.platform === "win32")("an enclave process ignores SIGUSR1 and SIGHUP", async () => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "enclave-"));
+  const file = join(directory.path, "enclave.cjs");
+  writeFileSync(
+    file,
+    `process.debugPort = 0;
+    process.kill(process.pid, "SIGUSR1");
+    process.kill(process.pid, "SIGHUP");
+    setTimeout(() => process.exit(require("node:inspector").url() === undefined ? 0 : 1), 200);`,
+  );
+  const reason = await new Promise((onEnd) => processChannel(file, { ...events, onEnd }));
+  expect(reason).toBe("its process exited with 0");
+});
 
 test.runIf(process.platform === "linux")("kills a process that never connects", async () => {
   const word = randomUUID();

@@ -4,6 +4,7 @@ import { Duplex } from "node:stream";
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { CHILD_SIGNAL_FLAGS } from "@mobilecoin-ts/service/internal";
 import { EnclaveError } from "../error.ts";
 import { FrameStream } from "../frame-stream.ts";
 import { resolveCommand } from "../gramine/resolve-command.ts";
@@ -60,7 +61,7 @@ const MEMORY_SETTING =
 /** Runs the enclave in a child process, connected by a private pipe. It inherits only the host's memory settings. */
 export function processChannel(file: string, events: ChannelEvents): EnclaveChannel {
   const flags = process.execArgv.filter((flag) => MEMORY_SETTING.test(flag));
-  const child = spawn(process.execPath, [...PROCESS_LIMITS, ...flags, file], {
+  const child = spawn(process.execPath, [...CHILD_SIGNAL_FLAGS, ...PROCESS_LIMITS, ...flags, file], {
     stdio: ["ignore", "ignore", "inherit", "pipe"],
     env: Object.fromEntries(Object.entries(process.env).filter(([name]) => MEMORY_SETTING.test(name))),
     detached: true,
