@@ -32,12 +32,20 @@ export function alertRules(): object {
         for: alert.lasting,
         labels: { severity: alert.severity },
         annotations: {
-          summary: `${alert.summary}${alert.details ?? ""}`,
+          summary: `${preferServerLabels(alert.summary)}${alert.details ?? ""}`,
           runbook_url: `${MANUAL}/alerts.md#${alert.name.toLowerCase()}`,
         },
       })),
     })),
   };
+}
+
+/** Returns a summary that shows the server's labels even if Prometheus renamed them in favor of the target's. */
+function preferServerLabels(summary: string): string {
+  return summary.replace(
+    /\{\{ \$labels\.(?!job |instance )(\w+) \}\}/g,
+    "{{ or $$labels.exported_$1 $$labels.$1 }}",
+  );
 }
 
 /** Returns the input for `promtool test rules`, which checks that each alert fires on its example and not on its counterexample. */
@@ -86,7 +94,7 @@ Metrics do not cover the following conditions. Check them separately every hour:
 
 ## Find the component at fault
 
-One failure can delay several servers, so resolve \`ServerIsDown\` first. Other alerts' summaries end with \`waiting for: COMPONENT\` if the
+One failure can delay several servers, so resolve \`ServerIsDown\` and \`ServerIsMissing\` first. Other alerts' summaries end with \`waiting for: COMPONENT\` if the
 server reports a cause in \`chain_waiting\`, or if a Fog server has every block of a source that is itself behind. Follow these components from server to server until you reach one that is down or names no other, and repair
 that one. The others then catch up automatically. [\`mobilecoin doctor\`](doctor.md) shows the same information for the admin ports that you pass.
 

@@ -1,4 +1,5 @@
 import { FAULTS } from "../../apps/cli/src/health/faults.ts";
+import { formatSelection } from "../../apps/cli/src/health/query.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
@@ -44,7 +45,7 @@ export const consensusAlerts: AlertGroup = {
     },
     {
       name: "NodeIsHeldByStoredVotes",
-      when: `consensus_stalled{cause="storedVotes"} == 1 ${UNLESS_FORKED}`,
+      when: `${formatSelection("consensus_stalled", { cause: "storedVotes" })} == 1 ${UNLESS_FORKED}`,
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} is waiting because of its votes from before a restart",

@@ -3,16 +3,16 @@ import { SOURCE_COMPONENTS } from "../../apps/cli/src/health/components.ts";
 import { CONDITIONS, type ConditionName, describeCondition } from "../../apps/cli/src/health/conditions.ts";
 import type { Alert } from "./alert.ts";
 
-const SERVER = "{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q}";
+const SERVER = "{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q}";
 
 /** Opens a template block that runs if a query about the alert's server has a result. */
 function openQuery(query: string): string {
-  return `{{ with printf "${query}" $labels.network $labels.job $labels.instance $labels.role | query }}`;
+  return `{{ with printf "${query}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role | query }}`;
 }
 
 /** Returns a template that appends a fact of the alert's server. A label would restart the alert whenever it changes. */
 function appendFact(title: string, { name, label }: { name: string; label: string }, otherwise = ""): string {
-  const fact = `; ${title}: {{ . | first | label "${label}" }}`;
+  const fact = `; ${title}: {{ or (. | first | label "exported_${label}") (. | first | label "${label}") }}`;
   return `${openQuery(`${name}${SERVER}`)}${fact}${otherwise && `{{ else }}${otherwise}`}{{ end }}`;
 }
 
@@ -21,7 +21,8 @@ const WAITING_FOR_SOURCE = [
   openQuery(`${CHAIN_METRICS.servedBlocks.name}${SERVER} >= ${CHAIN_METRICS.sourceBlocks.name}${SERVER}`),
   "; waiting for: ",
   ...Object.entries(SOURCE_COMPONENTS).map(
-    ([role, component]) => `{{ if eq $labels.role "${role}" }}${component}{{ end }}`,
+    ([role, component]) =>
+      `{{ if eq (or $labels.exported_role $labels.role) "${role}" }}${component}{{ end }}`,
   ),
   "{{ end }}",
 ].join("");

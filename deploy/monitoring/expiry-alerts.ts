@@ -1,4 +1,5 @@
 import { EXPIRY_DAYS, EXPIRY_METRIC } from "../../apps/cli/src/health/faults.ts";
+import { formatSelection } from "../../apps/cli/src/health/query.ts";
 import type { AlertGroup } from "./alert.ts";
 
 const { name: METRIC, collateralKind: COLLATERAL } = EXPIRY_METRIC;
@@ -11,10 +12,14 @@ function expiresWithin(subject: keyof typeof EXPIRY_DAYS, severity: "warning" | 
   const series = (name: string) => `${METRIC}{instance="a",kind="${name}",source="s"}`;
   const seconds = EXPIRY_DAYS[subject][severity] * DAY_SECONDS;
   return {
-    when: `${METRIC}{kind${isCollateral ? "=" : "!="}"${COLLATERAL}"} - time() < ${seconds}`,
+    when: `${formatSelection(METRIC, { kind: isCollateral ? COLLATERAL : { noneOf: [COLLATERAL] } })} - time() < ${seconds}`,
     lasting: "5m",
     severity,
-    example: { [series(kind)]: `${seconds}x40` },
+    example: {
+      [series(kind)]: `${seconds}x40`,
+      [`${METRIC}{kind="vm",exported_kind="${kind}"}`]: `${seconds}x40`,
+    },
+    exampleLabels: [`kind="${kind}"`, 'kind="vm"'],
     counterexample: { [series(kind)]: `${seconds + 3600}x40`, [series(otherKind)]: "0x40" },
   };
 }

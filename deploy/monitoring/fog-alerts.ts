@@ -182,6 +182,11 @@ export const fogAlerts: AlertGroup = {
         'chain_source_blocks{instance="a",role="fog-ledger"}': "100+1x30",
         'chain_served_blocks{instance="a",role="fog-ledger"}': "90x30",
       },
+      // After a quiet period, the server follows a busy network at a distance.
+      counterexample: {
+        'chain_source_blocks{instance="a",role="fog-ledger"}': "100x15 103+1x24",
+        'chain_served_blocks{instance="a",role="fog-ledger"}': "100x15 100+1x24",
+      },
     },
     {
       ...declareAlert("LastBlockRangeEndsSoon"),

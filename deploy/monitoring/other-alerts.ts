@@ -1,4 +1,5 @@
 import { FAULTS } from "../../apps/cli/src/health/faults.ts";
+import { formatSelection } from "../../apps/cli/src/health/query.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
@@ -133,7 +134,11 @@ export const walletAlerts: AlertGroup = {
     },
     {
       name: "WithdrawalsAreNotSubmitted",
-      when: 'increase(wallet_service_payments_total{outcome="signed"}[15m]) > 2',
+      when: formatSelection(
+        "wallet_service_payments_total",
+        { outcome: "signed" },
+        (series) => `increase(${series}[15m]) > 2`,
+      ),
       lasting: "0m",
       severity: "warning",
       summary: "{{ $labels.instance }} could not submit {{ $value | humanize }} payments",
@@ -142,7 +147,11 @@ export const walletAlerts: AlertGroup = {
     },
     {
       name: "WithdrawalsFail",
-      when: 'increase(wallet_service_payments_total{outcome="failed"}[15m]) > 0',
+      when: formatSelection(
+        "wallet_service_payments_total",
+        { outcome: "failed" },
+        (series) => `increase(${series}[15m]) > 0`,
+      ),
       lasting: "0m",
       severity: "warning",
       summary: "{{ $value }} payments from {{ $labels.instance }} failed",
@@ -172,7 +181,11 @@ export const walletAlerts: AlertGroup = {
     },
     {
       name: "WrongApiKeys",
-      when: 'rate(wallet_service_calls_total{outcome="refused"}[5m]) > 0.1',
+      when: formatSelection(
+        "wallet_service_calls_total",
+        { outcome: "refused" },
+        (series) => `rate(${series}[5m]) > 0.1`,
+      ),
       lasting: "5m",
       severity: "warning",
       summary: "The wallet service {{ $labels.instance }} is receiving requests without a valid API key",
@@ -206,7 +219,11 @@ export const explorerAlerts: AlertGroup = {
     },
     {
       name: "ExplorerFails",
-      when: 'increase(explorer_requests_total{status="500"}[10m]) > 0',
+      when: formatSelection(
+        "explorer_requests_total",
+        { status: "500" },
+        (series) => `increase(${series}[10m]) > 0`,
+      ),
       lasting: "0m",
       severity: "warning",
       summary: "The explorer {{ $labels.instance }} failed a request with an internal error",

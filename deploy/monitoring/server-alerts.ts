@@ -1,11 +1,17 @@
 import { FAULTS } from "../../apps/cli/src/health/faults.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
+import { keepOurServers, SHRUNKEN_WORKLOADS } from "./targets.ts";
 
 const EVIDENCE =
   '{__name__=~"(consensus_scp|fog_ingest|fog_view|fog_ledger)_gauge",op="enclave_attestation_evidence_timestamp"}';
 const FAULT_CODES = "2-UNKNOWN|8-RESOURCE_EXHAUSTED|13-INTERNAL|14-UNAVAILABLE|15-DATA_LOSS";
 const STATUSES = '__name__=~".+_grpc_num_status_code"';
+
+/** Returns the sample series of a server that only its metrics identify. */
+function listPod(instance: string, values: string, up = values): Record<string, string> {
+  return { [`up{instance="${instance}"}`]: up, [`mobilecoin_build_info{instance="${instance}"}`]: values };
+}
 
 export const serverAlerts: AlertGroup = {
   name: "servers",
@@ -13,12 +19,31 @@ export const serverAlerts: AlertGroup = {
   alerts: [
     {
       name: "ServerIsDown",
-      when: "up == 0",
+      when: keepOurServers("up == 0"),
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
       todo: "Resolve this alert first, because servers that depend on this one raise alerts too. Run `mobilecoin doctor` with the server's admin port on the server's own machine. If the connection is refused, read the end of its log, and start it. If it times out, the process is frozen or overloaded, so check the machine's memory and disk, and restart the process. If it responds, Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection.",
-      example: { 'up{job="consensus",instance="a"}': "0x30" },
+      example: { 'up{job="consensus",instance="a"}': "0x30", ...listPod("b", "1x5 stale", "1x5 0x30") },
+      exampleLabels: ['instance="a"', 'instance="b"'],
+      counterexample: { ...listPod("a", "1x40"), 'up{instance="other-program"}': "1x5 0x30" },
+    },
+    {
+      name: "ServerIsMissing",
+      when: SHRUNKEN_WORKLOADS,
+      lasting: "5m",
+      severity: "critical",
+      summary: "A server has disappeared from Prometheus's targets",
+      details: ": {{ $value }} missing from {{ or $labels.app $labels.service $labels.job }}",
+      todo: "A workload has [fewer targets than usual](monitoring.md#a-shared-prometheus). Kubernetes lists no target for a pod that is deleted or Pending, so run `kubectl get pods` and `kubectl get events`. The alert ends when a replacement appears, or a day after the target disappeared. If you removed, scaled down or relabeled the server on purpose, silence the alert for that workload for 25 hours.",
+      example: { ...listPod("a", "1x40"), ...listPod("b", "1x20 stale"), 'up{app="fog-view"}': "1x20 stale" },
+      exampleLabels: ['app=""', 'app="fog-view"'],
+      counterexample: {
+        ...listPod("replaced", "1x20 stale"),
+        ...listPod("replacement", "_x12 1x28"),
+        ...listPod("down", "1x25 stale", "1x25 0x15"),
+        'up{instance="other-program"}': "1x20 stale",
+      },
     },
     {
       ...declareAlert("ServerIsNotReady"),
@@ -45,13 +70,21 @@ export const serverAlerts: AlertGroup = {
     },
     {
       name: "OpenFilesNearLimit",
-      when: FAULTS.openFilesNearLimit.promql,
+      when: keepOurServers(FAULTS.openFilesNearLimit.promql),
       lasting: "2m",
       severity: "warning",
       summary:
         "{{ $labels.job }} {{ $labels.instance }} is using {{ $value | humanizePercentage }} of its open-file limit",
       todo: "Every connection uses a file descriptor, and at the limit the server turns away clients and Prometheus. Raise the limit (`LimitNOFILE` in systemd, or `ulimit -n`), or find the source of the connections with `ss -tn`. The server recovers automatically when descriptors become available.",
-      example: { 'process_open_fds{instance="a"}': "900x30", 'process_max_fds{instance="a"}': "1024x30" },
+      example: {
+        ...listPod("a", "1x30"),
+        'process_open_fds{instance="a"}': "900x30",
+        'process_max_fds{instance="a"}': "1024x30",
+      },
+      counterexample: {
+        'process_open_fds{instance="a"}': "900x30",
+        'process_max_fds{instance="a"}': "1024x30",
+      },
     },
     {
       name: "DiskNearlyFull",

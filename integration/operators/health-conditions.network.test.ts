@@ -12,7 +12,7 @@ import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
 import { CONDITIONS, type ConditionName } from "../../apps/cli/src/health/conditions.ts";
-import { ALERTS } from "../../deploy/monitoring/alerts.ts";
+import { ALERTS, alertTests } from "../../deploy/monitoring/alerts.ts";
 import { toYaml } from "../../deploy/yaml.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
@@ -165,6 +165,27 @@ const BOUNDARIES: readonly Boundary[] = [
   ]),
 ];
 
+const STALLS: readonly Boundary[] = [
+  ...FOLLOWERS.map(([name, role]) => atLimit(name, role, 100, (n) => [NODE, at(role, n)])),
+  atLimit("ViewIsStuck", "the end of a range", 50, (n) => [NODE, inRange("fog-view", n, 50)]),
+  atLimit("ViewIsStuck", "an older server", 100, (n) => [NODE, oldView(n)]),
+  atLimit("IngestIsBehind", "an older server", 100, (n) => [NODE, oldIngest(n)]),
+  atLimit("DepositsAreSeenLate", "an older service", 100, (n) => [oldWallet(n)]),
+  atLimit("ArchiveIsBehind", "its ledger", 100, (n) => [at("distribution", n, 100)]),
+];
+
+/** Target labels that collide with the servers' labels. The alerts' examples cover targets without them. */
+const COMMON_LABELS = ["role", "component", "reason", "server"];
+const RULES = fileURLToPath(new URL("../../deploy/monitoring/alerts.yaml", import.meta.url));
+
+function expectRuleTestsPass(tests: object): void {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "alerts-"));
+  const file = join(directory.path, "test.yaml");
+  writeFileSync(file, toYaml(tests));
+  const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
+  expect(status, `${stdout}${stderr}`).toBe(0);
+}
+
 const Report = z.object({ findings: z.array(z.object({ what: z.string(), advice: z.string() })) });
 
 /** Commands in this process share its exit status, so they must not overlap. */
@@ -180,7 +201,9 @@ async function observe(servers: readonly Server[], minutes: number) {
   const { port } = z.object({ port: z.number() }).parse(http.address());
   const urls = servers.map((_, i) => `http://127.0.0.1:${port}/${i}/`);
   const [alerts, { status, out }] = await Promise.all([
-    new AlertObserver(urls.map((url) => ({ job: "test", url: `${url}metrics` }))).firingAfter(minutes),
+    new AlertObserver(
+      urls.map((url) => ({ job: "test", url: `${url}metrics`, extraLabels: COMMON_LABELS })),
+    ).firingAfter(minutes),
     doctorQueue.run(() => mobilecoinHere(["doctor", "--json", "--timeout", "60", ...urls])),
   ]);
   return { alerts, status, findings: Report.parse(JSON.parse(out)).findings };
@@ -207,7 +230,22 @@ describe.skipIf(!hasPromtool())("alerts and doctor", () => {
     expect(alerts).toEqual(expected);
     expect(findings.map(({ advice }) => /see (\w+) in/.exec(advice)?.[1])).toEqual(expected);
     expect(status).toBe(CONDITIONS[name].finding === "warning" ? 0 : 3);
-    expect(await observe(healthy, minutes)).toEqual({ alerts: [], status: 0, findings: [] });
+
+    // The samples never advance, so a tolerated lag becomes a stall after five minutes.
+    const beforeStall = Number.parseInt(CONDITIONS[name].lasting, 10) + 2;
+    expect(await observe(healthy, beforeStall)).toEqual({ alerts: [], status: 0, findings: [] });
+  });
+
+  test.concurrent.for(STALLS)(
+    "%s fires for a stall one block behind: %s",
+    async ([name, , stalled, current], { expect }) => {
+      expect((await observe(stalled, 12)).alerts).toEqual([name]);
+      expect((await observe(current, 12)).alerts).toEqual([]);
+    },
+  );
+
+  test("each alert fires on its example and not on its counterexample", () => {
+    expectRuleTestsPass(alertTests(RULES));
   });
 
   test.for([
@@ -224,8 +262,6 @@ describe.skipIf(!hasPromtool())("alerts and doctor", () => {
       { what, advice: expect.stringContaining(action) },
     ]);
 
-    using directory = mkdtempDisposableSync(join(tmpdir(), "alerts-"));
-    const file = join(directory.path, "test.yaml");
     const input = server.map((line) => {
       const [series, value] = line.replace("{", '{instance="a",').split(" ");
       return { series, values: `${value}x5` };
@@ -235,15 +271,9 @@ describe.skipIf(!hasPromtool())("alerts and doctor", () => {
       exp_annotations: { summary: `a: ${what}`, runbook_url: "docs/operators/alerts.md#fogledgerisbehind" },
     };
     const check = { alertname: "FogLedgerIsBehind", eval_time: "5m", exp_alerts: [alert] };
-    const rules = fileURLToPath(new URL("../../deploy/monitoring/alerts.yaml", import.meta.url));
-    writeFileSync(
-      file,
-      toYaml({
-        rule_files: [rules],
-        tests: [{ interval: "1m", input_series: input, alert_rule_test: [check] }],
-      }),
-    );
-    const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
-    expect(status, `${stdout}${stderr}`).toBe(0);
+    expectRuleTestsPass({
+      rule_files: [RULES],
+      tests: [{ interval: "1m", input_series: input, alert_rule_test: [check] }],
+    });
   });
 });

@@ -73,7 +73,7 @@ async function checkHealthy({ deployment, wallets }: Run): Promise<void> {
   const view = new OperatorView(deployment.servers);
   // The servers have just started, and may still be connecting to each other.
   await retry(() => requireDoctorPasses(view));
-  await view.record(QUIET_MINUTES);
+  await recordQuietPeriod(deployment, view);
   const addBlocks = async () => {
     for (let i = 0; i < BUSY_BLOCKS; i++) {
       const interval = sleep(BUSY_INTERVAL_MS);
@@ -87,8 +87,18 @@ async function checkHealthy({ deployment, wallets }: Run): Promise<void> {
   for (const result of results) if (result.status === "rejected") throw result.reason;
   await requireWalletsWork(wallets);
   await requireDoctorPasses(view);
-  await view.record(QUIET_MINUTES);
+  await recordQuietPeriod(deployment, view);
   requireNone("alerts fired", await view.listAlerts(2 * QUIET_MINUTES + BUSY_BLOCKS));
+}
+
+/** Records an idle network once the last block has reached every server, because a held sample of any lag is a stall. */
+async function recordQuietPeriod({ servers }: FogDeployment, view: OperatorView): Promise<void> {
+  await retry(async () => {
+    const probe = new OperatorView(servers);
+    await probe.record(QUIET_MINUTES);
+    requireNone("alerts fire on an idle network", await probe.listAlerts());
+  });
+  await view.record(QUIET_MINUTES);
 }
 
 /** Injects a fault, checks the signals, and checks that wallets work and that the signals clear after the recovery. */
@@ -105,7 +115,7 @@ async function checkFault(run: Run, { fault, mode }: Injection): Promise<void> {
     await retry(() => requireDoctorPasses(view));
     await retry(() => requireWalletsWork(wallets));
   }
-  await view.record(QUIET_MINUTES);
+  await recordQuietPeriod(deployment, view);
   requireNone("alerts still fire after the recovery", await view.listAlerts());
 }
 

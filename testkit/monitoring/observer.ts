@@ -22,6 +22,8 @@ export interface Target {
   readonly job: string;
   /** The URL of the metrics. */
   readonly url: string;
+  /** The names of additional target labels. As in Prometheus, a server's label of such a name becomes `exported_NAME`. */
+  readonly extraLabels?: readonly string[];
 }
 
 /** The value of each series at one scrape, and the number of simulated minutes for which it holds. */
@@ -92,8 +94,13 @@ function readLabel(series: string, name: string): string | undefined {
   return new RegExp(`\\b${name}="([^"]*)"`).exec(series)?.[1];
 }
 
-async function scrape({ job, url }: Target, timeoutMs: number): Promise<[series: string, value: string][]> {
-  const labels = `network="test",job="${job}",instance="${url}"`;
+async function scrape(
+  { job, url, extraLabels = [] }: Target,
+  timeoutMs: number,
+): Promise<[series: string, value: string][]> {
+  const labels = `network="test",job="${job}",instance="${url}"${extraLabels.map((name) => `,${name}="target"`).join("")}`;
+  const rename = (own: string) =>
+    own.replace(/\w+(?==")/g, (name) => (extraLabels.includes(name) ? `exported_${name}` : name));
   const text = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) }).then(
     (response) => (response.ok ? response.text() : undefined),
     () => undefined,
@@ -105,7 +112,7 @@ async function scrape({ job, url }: Target, timeoutMs: number): Promise<[series:
   return [
     [`up{${labels}}`, "1"],
     ...samples.map(([, name, own, value = ""]): [string, string] => [
-      `${name}{${labels}${own ? `,${own}` : ""}}`,
+      `${name}{${labels}${own ? `,${rename(own)}` : ""}}`,
       value,
     ]),
   ];

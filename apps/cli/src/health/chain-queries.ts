@@ -36,16 +36,31 @@ export function measureDistance(heights: Query): Query {
   return NETWORK_BLOCKS.applyToEach("-", heights, NETWORK);
 }
 
-/** Returns the servers that are more than `limit` blocks behind their source or the network. */
-export function findLagging(limit: number, ...roles: ChainRole[]): Query {
-  return measureDistance(selectFact("servedBlocks", ...roles)).apply(">", limit);
+/** The time after which a server whose height has not changed may no longer lag at all. */
+const STALL_WINDOW = "5m";
+
+/** Returns each height's lag if it exceeds `limit`, or if the height is behind and not advancing. */
+export function findBehind(heights: Query, limit: number, lag = measureDistance(heights)): Query {
+  const stalledLimits = heights.keepUnchanged(STALL_WINDOW).apply("*", 0);
+  return lag.apply(">", stalledLimits.or(heights.apply("*", 0).apply("+", limit)));
 }
 
-/** Returns the stores and routers that are more than `limit` blocks behind the lower of the network and their range's end. */
+/** Applies `findBehind` to heights and the targets that the same servers report. */
+export function findBehindTarget(heights: Query, limit: number, targets: Query): Query {
+  return findBehind(heights, limit, targets.maxBy(...SERVER).applyToEach("-", heights, SERVER));
+}
+
+/** Returns the servers that are behind their source or the network. */
+export function findLagging(limit: number, ...roles: ChainRole[]): Query {
+  return findBehind(selectFact("servedBlocks", ...roles), limit);
+}
+
+/** Returns the stores and routers that are behind the lower of the network and their range's end. */
 export function findLaggingInRange(limit: number, ...roles: ChainRole[]): Query {
-  const lag = findLagging(limit, ...roles);
-  const remaining = selectFact("rangeEnd", ...roles).apply("-", selectFact("servedBlocks", ...roles));
-  return remaining.apply("<", lag).or(lag).apply(">", limit);
+  const served = selectFact("servedBlocks", ...roles);
+  const lag = measureDistance(served);
+  const remaining = selectFact("rangeEnd", ...roles).apply("-", served);
+  return findBehind(served, limit, remaining.apply("<", lag).or(lag));
 }
 
 /** Drops the servers that report `chain_` metrics from a query over older metrics. */

@@ -5,6 +5,8 @@
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
 import {
   attributeToIngest,
+  findBehind,
+  findBehindTarget,
   findLagging,
   findLaggingInRange,
   keepOlderServers,
@@ -35,7 +37,7 @@ export interface Condition {
   readonly isFogLag?: true;
 }
 
-/** The number of blocks by which a healthy server can lag. */
+/** The number of blocks by which a healthy server can lag while it advances. */
 export const MAX_LAG = 5;
 /** The limit for servers that poll less often, or that read another operator's archive. */
 const MAX_POLLING_LAG = 10;
@@ -60,9 +62,10 @@ const ADD_RANGE = "start a store for the next block range, and add it to --shard
 const findUnready = (reason: { oneOf: string[] } | { noneOf: string[] }) =>
   Query.select(CHAIN_METRICS.notReadyReason.name, { role: { noneOf: ROLES_WITH_ALERTS }, reason }).maxWithout(
     "reason",
+    "exported_reason",
   );
 const findOwnLag = (fact: "sourceBlocks" | "networkBlocks", role: "validator" | "distribution") =>
-  selectFact(fact, role).apply("-", selectFact("servedBlocks", role)).apply(">", MAX_LAG);
+  findBehindTarget(selectFact("servedBlocks", role), MAX_LAG, selectFact(fact, role));
 
 const forked = Query.select("consensus_forked").apply("==", 1);
 const slot = selectGauge("consensus_scp", "cur_slot_num");
@@ -98,14 +101,7 @@ const DECLARATIONS = {
   NodeIsBehind: {
     query: findLagging(MAX_LAG, "validator")
       .or(findOwnLag("networkBlocks", "validator"))
-      .or(
-        keepOlderServers(
-          slot
-            .maxBy(...NETWORK)
-            .applyToEach("-", slot, NETWORK)
-            .apply(">", MAX_LAG),
-        ),
-      )
+      .or(keepOlderServers(findBehind(slot, MAX_LAG, slot.maxBy(...NETWORK).applyToEach("-", slot, NETWORK))))
       .unless(forked, SERVER),
     lasting: "5m",
     severity: "warning",
@@ -144,7 +140,7 @@ const DECLARATIONS = {
   },
   IngestIsBehind: {
     query: findLagging(MAX_LAG, "fog-ingest").or(
-      attributeToIngest(measureDistance(scannedBlocks.maxBy(...NETWORK)).apply(">", MAX_LAG)).unless(
+      attributeToIngest(findBehind(scannedBlocks.maxBy(...NETWORK), MAX_LAG)).unless(
         selectFact("servedBlocks", "fog-ingest"),
         NETWORK,
       ),
@@ -178,9 +174,10 @@ const DECLARATIONS = {
   },
   ViewIsStuck: {
     query: findLaggingInRange(MAX_LAG, "fog-view", "fog-view-router").or(
-      keepOlderServers(measureDistance(selectGauge("fog_view", "highest_processed_block_count")))
-        .apply(">", MAX_LAG)
-        .unless(selectGauge("fog_view", "range_is_complete").apply("==", 1), SERVER),
+      keepOlderServers(findBehind(selectGauge("fog_view", "highest_processed_block_count"), MAX_LAG)).unless(
+        selectGauge("fog_view", "range_is_complete").apply("==", 1),
+        SERVER,
+      ),
     ),
     lasting: "2m",
     severity: "critical",
@@ -224,8 +221,8 @@ const DECLARATIONS = {
   ArchiveIsBehind: {
     query: findOwnLag("sourceBlocks", "distribution").or(
       keepOlderServers(
-        LEDGER_BLOCKS.apply("-", selectGauge("ledger_distribution", "published_blocks"), SERVER),
-      ).apply(">", MAX_LAG),
+        findBehindTarget(selectGauge("ledger_distribution", "published_blocks"), MAX_LAG, LEDGER_BLOCKS),
+      ),
     ),
     lasting: "5m",
     severity: "warning",
@@ -248,9 +245,7 @@ const DECLARATIONS = {
     advice: "read the reasons in the watcher's log, and check its network and credentials",
   },
   WatcherIsBehind: {
-    query: measureDistance(selectGauge("watcher_peer", "watcher_blocks_synced"))
-      .apply("-", 1)
-      .apply(">", MAX_POLLING_LAG),
+    query: findBehind(selectGauge("watcher_peer", "watcher_blocks_synced").apply("+", 1), MAX_POLLING_LAG),
     lasting: "10m",
     severity: "warning",
     what: "the watcher is {value} blocks behind on {remote_responder_id}",
@@ -286,9 +281,11 @@ const DECLARATIONS = {
       // An import or a rescan lowers the height, but does not delay the deposits of other accounts.
       .unless(Query.select(CHAIN_METRICS.notReadyReason.name, { reason: "scanning" }), SERVER)
       .or(
-        Query.select("wallet_service_network_blocks")
-          .apply("-", Query.select("wallet_service_local_blocks"))
-          .apply(">", MAX_POLLING_LAG),
+        findBehindTarget(
+          Query.select("wallet_service_local_blocks"),
+          MAX_POLLING_LAG,
+          Query.select("wallet_service_network_blocks"),
+        ),
         SERVER,
       ),
     lasting: "5m",
@@ -305,21 +302,16 @@ const DECLARATIONS = {
     finding: "fallback",
   },
   ExplorerIndexIsBehind: {
-    query: explorerLedger.apply("-", Query.select("explorer_blocks")).apply(">", MAX_POLLING_LAG),
+    query: findBehindTarget(Query.select("explorer_blocks"), MAX_POLLING_LAG, explorerLedger),
     lasting: "10m",
     severity: "warning",
     what: "the explorer's index is {value} blocks behind its ledger",
     advice: WAIT_OR_READ_LOG,
   },
   ExplorerLedgerStandsStill: {
-    query: measureDistance(explorerLedger)
-      .apply(">", MAX_POLLING_LAG)
-      .or(
-        selectFact("networkBlocks", "explorer")
-          .maxWithout("role")
-          .apply("-", explorerLedger)
-          .apply(">", MAX_POLLING_LAG),
-      ),
+    query: findBehind(explorerLedger, MAX_POLLING_LAG).or(
+      findBehindTarget(explorerLedger, MAX_POLLING_LAG, selectFact("networkBlocks", "explorer")),
+    ),
     lasting: "10m",
     severity: "warning",
     what: "the explorer's ledger is {value} blocks behind the network",

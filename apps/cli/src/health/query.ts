@@ -43,8 +43,7 @@ export class Query {
   /** Selects the series of a metric. */
   static select(name: string, matchers: Readonly<Record<string, Matcher>> = {}): Query {
     const entries = Object.entries(matchers);
-    const selector = entries.map(([label, matcher]) => `${label}${formatMatcher(matcher)}`).join(",");
-    return new Query(selector === "" ? name : `${name}{${selector}}`, (samples) =>
+    return new Query(formatSelection(name, matchers), (samples) =>
       samples.filter(
         (sample) =>
           sample.name === name &&
@@ -108,8 +107,16 @@ export class Query {
   }
 
   /** Returns the highest value for each combination of all other labels. */
-  maxWithout(name: string): Query {
-    return this.#max(`without (${name})`, ({ [name]: _, ...others }) => others);
+  maxWithout(...names: string[]): Query {
+    return this.#max(`without (${names.join(", ")})`, (labels) =>
+      Object.fromEntries(Object.entries(labels).filter(([name]) => !names.includes(name))),
+    );
+  }
+
+  /** Keeps the series that had the same value `window` ago. `doctor` has no history, so it finds none. */
+  keepUnchanged(window: string): Query {
+    const earlier = `last_over_time(${this.#operand}[1m:30s] offset ${window})`;
+    return new Query(`${this.#operand} == ${earlier}`, () => [], true);
   }
 
   /** Returns a counter's recent increase. `doctor` has no history, so it uses the increase since the server started. */
@@ -143,6 +150,29 @@ export class Query {
       return [...highest.values()];
     });
   }
+}
+
+/**
+ * Returns PromQL that selects series by the labels that the server gave them, with `wrap` applied to each selector. If a
+ * target has a label of the same name, Prometheus renames the server's label to `exported_NAME`, which then takes
+ * precedence. Only `op`, which nearly all of the reference's metrics use, is reserved.
+ */
+export function formatSelection(
+  name: string,
+  matchers: Readonly<Record<string, Matcher>>,
+  wrap = (selector: string) => selector,
+): string {
+  let variants: string[][] = [[]];
+  for (const [label, matcher] of Object.entries(matchers)) {
+    const test = `${label}${formatMatcher(matcher)}`;
+    const renamed = matches("", matcher) ? `exported_${test},exported_${label}!=""` : `exported_${test}`;
+    const forms = label === "op" ? [test] : [`${test},exported_${label}=""`, renamed];
+    variants = variants.flatMap((tests) => forms.map((form) => [...tests, form]));
+  }
+  const union = variants
+    .map((tests) => wrap(tests.length === 0 ? name : `${name}{${tests.join(",")}}`))
+    .join(" or ");
+  return variants.length === 1 ? union : `(${union})`;
 }
 
 function calculate(
