@@ -78,6 +78,21 @@ describe("the explorer in a browser", () => {
     await page.getByText("simulated enclave").waitFor();
   });
 
+  test("works if the browser blocks site data", async () => {
+    await using blocked = await context.newPage();
+    await blocked.addInitScript(() => {
+      const deny = () => {
+        throw new DOMException("Access is denied", "SecurityError");
+      };
+      Object.defineProperty(window, "localStorage", { get: deny });
+      navigator.serviceWorker.getRegistration = async () => deny();
+    });
+    const failed = new Promise((resolve) => blocked.on("pageerror", resolve));
+    await blocked.goto(url);
+    const shown = blocked.getByRole("link", { name: "3", exact: true }).first().waitFor();
+    expect(await Promise.race([shown, failed])).toBeUndefined();
+  });
+
   test("finds an output by its key and opens its permalink", async () => {
     const { publicKey } = ledger.blockContents(3n).outputs[2]!;
     await page.goto(`${url}#/blocks`);

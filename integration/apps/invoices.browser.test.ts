@@ -32,10 +32,16 @@ test.skipIf(chromiumPath === undefined)(
     await earlier.go("/");
     await earlier.create();
     await earlier.getTestFunds();
+    await checkout.emulateMedia({ colorScheme: "dark", forcedColors: "active" });
+    const readQrBackground = () =>
+      checkout.getByRole("img", { name: /QR/ }).evaluate((code) => getComputedStyle(code).backgroundColor);
+    await earlier.go("/receive");
+    expect(await readQrBackground()).toBe("rgb(255, 255, 255)");
 
     await checkout.goto(shop.invoice.checkout_url);
     await checkout.getByRole("heading", { name: "Waiting for payment" }).waitFor();
     expect(await checkout.getByRole("timer").textContent()).toMatch(/^[01]\d:\d\d$/);
+    expect(await readQrBackground()).toBe("rgb(255, 255, 255)");
     await startTranslator(checkout);
     expect((await listTranslated(checkout)).filter((text) => /MOB|2\.5|\w{20}/.test(text))).toEqual([]);
     await checkout.getByRole("button", { name: "Copy payment code" }).click();

@@ -42,7 +42,7 @@ function SignIn() {
   if (chat === undefined)
     return (
       <Screen>
-        <Problem error={error} />
+        <Problem error={error instanceof Error ? error.message : error} />
       </Screen>
     );
   if (chat !== "signedOut") return <Session chat={chat} onSignOut={() => setChat("signedOut")} />;

@@ -21,10 +21,14 @@ const UPDATE_INTERVAL_MS = 6 * 60 * 60 * 1000;
  * before rendering, because it may reload the page.
  */
 export async function beginWithNewest(): Promise<void> {
-  // Service workers are unavailable on insecure pages and in some browsers' private windows.
+  let registered: ServiceWorkerRegistration | undefined;
+  try {
+    registered = await navigator.serviceWorker.getRegistration();
+  } catch {
+    // Service workers are unavailable on insecure pages, in some private windows, and if site data is blocked.
+    return;
+  }
   const { serviceWorker } = navigator;
-  if (serviceWorker === undefined) return;
-  const registered = await serviceWorker.getRegistration();
   const next = registered?.waiting;
   if (next && serviceWorker.controller !== null && (await requestActivation(next))) {
     location.reload();

@@ -4,6 +4,10 @@ const database = new Promise<IDBDatabase>((resolve, reject) => {
   request.onupgradeneeded = () => request.result.createObjectStore("items");
   request.onsuccess = () => resolve(request.result);
   request.onerror = () => reject(request.error);
+}).catch((cause: unknown) => {
+  throw new Error("The chat can’t store data. Allow site data in your browser, then reload the page.", {
+    cause,
+  });
 });
 
 async function transact<Result>(work: (items: IDBObjectStore) => IDBRequest<Result>): Promise<Result> {

@@ -3,6 +3,9 @@ import { useMemo, useState } from "react";
 import { PixelRatio, Platform, Share, useWindowDimensions, View } from "react-native";
 import { Button, Code, Note, Problem, Screen, useAction } from "../ui";
 
+/** A browser's high-contrast mode would otherwise give the modules and their background the same color. */
+const QR_COLORS = { backgroundColor: "white", ...(Platform.OS === "web" && { forcedColorAdjust: "none" }) };
+
 export function Receive({ address, onBack }: { address: string; onBack: () => void }) {
   const { run, error } = useAction();
   const [copyLabel, setCopyLabel] = useState("Copy address");
@@ -41,7 +44,7 @@ function QrCode({ text }: { text: string }) {
     <View
       role="img"
       aria-label="QR code"
-      style={{ width: size, height: size, alignSelf: "center", borderRadius: 10, backgroundColor: "white" }}
+      style={[{ width: size, height: size, alignSelf: "center", borderRadius: 10 }, QR_COLORS]}
     >
       {runs.map((run) => (
         <View

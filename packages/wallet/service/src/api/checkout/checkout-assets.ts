@@ -36,7 +36,8 @@ main:has(.check) { text-align: center; }
 main:has(.check) header { border-top: 1px solid var(--line); padding: 24px 0 8px; }
 main:has(.check) h1 { font-size: min(24px, 5.5vw); justify-content: center; }
 main:has(.check) #offline { display: none; }
-.qr { background: #fff; border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
+@media (forced-colors: active) { .check { border: 2px solid; stroke: CanvasText; } }
+.qr { background: #fff; forced-color-adjust: none; border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .qr svg { display: block; width: 100%; shape-rendering: crispEdges; }
 .request { gap: 8px; }
 button { background: none; border: 0; color: var(--green); cursor: pointer; font: inherit; min-height: 44px; padding: 0; }
