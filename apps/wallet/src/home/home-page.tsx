@@ -4,6 +4,7 @@ import { DueGifts } from "../pay/gifts/due-gifts.tsx";
 import { Outbox } from "../payments/outbox.tsx";
 import { useIntents } from "../payments/use-intents.ts";
 import { type AccountView, useAccount } from "../session/index.ts";
+import { isChainChanged } from "../session/resync.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
 import { ScanOffer, SubaddressOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
@@ -16,6 +17,7 @@ import { entryPage } from "./history/entry-pages.ts";
 import { useLocalServices } from "./local-services.ts";
 import { messages } from "./messages.ts";
 import { BackupReminder, NoticeStack, OtherAccountNotices, OtherDeviceNotice } from "./notices.tsx";
+import { ResyncNotice } from "./resync-notice.tsx";
 import { ScanProgress } from "./scan-progress.tsx";
 import { SyncStatusLine } from "./sync-status-line.tsx";
 import "./home-page.css";
@@ -44,7 +46,7 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
         </div>
         <HomeBalance view={view} onRefresh={refresh} />
         <MainActions view={view} />
-        <OtherBalances view={view} />
+        {!isChainChanged(view.syncStatus) && <OtherBalances view={view} />}
       </header>
       <NoticeStack key={account.id}>
         <OtherDeviceNotice view={view} />
@@ -96,6 +98,7 @@ interface HomeBalanceProps {
 }
 
 function HomeBalance({ view, onRefresh }: HomeBalanceProps) {
+  if (isChainChanged(view.syncStatus)) return <ResyncNotice />;
   if (view.blockIndex !== undefined) {
     return (
       <Balances view={view}>

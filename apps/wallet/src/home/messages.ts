@@ -17,6 +17,11 @@ export const messages = defineMessages("home", {
   unreachable: "Can’t reach the network",
   unreachableAdvice:
     "Your balance hasn’t loaded yet, but your funds aren’t affected. Check your connection. The wallet will keep retrying.",
+  chainChanged: "The network’s history has changed",
+  chainChangedAdvice:
+    "The network may have been reset, so your balance is out of date. If you didn’t expect this, contact its operator first. Resyncing keeps your keys, contacts and payment records, and resends nothing. A pending payment may still be confirmed, so check Activity before you pay again.",
+  resync: "Resync",
+  archivedPayments: "Payments before the resync",
   wrongClock: "This device’s clock may be wrong",
   wrongClockAdvice:
     "The wallet can’t verify the servers at the time this device shows. Your funds aren’t affected. Check the date, time and time zone. If they’re correct, try again later.",

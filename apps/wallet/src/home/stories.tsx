@@ -24,6 +24,7 @@ const wrongClock = {
   since: SAMPLE_NOW,
   error: new SdkError("AttestationRefused", "the evidence is not valid yet", { data: { clock: "behind" } }),
 } as const;
+const reverted = new SdkError("StoredState", "the network was reverted", { data: { reason: "reverted" } });
 const error = new Error("no response");
 
 function story(session: SampleSessionOptions, children: ComponentChildren = <Home />) {
@@ -77,6 +78,9 @@ export const stories = {
   "home/lagging": story({ view: { syncStatus: { state: "lagging", behind: 1_204n }, asOf: new Date() } }),
   "home/wrong-clock": story({ view: { syncStatus: wrongClock } }),
   "home/wrong-clock-at-start": story({ view: { ...loadingView, syncStatus: wrongClock } }),
+  "home/chain-changed": story({
+    view: { syncStatus: { state: "offline", since: SAMPLE_NOW, error: reverted } },
+  }),
   "home/offline": story({ view: { syncStatus: { state: "offline", since: SAMPLE_NOW, error } } }),
   "home/error": story({
     view: { ...loadingView, syncStatus: { state: "offline", since: SAMPLE_NOW, error } },

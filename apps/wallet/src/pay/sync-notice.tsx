@@ -1,12 +1,15 @@
 import { Notice } from "@mobilecoin-ts/ui";
 import { ClockNotice } from "../home/clock-notice.tsx";
+import { ResyncNotice } from "../home/resync-notice.tsx";
 import { useAccount } from "../session/index.ts";
+import { isChainChanged } from "../session/resync.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
 import { messages } from "./messages.ts";
 
 /** Warns if the network is unreachable or ahead of the displayed state. */
 export function SyncNotice() {
   const { syncStatus } = useAccount().view.value;
+  if (isChainChanged(syncStatus)) return <ResyncNotice />;
   if (isClockSuspect(syncStatus)) return <ClockNotice />;
   if (syncStatus.state === "offline") {
     return (

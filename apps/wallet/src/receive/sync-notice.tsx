@@ -1,6 +1,8 @@
 import { Notice } from "@mobilecoin-ts/ui";
 import { ClockNotice } from "../home/clock-notice.tsx";
+import { ResyncNotice } from "../home/resync-notice.tsx";
 import { useAccount } from "../session/index.ts";
+import { isChainChanged } from "../session/resync.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
 import { messages } from "./messages.ts";
 
@@ -8,6 +10,7 @@ import { messages } from "./messages.ts";
 export function SyncNotice() {
   const { syncStatus } = useAccount().view.value;
   if (isClockSuspect(syncStatus)) return <ClockNotice />;
+  if (isChainChanged(syncStatus)) return <ResyncNotice />;
   if (syncStatus.state === "offline") {
     return (
       <Notice tone="lagging" title={messages.offline}>

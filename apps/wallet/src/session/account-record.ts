@@ -56,6 +56,8 @@ export interface AccountRecord {
   /** Whether release 0.3 created the record, so that `offers` has the taken offers that its SDK deleted. */
   readonly hasTakenOffers: boolean;
   readonly swaps: readonly KnownSwap[];
+  /** The number of resyncs after a replaced or reverted chain, if there were any. It selects the SDK's store. */
+  readonly resyncCount?: bigint | undefined;
 }
 
 const bytesShape = mapped(text, hexToBytes, bytesToHex);
@@ -112,6 +114,7 @@ export const accountRecordShape: Shape<AccountRecord> = struct<AccountRecord>({
   offers: ["offers", list(offerShape)],
   hasTakenOffers: ["has_taken_offers", withDefault(bool, () => true)],
   swaps: ["swaps", withDefault(list(swapShape), () => [])],
+  resyncCount: ["resync_count", optional(u64)],
 });
 
 export const NEW_ACCOUNT_RECORD: AccountRecord = {

@@ -9,6 +9,7 @@ import { DeviceAlerts } from "./device-alerts.ts";
 import { migrateLegacyPayments } from "./legacy-payments.ts";
 import { OwnOffers } from "./own-offers.ts";
 import { PaymentJournal } from "./payment-journal.ts";
+import { archivePayments, isChainChanged, startNextStore } from "./resync.ts";
 import type { AccountView, OpenAccount, SyncStatus } from "./session.ts";
 import { ignoreAbsentSigner } from "./signer-absence.ts";
 import type { VaultRecord } from "./vault-record.ts";
@@ -27,6 +28,10 @@ export interface TrackerOptions extends AccountHistoryOptions {
   readonly isSelected: () => boolean;
   /** Called after each successful sync. */
   readonly onSync: () => void;
+  /** The resync count with which the wallet was opened. */
+  readonly resyncCount: bigint | undefined;
+  /** Called after each sync that finds a replaced or reverted chain. */
+  readonly onChainChange: () => void;
   /** Returns whether the page is visible. */
   readonly isWatched: () => boolean;
 }
@@ -78,6 +83,7 @@ export class AccountTracker {
         if (this.#scan.signal.aborted) this.#scan = new AbortController();
         return this.#sync();
       },
+      isSuperseded: () => record.value.value.resyncCount !== options.resyncCount,
       pauseScan: () => this.#pauseScan(),
       acceptElsewhere: () => this.#history.acceptAlerts(),
       loadHistory: async () => {
@@ -111,6 +117,15 @@ export class AccountTracker {
   async store(): Promise<void> {
     // Anything that cannot be stored is fetched again next time.
     await this.#options.wallet.save().catch(() => {});
+  }
+
+  /** Moves the account to a new store, unless another tab has done so. The account must then be reopened. */
+  async retireStore(): Promise<void> {
+    const { vault, name, wallet, resyncCount } = this.#options;
+    await archivePayments(vault, name, wallet);
+    await this.record.change((record) =>
+      record.resyncCount === resyncCount ? startNextStore(record) : record,
+    );
   }
 
   /** Triggers an immediate sync, for example when the device comes back online. */
@@ -230,6 +245,7 @@ export class AccountTracker {
       const { value } = this.#syncStatus;
       const since = value.state === "offline" ? value.since : new Date();
       this.#syncStatus.value = { state: "offline", since, error };
+      if (isChainChanged(this.#syncStatus.value)) this.#options.onChainChange();
     }
   }
 

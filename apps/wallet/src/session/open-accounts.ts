@@ -4,8 +4,9 @@ import type { VaultAccount } from "../vault/vault.ts";
 import type { AccountTracker } from "./account-tracker.ts";
 import type { OpenAccount } from "./session.ts";
 
-/** Returns whether an account that syncs by scanning has a new scan start, which applies only when its wallet opens. */
-export function needsRescan(opened: VaultAccount, stored: VaultAccount): boolean {
+/** Returns whether an account has a new store or a new scan start, which apply only when its wallet opens. */
+export function needsRescan(opened: OpenAccount, stored: VaultAccount): boolean {
+  if (opened.isSuperseded()) return true;
   return stored.isWatched === true && opened.scanStart?.firstBlock !== stored.scanStart?.firstBlock;
 }
 

@@ -1,13 +1,16 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Network } from "@mobilecoin-ts/sdk";
+import { isDevnet } from "@mobilecoin-ts/sdk/internal/values";
 import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import { createConnectOptions } from "../connect-options.ts";
 import { ledgerDevice } from "../ledger-device/this-browser.ts";
+import { networkKind } from "../network-kind.ts";
 import { isAnySpendRunning } from "../payments/spend-intents.ts";
 import type { DeviceGate } from "../vault/device-gate.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
+import { openAccountRecord } from "./account-record.ts";
 import { AccountTracker } from "./account-tracker.ts";
 import { openContacts } from "./contacts.ts";
 import { type Device, thisDevice } from "./device.ts";
@@ -98,10 +101,18 @@ export async function openSession({
         throw new SdkError("DeviceNotConnected", "only the selected account uses the Ledger device");
       return deviceGate(...request);
     };
+    const name = `${account.id} ${network.chainId}`;
+    const { resyncCount } = (await openAccountRecord(vault, name)).value.value;
     const opened = await vault.openWallet(account.id, {
+      resyncCount,
       network,
       history: "paged",
-      connect: { ...createConnectOptions(network), onEnclave: (check) => enclaves.note(check) },
+      connect: {
+        ...createConnectOptions(network),
+        // The main network is never reset, so its users are spared the extra request in each sync.
+        detectReverts: networkKind(network) === "main" ? false : "always",
+        onEnclave: (check) => enclaves.note(check),
+      },
       ...(account.isLedgerDevice ? { deviceGate: gate } : {}),
     });
     ownAddresses.set(account.id, opened.address);
@@ -114,7 +125,12 @@ export async function openSession({
       accounts,
       addresses: () => listAddresses(opened),
       isSelected,
-      name: `${account.id} ${network.chainId}`,
+      name,
+      resyncCount,
+      onChainChange: () => {
+        // If this fails, Home offers the resync, and the next sync retries it.
+        if (isDevnet(network)) void resync(account.id).catch(() => {});
+      },
       isWatched: device.isWatched,
       onSync: () => {
         for (const host of enclaves.askedHosts(network)) disclosures.note("sync", host);
@@ -125,6 +141,17 @@ export async function openSession({
       throw error;
     });
   });
+  const resync = async (id: string): Promise<void> => {
+    const tracker = openAccounts.trackers.find(({ account }) => account.id === id);
+    if (tracker === undefined) return;
+    const { chainId } = network;
+    const { isWatched, scanStart } = tracker.account;
+    // The new chain can have funds before the block at which the old scan started.
+    if (isWatched && scanStart?.chainId === chainId)
+      await vault.setScanStart(id, { chainId, firstBlock: 0n });
+    await tracker.retireStore();
+    await refreshAccounts();
+  };
   const select = async (account: VaultAccount): Promise<OpenAccount> => {
     const wasOpen = openAccounts.byId.value.has(account.id);
     const tracker = await openAccounts.open(account);
@@ -192,10 +219,14 @@ export async function openSession({
   /** Reloads the user data of one kind, or all of it. It retries, so that another tab's settings always take effect. */
   const refreshData = (kind?: string): void => {
     const records = [people, notes, settings, disclosures, ...openAccounts.trackers];
-    Promise.all(records.map((record) => record.refresh(kind))).catch(() => {
-      clearTimeout(rereading);
-      if (!isEnded) rereading = setTimeout(() => refreshData(), REREAD_MS);
-    });
+    Promise.all(records.map((record) => record.refresh(kind)))
+      .then(() => {
+        if (openAccounts.trackers.some(({ account }) => account.isSuperseded())) refreshInBackground();
+      })
+      .catch(() => {
+        clearTimeout(rereading);
+        if (!isEnded) rereading = setTimeout(() => refreshData(), REREAD_MS);
+      });
   };
   const end = async (): Promise<void> => {
     isEnded = true;
@@ -219,6 +250,7 @@ export async function openSession({
   scheduleWatching();
   return {
     openAccounts: openAccounts.byId,
+    resync,
     ...{ vault, network, accounts, refreshAccounts, account, chooseAccount },
     ...{ people, notes, settings, disclosures, enclaves: enclaves.checks, rate: rate.value },
     lock: async () => {

@@ -27,6 +27,8 @@ export interface Session {
   /** The accounts that are being synced, by id. Unselected accounts open in the background. For names, use `accounts`. */
   readonly openAccounts: ReadonlySignal<ReadonlyMap<string, OpenAccount>>;
   readonly chooseAccount: (id: string) => Promise<void>;
+  /** Syncs an account from the start after its chain was replaced or reverted. Throws the vault's and the store's errors. */
+  readonly resync: (id: string) => Promise<void>;
   readonly people: Contacts;
   readonly notes: Notes;
   readonly settings: Settings;
@@ -45,6 +47,8 @@ export interface OpenAccount extends VaultAccount {
   /** The receiving address, as a printable code. */
   readonly code: string;
   readonly view: ReadonlySignal<AccountView>;
+  /** Returns whether any tab has resynced the account since `wallet` was opened. */
+  readonly isSuperseded: () => boolean;
   /** Syncs immediately, and resumes a stopped scan. */
   readonly refresh: () => Promise<void>;
   /** Pauses a long scan until `refresh` is called or the account is reopened. Progress is preserved. */

@@ -80,9 +80,10 @@ export class AppStages {
       this.#current.value = { kind: "opening" };
       const onLock = () => {
         stopIdleLock();
+        stopFollowing();
         this.#lock();
       };
-      const { openSession, recordNetwork, renderWallet } = await import("./unlocked.tsx");
+      const { followDevnet, openSession, recordNetwork, renderWallet } = await import("./unlocked.tsx");
       // Full storage or a damaged record must not prevent access to the accounts.
       const change = await recordNetwork(vault, network).catch(() => void toast(messages.networkNotSaved));
       if (change !== undefined) {
@@ -90,6 +91,7 @@ export class AppStages {
         return;
       }
       const session = await openSession({ vault, network, onLock });
+      const stopFollowing = followDevnet(session);
       const stopIdleLock = lockWhenIdle({
         limitMs: () => session.settings.values.value.lockAfterMinutes * 60_000 || undefined,
         lock: () => void session.lock(),

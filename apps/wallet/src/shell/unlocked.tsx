@@ -5,6 +5,7 @@ import { Frame } from "./frame.tsx";
 
 export { openSession } from "../session/open-session.ts";
 export { recordNetwork } from "../session/restored-network.ts";
+export { followDevnet } from "./follow-devnet.ts";
 
 export function renderWallet(session: Session): ComponentChild {
   return (

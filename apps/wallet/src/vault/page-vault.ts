@@ -286,11 +286,14 @@ export class PageVault implements Vault {
     this.#broadcast({ type: "data" });
   }
 
-  async openWallet(id: string, { deviceGate, ...options }: VaultWalletOptions): Promise<PageWallet> {
+  async openWallet(
+    id: string,
+    { deviceGate, resyncCount, ...options }: VaultWalletOptions,
+  ): Promise<PageWallet> {
     const { worker, calls, wallets, ended } = await this.#running;
     try {
       if (deviceGate !== undefined) await calls.setDeviceGate(deviceGate);
-      const store = walletStoreName(id, options.network);
+      const store = walletStoreName(id, options.network, resyncCount);
       const opening = openWallet({ ...options, account: id, store, worker });
       const wallet = await Promise.race([opening, ended.promise]);
       wallets.push({ account: id, wallet });

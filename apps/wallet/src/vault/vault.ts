@@ -102,6 +102,8 @@ export type VaultChange =
 export interface VaultWalletOptions extends Omit<PageWalletOptions, "account" | "store" | "worker"> {
   /** Provides the device for a Ledger account. Without it, the wallet is view-only. */
   readonly deviceGate?: DeviceGate;
+  /** The number of times that the account was resynced on this network. Each resync starts a new store. */
+  readonly resyncCount?: bigint | undefined;
 }
 
 /**

@@ -258,11 +258,12 @@ export interface SdkErrorData {
   readonly StoreDamaged: ErrorData;
   /**
    * The stored account state is corrupt, belongs to a different account or ledger, or was written by a newer version.
-   * `data.reason` is `reverted` if the store has synced blocks that a devnet has since reverted.
+   * `data.reason` is `reverted` if the store has synced blocks that the network has since reverted, and `otherLedger` if
+   * it was synced with a different ledger.
    * @remedy Open the wallet without the stored state.
    * @retryable no
    */
-  readonly StoredState: ErrorData & { readonly reason?: "reverted" };
+  readonly StoredState: ErrorData & { readonly reason?: "reverted" | "otherLedger" };
   /**
    * The local ledger belongs to a different chain than the network, or has blocks that no node has.
    * @remedy Check the network setting, or sync the network's ledger into a new directory.

@@ -1,13 +1,16 @@
 import { Button, Empty, LinkButton, Notice, number, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { type AccountView, useAccount, useWholeHistory } from "../../session/index.ts";
+import { isChainChanged } from "../../session/resync.ts";
 import { isClockSuspect } from "../../session/wrong-clock.ts";
 import { ClockNotice } from "../clock-notice.tsx";
 import { useListPosition } from "../list-position.ts";
 import { messages as homeMessages } from "../messages.ts";
+import { ResyncNotice } from "../resync-notice.tsx";
 import { ScanProgress } from "../scan-progress.tsx";
 import { SidePanel } from "../side-panel.tsx";
 import { isWideScreen } from "../wide-screen.ts";
+import { ArchivedPayments } from "./archived-payments.tsx";
 import { EntryDetails } from "./entry-details.tsx";
 import { EntryList } from "./entry-list.tsx";
 import { ExportSheet } from "./export-sheet.tsx";
@@ -78,6 +81,7 @@ export function History({ id, person }: HistoryProps) {
       <div class="stack" onClickCapture={savePosition}>
         <Entries view={view} state={state} id={id} />
       </div>
+      <ArchivedPayments />
       <ExportSheet
         open={isExporting.value && view.historyState === "complete"}
         entries={state.results.value}
@@ -132,6 +136,7 @@ function Entries({ view, state, id }: EntriesProps) {
 
 function SyncNotice({ view: { syncStatus, blockIndex } }: { readonly view: AccountView }) {
   const { refresh } = useAccount();
+  if (isChainChanged(syncStatus)) return <ResyncNotice />;
   if (syncStatus.state === "lagging") {
     return (
       <Notice tone="lagging" title={homeMessages.delayed}>

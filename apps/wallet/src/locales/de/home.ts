@@ -105,6 +105,11 @@ export const home: Pick<
     unreachable: "Netzwerk nicht erreichbar",
     unreachableAdvice:
       "Dein Kontostand wurde noch nicht geladen, dein Guthaben ist davon aber nicht betroffen. Prüfe deine Verbindung. Die Wallet versucht es automatisch weiter.",
+    chainChanged: "Der Verlauf des Netzwerks hat sich geändert",
+    chainChangedAdvice:
+      "Das Netzwerk wurde möglicherweise zurückgesetzt, daher ist dein Guthaben nicht aktuell. Wenn du das nicht erwartet hast, frage zuerst den Betreiber. Schlüssel, Kontakte und Zahlungsdaten bleiben erhalten, und nichts wird erneut gesendet. Eine ausstehende Zahlung kann noch bestätigt werden. Prüfe deine Aktivität, bevor du erneut zahlst.",
+    resync: "Neu synchronisieren",
+    archivedPayments: "Zahlungen vor der Neusynchronisierung",
     wrongClock: "Die Uhr dieses Geräts geht möglicherweise falsch",
     wrongClockAdvice:
       "Mit der Uhrzeit dieses Geräts kann die Wallet die Server nicht prüfen. Dein Guthaben ist davon nicht betroffen. Prüfe Datum, Uhrzeit und Zeitzone. Wenn sie stimmen, versuche es später erneut.",

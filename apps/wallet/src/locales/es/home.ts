@@ -100,6 +100,11 @@ export const home: Pick<
     unreachable: "No hay conexión con la red",
     unreachableAdvice:
       "Tu saldo aún no se ha cargado, pero esto no afecta a tus fondos. Revisa tu conexión. La billetera seguirá intentándolo.",
+    chainChanged: "El historial de la red cambió",
+    chainChangedAdvice:
+      "Puede que la red se haya restablecido, así que tu saldo no está actualizado. Si no lo esperabas, consulta primero a su operador. Al resincronizar se conservan tus claves, contactos y registros de pagos, y no se reenvía nada. Un pago pendiente aún puede confirmarse, así que revisa tu actividad antes de volver a pagar.",
+    resync: "Resincronizar",
+    archivedPayments: "Pagos anteriores a la resincronización",
     wrongClock: "Puede que el reloj de este dispositivo esté mal",
     wrongClockAdvice:
       "La billetera no puede verificar los servidores con la hora de este dispositivo. Esto no afecta a tus fondos. Revisa la fecha, la hora y la zona horaria. Si son correctas, inténtalo más tarde.",

@@ -110,6 +110,11 @@ export const home: Pick<
     unreachable: "Réseau inaccessible",
     unreachableAdvice:
       "Votre solde n’a pas encore été chargé, mais vos fonds ne sont pas affectés. Vérifiez votre connexion. Le portefeuille réessaiera automatiquement.",
+    chainChanged: "L’historique du réseau a changé",
+    chainChangedAdvice:
+      "Le réseau a peut-être été réinitialisé, et votre solde n’est plus à jour. Si ce n’était pas prévu, contactez d’abord son opérateur. La resynchronisation conserve vos clés, vos contacts et vos relevés de paiement, et ne renvoie rien. Un paiement en attente peut encore être confirmé. Vérifiez votre activité avant de payer à nouveau.",
+    resync: "Resynchroniser",
+    archivedPayments: "Paiements antérieurs à la resynchronisation",
     wrongClock: "L’horloge de cet appareil est peut-être déréglée",
     wrongClockAdvice:
       "Le portefeuille ne peut pas vérifier les serveurs avec l’heure de cet appareil. Vos fonds ne sont pas affectés. Vérifiez la date, l’heure et le fuseau horaire. S’ils sont corrects, réessayez plus tard.",

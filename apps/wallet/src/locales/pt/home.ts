@@ -97,6 +97,11 @@ export const home: Pick<
     unreachable: "Sem conexão com a rede",
     unreachableAdvice:
       "Seu saldo ainda não carregou, mas isso não afeta seu dinheiro. Confira sua conexão. A carteira vai continuar tentando.",
+    chainChanged: "O histórico da rede mudou",
+    chainChangedAdvice:
+      "A rede pode ter sido redefinida, então seu saldo está desatualizado. Se você não esperava isso, fale primeiro com o operador. A ressincronização mantém suas chaves, contatos e registros de pagamento, e não reenvia nada. Um pagamento pendente ainda pode ser confirmado, então confira sua atividade antes de pagar de novo.",
+    resync: "Ressincronizar",
+    archivedPayments: "Pagamentos anteriores à ressincronização",
     wrongClock: "O relógio deste dispositivo pode estar errado",
     wrongClockAdvice:
       "A carteira não consegue verificar os servidores com a hora deste dispositivo. Isso não afeta seu dinheiro. Confira a data, a hora e o fuso horário. Se estiverem corretos, tente de novo mais tarde.",

@@ -170,6 +170,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     code: SAMPLE_CODE,
     view: signal({ ...sampleView, ...options.view }),
     refresh: async () => {},
+    isSuperseded: () => false,
     acceptElsewhere: async () => {},
     loadHistory: async () => {},
     pauseScan: () => {},
@@ -219,6 +220,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
         ]),
       ),
     ),
+    resync: async () => {},
     chooseAccount: async (id) => {
       const chosen = accounts.value.find((known) => known.id === id);
       account.value = { ...account.value, ...chosen };

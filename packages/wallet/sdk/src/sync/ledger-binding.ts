@@ -57,7 +57,16 @@ export class LedgerBinding {
    */
   async check(signal: AbortSignal | undefined): Promise<void> {
     await this.#checkOrigin(signal);
-    await this.#options.reverts?.check(signal);
+    const { records, reverts } = this.#options;
+    if (reverts === undefined) return;
+    await reverts.check(signal);
+    if (reverts.isVerified || !this.#isBound) return;
+
+    // A server that lacks the newest block is either lagging or has a new ledger, whose first output differs.
+    const stored = await records.get(LEDGER, "");
+    // A failed read proves nothing, and the sync reports an unavailable server.
+    const current = await this.#publicKeyAt(0n, signal).catch(() => undefined);
+    if (stored && current && !equalBytes(stored, current)) throw otherLedger();
   }
 
   async #checkOrigin(signal: AbortSignal | undefined): Promise<void> {
@@ -123,5 +132,6 @@ export function otherLedger(): SdkError {
   return new SdkError(
     "StoredState",
     "the wallet's store was synced with another ledger; check the network setting, and use a separate store for each network",
+    { data: { reason: "otherLedger" } },
   );
 }

@@ -54,6 +54,18 @@ describe.each(["Fog", "a ledger"])("a store that has synced block 2 of a devnet 
     await sync(shorter, undefined);
   });
 
+  test("is rejected by a shorter ledger with another origin, even while the wallet is open", async () => {
+    const other = await MemoryFogNetwork.create();
+    grow(other, 1);
+    const access = Object.assign(mode === "Fog" ? shorter.fog : shorter, {
+      revertibleBlockCount: async () => undefined,
+    });
+    await using wallet = await openWallet({ account, store, network: access });
+    await wallet.sync();
+    Object.assign(access, { provenTxOuts: other.provenTxOuts.bind(other) });
+    await expect(wallet.sync()).rejects.toMatchObject({ data: { reason: "otherLedger" } });
+  });
+
   test.each([3n, undefined])(
     "accepts a lagging server if the nodes' block count is %s",
     async (blockCount) => {

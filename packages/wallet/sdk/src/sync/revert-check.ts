@@ -34,6 +34,10 @@ export class RevertCheck {
     this.#ignoresStored = options.rebinds;
   }
 
+  get isVerified(): boolean {
+    return this.#isVerified;
+  }
+
   /** Compares the stored block with the network. @throws SdkError `StoredState` if the network was reverted. */
   async check(signal: AbortSignal | undefined): Promise<void> {
     const { records, readBlockCount } = this.#options;

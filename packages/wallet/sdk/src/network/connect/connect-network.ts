@@ -19,6 +19,7 @@ import type { AccountSource, AccountSourceOptions } from "../../sync/account-sou
 import type { WalletState } from "../../sync/wallet-state.ts";
 import { nodeUnavailable } from "../call-failure.ts";
 import { ConsensusConnection, type LastBlockInfo } from "../consensus-connection.ts";
+import { isDevnet } from "../is-devnet.ts";
 import type {
   FogAccess,
   NetworkState,
@@ -51,9 +52,11 @@ export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions,
   readonly compareNodes?: boolean;
   /**
    * Whether wallets check on every sync that a devnet has not been reverted, which costs up to two round trips. Defaults
-   * to true. It has no effect on other networks.
+   * to true, which has no effect on other networks.
+   *
+   * `"always"` also checks other networks. Their listed nodes may all be lagging, so only a different block counts there.
    */
-  readonly detectReverts?: boolean;
+  readonly detectReverts?: boolean | "always";
 }
 
 /**
@@ -117,8 +120,9 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     this.#nodes = openNodes(this.#services);
     this.#comparison = compareNodes ? new NodeComparison(this.#nodes, systemClock) : undefined;
     this.findQuorumBlockCount = this.#comparison?.findQuorumBlockCount.bind(this.#comparison);
-    this.revertibleBlockCount =
-      detectReverts && isDevnet(network) ? (call) => this.#readHighestBlockCount(call) : undefined;
+    if (detectReverts && isDevnet(network))
+      this.revertibleBlockCount = (call) => this.#readHighestBlockCount(call);
+    else if (detectReverts === "always") this.revertibleBlockCount = async () => undefined;
     this.#reports = this.#services.openReports();
     const view = this.#services.open("fogView", (session) => viewQuery(session()));
     const ledger = this.#services.open("fogLedger", (session) => ({
@@ -323,11 +327,4 @@ function readsOf<Client>(service: Service<Client>, transportOf: (client: Client)
     stream: (method, signal, ...rest) =>
       service.read((client) => transportOf(client).stream(method, signal, ...rest), { signal }),
   };
-}
-
-/** Returns whether a description is a devnet's own, which lists all of its nodes at their local addresses. */
-function isDevnet({ developmentRoot, consensus }: Network): boolean {
-  return (
-    developmentRoot !== undefined && consensus.every((uri) => uri.startsWith("insecure-mc://localhost:"))
-  );
 }
