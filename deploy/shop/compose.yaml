@@ -19,6 +19,9 @@ services:
       - --checkout-port=9091
       - --checkout-url=https://${CHECKOUT_DOMAIN:?set it in .env}
       - --checkout-name=${SHOP_NAME:?set it in .env}
+      # A refund of up to a million MOB or eUSD starts the merges that it needs, for at most 0.08 MOB or 0.512 eUSD a day.
+      - --merge=0:1000000000000000000:80000000000
+      - --merge=1:1000000000000:512000
     environment:
       MC_API_KEY: ${ADMIN_KEY:?set it in .env}
       MC_WALLET_DB: /var/lib/mobilecoin/wallet

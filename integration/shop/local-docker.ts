@@ -27,12 +27,12 @@ function localize(text: string): string {
     .replace(wallet.secrets[0].target, secrets.passphrase.file);
 }
 
-function createOptions({ environment }: typeof proxy) {
+function createOptions({ environment, image }: typeof proxy) {
   const variables = Object.entries(environment).map(([name, value]) => [name, localize(value)] as const);
   return {
     cwd: volume,
     env: {
-      PATH,
+      PATH: `${join(HOME, "images", image, "bin")}:${PATH}`,
       HOME: volume,
       NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
       ...Object.fromEntries(variables),
@@ -57,12 +57,22 @@ async function startServer(
     stdio: ["ignore", file, file],
   });
   child.unref();
+  writeFileSync(join(HOME, `${program}.pid`), `${child.pid}`);
   const check = () => {
     const log = readFileSync(path, "utf8");
     if (child.exitCode !== null) throw new Error(`${program} exited: ${log}`);
     return isReady(log);
   };
   await waitUntil(program, check, { intervalMs: 500 });
+}
+
+/** Stops a server that `startServer` started, and waits until it has exited. */
+async function stopServer(program: string): Promise<void> {
+  const pid = readFileSync(join(HOME, `${program}.pid`), "utf8");
+  process.kill(Number(pid), "SIGTERM");
+  const readState = () => spawnSync("ps", ["-o", "stat=", "-p", pid], { encoding: "utf8" }).stdout.trim();
+  // An orphan remains a zombie if the machine's init process does not reap it.
+  await waitUntil(`${program} to exit`, () => /^(Z|$)/.test(readState()), { intervalMs: 200 });
 }
 
 /** Writes a copy of the Caddyfile that listens on loopback and requests no certificate, and returns its path. */
@@ -89,7 +99,8 @@ const ENTRY_POINTS = {
 
 const args = process.argv.slice(2);
 const line = args.join(" ");
-if (line === "compose up --detach --wait") {
+if (/^compose up --detach --wait( --force-recreate)?$/.test(line)) {
+  if (args.includes("--force-recreate")) await Promise.all(["mobilecoin", "caddy"].map(stopServer));
   const isHealthy = () => runInWallet(wallet.healthcheck.test.slice(1), "ignore") === 0;
   await Promise.all([
     startServer(wallet, ["mobilecoin", ...wallet.command], isHealthy),

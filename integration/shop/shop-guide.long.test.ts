@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,43 +16,13 @@ import { Devnet } from "@mobilecoin-ts/devnet";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { listMissing } from "../../scripts/test-run/requirements.ts";
-import { installCommand, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
-import { createPrivateCa } from "../operators/certificate-steps.ts";
+import { stepsOf } from "../../testkit/cli/terminal.ts";
 import { readComposeConfig } from "./compose-config.ts";
+import { createMachine } from "./machine.ts";
 
 const root = join(import.meta.dirname, "../..");
 const guide = join(root, "docs/wallet-service/shop.md");
 const POLL = { interval: 500, timeout: 120_000 };
-
-/** Creates an empty home directory, and a shell in the clone. Disposal kills the shell's servers and deletes their data. */
-async function createMachine() {
-  const parts = new DisposableStack();
-  const home = mkdtempSync(join(tmpdir(), "shop-"));
-  parts.defer(() => rmSync(home, { recursive: true, maxRetries: 5 }));
-  createPrivateCa(home);
-  const [API_PORT, CHECKOUT_PORT] = (await freePorts(2)).map(String);
-  const PATH = installCommand(home);
-  const docker = `#!/bin/sh\nexec '${process.execPath}' '${join(import.meta.dirname, "local-docker.ts")}' "$@"\n`;
-  writeFileSync(join(home, "bin/docker"), docker, { mode: 0o755 });
-  const CURL_CA_BUNDLE = join(home, "ca.pem");
-  const terminal = new Terminal(root, {
-    HOME: home,
-    PATH,
-    NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
-    API_PORT,
-    CHECKOUT_PORT,
-    CURL_CA_BUNDLE,
-  });
-  parts.defer(() => terminal.close());
-  return {
-    shop: join(home, "shop"),
-    async run(commands: string): Promise<string> {
-      await terminal.run({ isServer: false, commands: `{ ${commands}\n} </dev/null` });
-      return terminal.output.trim();
-    },
-    [Symbol.dispose]: () => parts.dispose(),
-  };
-}
 
 test("the Compose file fits the image, publishes only the proxy and requires an admin key", ({ skip }) => {
   const missing = listMissing(["Compose"]);
@@ -196,6 +166,8 @@ test("the shop guide takes orders, refunds, restores, withdraws and recovers fro
   await second.run(install);
   const latest = globSync(join(first.shop, "backups/*")).sort().at(-1);
   await second.run(`cp '${first.shop}'/{passphrase,.env} .; cp '${latest}' wallet.backup; save MOVE_AFTER 0`);
+  await first.run(`cd '${root}'\n${next("shop-before")}${next("--force-recreate")}`);
+  await expect.poll(() => first.run(readState), POLL).toBe("paid");
   first[Symbol.dispose]();
   await second.run("save WEB_WALLET_URL https://wallet.invalid/");
   await second.run(next("restore"));
@@ -229,10 +201,18 @@ test("the shop guide takes orders, refunds, restores, withdraws and recovers fro
   await expect.poll(() => second.run(withdraw), POLL).toBe("succeeded");
   // The reserve remains, and one merge and the payment each cost a fee.
   await expect.poll(async () => (await owner.sync()).balance(0n).total, POLL).toBe(24_498_000_000_000n);
+
+  // This refund needs more than 16 outputs, so it is rejected until the service has merged them.
+  for (let i = 0; i < 20; i++) await requestTestFunds(mainAddress, { url, amount: "1 MOB" });
+  await expect.poll(() => second.run(readBalance), POLL).toBe("22000000000000");
+  const largeRefund = refund.replace('"1000000000000"', '"20000000000000"').replace("test-order-1", "large");
+  const tryRefund = () => second.run(`{ ${largeRefund}} 2>&1 || true`);
+  expect(await tryRefund()).toContain("more than the 16 outputs");
+  await expect.poll(tryRefund, POLL).toBe("succeeded");
   second[Symbol.dispose]();
 
   const laptop = parts.use(await createMachine());
   const recover = `cd; export MC_PASSWORD=password; echo ${phrase} | ${next("account import")}`;
-  expect(await laptop.run(recover)).toMatch(/(?<![\d.])2 MOB/);
+  expect(await laptop.run(recover)).toMatch(/(?<![\d.])1\.9992 MOB/);
   expect(steps).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { toYaml } from "../../deploy/yaml.ts";
 import { ROOT } from "../deployment/paths.ts";
 import type { Checks } from "../deployment/sandbox/sandbox.ts";
 import type { Installation } from "./installation.ts";
-import { checkSameWorkloads, extractChart } from "./released-chart.ts";
+import { extractChart } from "./released-chart.ts";
 
 /** Release 0.3, the last one without a chart. */
 const OLD_RELEASE = "8f8a040";
@@ -58,7 +58,6 @@ export function* install(site: Installation): Checks {
 }
 
 export function* upgrade(site: Installation): Checks {
-  yield ["the values of release 0.6 render the same workloads", () => checkSameWorkloads(site.example)];
   yield [
     "release 0.4 is installed with its chart",
     async () => {

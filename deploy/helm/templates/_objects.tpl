@@ -17,6 +17,7 @@ Starts a workload, and ends inside its pod's `spec`. Takes a pod description (se
   disks     the size of each persistent volume, by name. A workload with disks is a StatefulSet, and any other is a Deployment.
   isNamed   makes a workload without disks a StatefulSet too, so that its pods have stable names
   strategy  the update strategy's type, if it is not RollingUpdate
+  partition the number of a StatefulSet's pods that a rolling update leaves unchanged
 */}}
 {{- define "mobilecoin.workload" -}}
 apiVersion: apps/v1
@@ -29,9 +30,11 @@ spec:
   {{- if .disks }}{{ include "mobilecoin.requireSameDisks" . }}{{ end }}
   serviceName: {{ quote .name }}
   podManagementPolicy: Parallel
-  {{- with .strategy }}
+  {{- if hasKey . "partition" }}
+  updateStrategy: { type: RollingUpdate, rollingUpdate: { partition: {{ .partition }} } }
+  {{- else if .strategy }}
   {{- /* The null removes the default settings from a StatefulSet that was created with rolling updates. */}}
-  updateStrategy: { type: {{ . }}, rollingUpdate: null }
+  updateStrategy: { type: {{ .strategy }}, rollingUpdate: null }
   {{- end }}
   {{- if .disks }}
   volumeClaimTemplates:

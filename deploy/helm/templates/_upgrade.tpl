@@ -22,6 +22,37 @@ StatefulSet keeps its class. Without a value, a new one gets the class of the in
 {{- end -}}
 {{- end }}
 
+{{/*
+Returns the name of the only installed validator whose image changes, or nothing. Takes the root context. All other validators
+keep their pods, so applying a revision restarts at most one of them, even in a rollback or without a cluster to look up.
+*/}}
+{{- define "mobilecoin.nodeToRestart" -}}
+{{- $changed := list -}}
+{{- range $node := .Values.consensus.nodes -}}
+  {{- range lookup "apps/v1" "StatefulSet" $.Release.Namespace .name | dig "spec" "template" "spec" "containers" list -}}
+    {{- if and (eq .name "consensus-node") (ne .image ($node.image | default $.Values.image)) -}}
+      {{- $changed = append $changed $node.name -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- if eq (len $changed) 1 }}{{ first $changed }}{{ end -}}
+{{- end }}
+
+{{/*
+Returns "true" if a StatefulSet cannot switch to OnDelete yet. Takes `root` and `name`. OnDelete forbids the `rollingUpdate`
+that Kubernetes adds by default, and server-side apply can remove that field only after Helm has set it in an earlier revision.
+*/}}
+{{- define "mobilecoin.hasUnownedStrategy" -}}
+{{- $installed := lookup "apps/v1" "StatefulSet" .root.Release.Namespace .name -}}
+{{- if dig "spec" "updateStrategy" "rollingUpdate" "" $installed -}}
+  {{- range $installed.metadata.managedFields -}}
+    {{- if and (eq .operation "Apply") (dig "fieldsV1" "f:spec" "f:selector" "" . | kindIs "map") -}}
+      {{- if not (dig "fieldsV1" "f:spec" "f:updateStrategy" "" .) }}true{{ end -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
 {{/* Fails if a StatefulSet's volume claims or their owner would change. Takes a pod description with `disks`. */}}
 {{- define "mobilecoin.requireSameDisks" -}}
 {{- with lookup "apps/v1" "StatefulSet" .root.Release.Namespace .name }}

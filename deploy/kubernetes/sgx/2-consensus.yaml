@@ -114,6 +114,9 @@ spec:
   replicas: 1
   serviceName: node1
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -448,6 +451,9 @@ spec:
   replicas: 1
   serviceName: node2
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -782,6 +788,9 @@ spec:
   replicas: 1
   serviceName: node3
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

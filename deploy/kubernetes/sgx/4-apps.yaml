@@ -631,7 +631,7 @@ spec:
           readinessProbe:
             httpGet:
               port: 9090
-              path: /active
+              path: /live
             periodSeconds: 10
             failureThreshold: 2
             timeoutSeconds: 5

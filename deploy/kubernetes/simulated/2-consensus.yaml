@@ -114,6 +114,9 @@ spec:
   replicas: 1
   serviceName: node1
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -428,6 +431,9 @@ spec:
   replicas: 1
   serviceName: node2
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -742,6 +748,9 @@ spec:
   replicas: 1
   serviceName: node3
   podManagementPolicy: Parallel
+  updateStrategy:
+    type: OnDelete
+    rollingUpdate: null
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

@@ -1,9 +1,17 @@
 {{- if .Values.consensus.nodes }}
 {{ include "mobilecoin.disruptionBudget" (dict "root" $ "name" "consensus-node") }}
 {{- end }}
+{{- $restarted := include "mobilecoin.nodeToRestart" $ }}
 {{- range .Values.consensus.nodes }}
 {{- $pod := dict "root" $ "app" "consensus-node" "name" .name "image" .image "metricsPort" 8000
   "enclave" "consensus" "sealFolder" "/sealed" "disks" (dict "data" $.Values.consensus.disk) }}
+{{- if eq .name $restarted }}
+  {{- $_ := set $pod "partition" 0 }}
+{{- else if include "mobilecoin.hasUnownedStrategy" $pod }}
+  {{- $_ := set $pod "partition" 1 }}
+{{- else }}
+  {{- $_ := set $pod "strategy" "OnDelete" }}
+{{- end }}
 {{- $ledger := "{ name: data, mountPath: /ledger, subPath: ledger }" }}
 {{- $peer := print .name "-peer" }}
 ---

@@ -27,7 +27,8 @@
             - secretRef: { name: archive-reader }
           ports:
             - { name: api, containerPort: 9090 }
-          {{- include "mobilecoin.httpProbes" (dict "port" 9090 "live" "/live" "ready" "/active" "startMinutes" 60) | nindent 10 }}
+          {{- /* Older images lack /active, and this Service has no second pod to prefer. /ready would block cancellations in an outage. */}}
+          {{- include "mobilecoin.httpProbes" (dict "port" 9090 "live" "/live" "ready" "/live" "startMinutes" 60) | nindent 10 }}
       {{- include "mobilecoin.volumes" $pod | nindent 6 }}
         - { name: network, configMap: { name: wallets } }
         {{- include "mobilecoin.originVolume" $pod | nindent 8 }}
