@@ -52,6 +52,13 @@ const journalSchema = z.object({
   sweep: z.object({ idempotencyKey: z.string(), picoMob: z.string() }),
 });
 
+const paymentSchema = z.object({
+  mnemonic: z.string(),
+  payee: z.string(),
+  idempotencyKey: z.string(),
+  picoMob: z.string(),
+});
+
 export const expectedSchema = z.object({
   wallets: z.object({ fileStore: walletSchema, lmdbStore: walletSchema }),
   /** The contents of the directory `service` and of `service.backup`. */
@@ -61,9 +68,9 @@ export const expectedSchema = z.object({
   /** The contents of the file store `journal`. */
   journal: journalSchema.optional(),
   /** The pending payment in the file store `stopped`. It has a cancel request, but no cancellation. */
-  stopped: z
-    .object({ mnemonic: z.string(), payee: z.string(), idempotencyKey: z.string(), picoMob: z.string() })
-    .optional(),
+  stopped: paymentSchema.optional(),
+  /** The saved call in the file store `saved`. It failed before it had a transaction. */
+  saved: paymentSchema.optional(),
   payout: payoutSchema.optional(),
   /** The browser key store's `keyring` record, and the phrase that it encrypts. */
   keyStore: z.object({ keyring: z.hex(), password: z.string(), phrase: z.string() }).optional(),

@@ -49,6 +49,7 @@ async function writeWalletData(target: string): Promise<void> {
     "lmdbStore",
     "journal",
     "stopped",
+    "saved",
     "payout",
     ...service,
   ];

@@ -43,6 +43,7 @@ export async function recordWalletData(directory: string, release: string): Prom
     journal: await fillJournal(join(directory, "journal"), devnet.ledger, fund),
     keyStore: await fillKeyStore(),
     stopped: await stopPayment(join(directory, "stopped"), devnet.ledger, fund),
+    saved: await saveCall(join(directory, "saved"), devnet.ledger, fund),
     // The payout comes last, so that its pending transaction has not expired.
     payout: await interruptPayout(directory, devnet),
   };
@@ -117,6 +118,24 @@ async function stopPayment(path: string, ledger: LedgerAccess, fund: Fund): Prom
   const [payee, idempotencyKey] = [formatAddress(AccountKey.random()), "order-3"];
   await wallet.pay({ to: payee, amount: MOB }, { idempotencyKey });
   await rejects(wallet.cancel(idempotencyKey, { maxFee: 1n }), { code: "FeeTooHigh" });
+  return { mnemonic, payee, idempotencyKey, picoMob: String(MOB) };
+}
+
+/** Leaves a file store with a call that was saved as a hook saves it, and that has no transaction. */
+async function saveCall(path: string, ledger: LedgerAccess, fund: Fund): Promise<Expected["saved"]> {
+  await using parts = new AsyncDisposableStack();
+  const store = parts.adopt(fileStore(path), (opened) => opened.close());
+  const mnemonic = generateMnemonic();
+  const wallet = parts.use(
+    await openWallet({ account: AccountKey.fromMnemonic(mnemonic), store, network: ledger }),
+  );
+  const payee = formatAddress(AccountKey.random());
+  const idempotencyKey = "order-4";
+  const options = { idempotencyKey, maxFee: MOB, savesCall: { merges: 1, onSaved() {} } };
+  await rejects(wallet.pay({ to: payee, amount: MOB, paymentRequestId: 7n }, options), {
+    code: "InsufficientFunds",
+  });
+  await fund(wallet.address, 10n * MOB);
   return { mnemonic, payee, idempotencyKey, picoMob: String(MOB) };
 }
 

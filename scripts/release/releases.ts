@@ -11,6 +11,7 @@ export const RELEASES: readonly Release[] = [
   { version: "0.4", commit: "0b2080173628aa0d1aed519ed6fad2e806b7f3ef" },
   { version: "0.5", commit: "e02a830c7fe46d41aee3b807eb0debbb94135cc0" },
   { version: "0.6", commit: "4d6ec948e55d0ce422bc20777543f2cf80490085" },
+  { version: "0.7", commit: "24b581fb02891b72f7d66ee7a94c606eef655a88" },
 ];
 
 const SHORT_HASH_LENGTH = 7;
