@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { AccountKey, encodePrintable, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
@@ -242,4 +243,29 @@ test("reports an unknown outcome if its key pays the amount of a lost store", as
   await expect(payment.confirmed(QUICKLY)).rejects.toMatchObject(error);
   await expect(wallet.sweep(cold, key)).rejects.toMatchObject(error);
   await expect(wallet.cancel("cold")).rejects.toMatchObject(error);
+});
+
+test.each([
+  ["pending", 1n],
+  ["pending or waiting", 2n],
+])("counts the change of later payments that are %s when it reads the balance", async (_name, count) => {
+  const ledger = fund(1);
+  await using wallet = await walletOf(alice, ledger);
+  ledger.fate = "forgotten";
+  await wallet.pay({ to: cold, amount: MOB / 2n }, QUICKLY);
+  ledger.fund(alice.defaultSubaddress, [80n * MOB]);
+  const approve = () => {
+    ledger.fate = "appended";
+  };
+  const sweep = wallet.sweep(cold, { ...key, approve });
+  await wallet.sync();
+  await setImmediate();
+  await wallet.pay({ to: cold, amount: MOB }, QUICKLY);
+  const waiting = count > 1n && wallet.pay({ to: cold, amount: MOB }, QUICKLY);
+  await vi.waitUntil(() => wallet.openPayments.length > count, { timeout: 30_000 });
+  ledger.fates.push("appended");
+  await ledger.propose(ledger.proposed[0]!);
+  expect((await sweep).amount).toBe(80n * MOB + MOB / 2n - count * (MOB + FEE) - 2n * FEE);
+  await waiting;
+  await expect.poll(async () => (await wallet.sync()).balance().total, { timeout: 30_000 }).toBe(0n);
 });

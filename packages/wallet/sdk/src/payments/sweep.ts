@@ -25,6 +25,7 @@ import { requireAcceptableFee } from "./plan/planner.ts";
 import { createQuote, type Quote } from "./plan/quote.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
 import { runStoppable } from "./stoppable-call.ts";
+import { readSweepFunds } from "./sweep-funds.ts";
 import { findSweep, storeSweep } from "./sweep-records.ts";
 import { canonicalTerms, type RepeatOptions } from "./terms.ts";
 
@@ -181,17 +182,14 @@ class Sweep {
     const tokenId = this.#tokenId;
     // The balance excludes the amounts of earlier payments, and includes their change.
     await waitForPending(this.#core, (terms) => terms.tokenId === tokenId, this.#options);
-    const { blockCount, conditions, values } = await drafter.exclusively(
-      async () => ({
-        blockCount: source.outputs.blockCount,
-        conditions: await planner.readConditions(tokenId),
-        values: planner.available(tokenId).map(({ amount }) => amount.value),
-      }),
-      this.#options.signal,
-    );
+    const { blockCount, conditions, values, owed } = await drafter.exclusively(async () => {
+      const { blockCount } = source.outputs;
+      const conditions = await planner.readConditions(tokenId);
+      return { blockCount, conditions, ...readSweepFunds(this.#core, tokenId, conditions.fee) };
+    }, this.#options.signal);
     if ((await this.#findFixed()) !== undefined) return undefined;
     const { fee, txOutCount } = conditions;
-    const { amount: available, merges } = planSweep(values, conditions, this.#reserve);
+    const { amount: available, merges } = planSweep(values, conditions, this.#reserve + owed);
     const { maxAmount = available } = this.#options;
     const isCapped = maxAmount < available;
     const amount = isCapped ? maxAmount : available;

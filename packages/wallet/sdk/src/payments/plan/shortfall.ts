@@ -25,15 +25,30 @@ export function isShortfall(error: unknown): error is SdkError {
  * result is a retryable error that claims nothing about the funds.
  */
 export function classifyShortfall(error: SdkError, facts: ShortfallFacts): SdkError {
-  const { synced, network, usesFog, mayBeRetry, awaitsChange } = facts;
+  const { synced, network, mayBeRetry, awaitsChange } = facts;
   if (synced >= network && !awaitsChange) return error;
+  if (awaitsChange || (mayBeRetry && error.code === "InsufficientFunds")) return reportLag(facts);
+  const { blocksBehind, progress } = describeLag(facts);
+  return new SdkError(error.code, `${error.message} (${progress})`, {
+    data: { ...error.data, blocksBehind },
+  });
+}
+
+type Lag = Pick<ShortfallFacts, "synced" | "network" | "usesFog">;
+
+function describeLag({ synced, network }: Lag) {
   // If change is missing, so is its block, even if the queried node does not have that block either.
   const blocksBehind = network > synced ? network - synced : 1n;
-  const progress = `the wallet has synced only ${synced} of ${synced + blocksBehind} blocks`;
-  if (!awaitsChange && !(mayBeRetry && error.code === "InsufficientFunds"))
-    return new SdkError(error.code, `${error.message} (${progress})`, {
-      data: { ...error.data, blocksBehind },
-    });
+  return {
+    blocksBehind,
+    progress: `the wallet has synced only ${synced} of ${synced + blocksBehind} blocks`,
+  };
+}
+
+/** Returns the retryable error for an account whose latest payments and change may be missing. */
+export function reportLag(lag: Lag): SdkError {
+  const { usesFog } = lag;
+  const { blocksBehind, progress } = describeLag(lag);
   return new SdkError(
     usesFog ? "FogUnavailable" : "NodeUnavailable",
     `${usesFog ? "Fog" : "the ledger"} is behind the network (${progress}), so the account's latest payments and change may be missing; wait a moment, and retry a payment only with the same idempotency key`,
