@@ -22,7 +22,7 @@ describeReleases(
     let directory: string;
     let devnet: Devnet;
     let fog: FogAccess & AsyncDisposable;
-    const { wallets, journal, payout, stopped, keyStore } = readExpected(released);
+    const { wallets, journal, payout, stopped, keyStore, saved } = readExpected(released);
 
     beforeAll(async () => {
       directory = mkdtempSync(join(tmpdir(), "released-"));
@@ -154,6 +154,24 @@ describeReleases(
       const store = memoryStore();
       await store.update("keyring", () => hexToBytes(keyStore.keyring));
       expect(await createKeyStore(store).load(keyStore.password)).toBe(keyStore.phrase);
+    });
+
+    if (saved === undefined) return;
+    test("a saved call keeps its payee and its limits, and notices a replacement", async () => {
+      const { mnemonic, payee, idempotencyKey, picoMob } = saved;
+      const store = fileStore(join(directory, "saved"));
+      onTestFinished(() => store.close());
+      const account = AccountKey.fromMnemonic(mnemonic);
+      await using wallet = await openWallet({ account, store, network: devnet.ledger });
+      const { payees = [], options, merges } = (await wallet.readSavedCall(idempotencyKey))?.repetition ?? {};
+      expect([payees[0]?.paymentRequestId, options?.maxFee, merges]).toEqual([7n, BigInt(picoMob), 1]);
+      const savesCall = { merges: 0, onSaved() {} };
+      await (await wallet.pay(payees)).confirmed();
+      const retry = wallet.pay(payees, { idempotencyKey, savesCall: { ...savesCall, isRetry: true } });
+      await expect(retry).rejects.toMatchObject({ data: { reason: "replaced" } });
+      const payment = await wallet.pay(payees, { ...options, idempotencyKey, savesCall });
+      await payment.confirmed();
+      expect([String(payment.recipients), payment.amount]).toEqual([payee, BigInt(picoMob)]);
     });
   },
   ARCHIVE,

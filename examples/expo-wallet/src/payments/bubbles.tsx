@@ -5,19 +5,21 @@ import { Bubble, type Closed, Review } from "../wallet/payment-views";
 type Props<Name extends string> = { wallet: NativeWallet; closed?: Closed } & Record<Name, string>;
 type RequestProps = Props<"request" | "contact"> & { isMine: boolean; onEnd: () => Promise<void> };
 
-export function describePayment(payer: Omit<UsePaymentFlow, "pay" | "reset" | "review">, canPay = true) {
+export function describePayment(payer: Omit<UsePaymentFlow, "pay" | "reset">, canPay = true) {
   const { status, payment, error, retry, cancel } = payer;
   if (payer.isLoading) return { status: "checking" as const };
   if (payer.isCancelled) return { status: "cancelled" as const };
   if (status === "idle" || status === "paid") return { status };
   if (payment?.isCancelRequested) return { status: "cancelling" as const, onCancel: cancel };
-  const retrying = canPay && status !== "pending" && { error, onRetry: retry };
-  return { status, onCancel: payment && cancel, ...retrying };
+  const again = payer.needsReview ? { onReview: () => payer.review() } : { onRetry: retry };
+  return { status, onCancel: payment && cancel, ...(canPay && status !== "pending" && { error, ...again }) };
 }
 
 export function SentPayment({ wallet, closed, ...message }: Props<"idempotencyKey" | "receipt">) {
   const payer = usePayment(wallet, { idempotencyKey: message.idempotencyKey });
   if (message.receipt && payer.status === "idle") return <Bubble title="Payment" status="checking" />;
+  if (payer.quote && !closed)
+    return <Review quote={payer.quote} onConfirm={payer.confirm} onClose={payer.dismiss} />;
   const progress = describePayment(payer, !closed);
   return <Bubble title="Payment" amount={payer.payment} closed={closed} {...progress} />;
 }

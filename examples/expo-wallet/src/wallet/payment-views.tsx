@@ -50,6 +50,7 @@ interface BubbleProps {
   error?: Error;
   onPay?: () => void;
   onRetry?: () => void;
+  onReview?: () => void;
   onCancel?: () => Promise<unknown>;
   onDecline?: () => Promise<unknown>;
   onWithdraw?: () => Promise<unknown>;
@@ -57,7 +58,7 @@ interface BubbleProps {
 
 export function Bubble(props: BubbleProps) {
   const { title, status, amount, note, time, closed, missing, error } = props;
-  const { onPay, onRetry, onCancel, onDecline, onWithdraw } = props;
+  const { onPay, onRetry, onReview, onCancel, onDecline, onWithdraw } = props;
   const closure: Status | undefined = closed && CLOSED[closed];
   const openStatus = status === "open" ? (closure ?? (missing && PARTLY_PAID)) : undefined;
   const [label, tone, hint]: Status = openStatus ?? STATUSES[status];
@@ -85,6 +86,7 @@ export function Bubble(props: BubbleProps) {
       />
       {onPay && <Button primary label="Pay" onPress={onPay} />}
       {onRetry && <Button label="Retry" onPress={onRetry} />}
+      {onReview && <Button label="Review" onPress={onReview} />}
       {onCancel && !cancellation.isBusy && (
         <>
           <Button label="Cancel payment" onPress={() => cancellation.run(onCancel)} />

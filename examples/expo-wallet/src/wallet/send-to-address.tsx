@@ -17,7 +17,7 @@ export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack
     onBack();
   }
 
-  if (payer.status !== "idle") {
+  if (payer.status !== "idle" && !payer.quote) {
     return (
       <Screen title="Send" onBack={leave} footer={<Button label="Done" onPress={leave} />}>
         <Bubble title="Payment" amount={payer.payment} {...describePayment(payer)} />
@@ -32,7 +32,7 @@ export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack
         footer={<Review quote={payer.quote} onConfirm={payer.confirm} onClose={leave} />}
       >
         <Note>To</Note>
-        <Code>{to}</Code>
+        <Code>{payer.payment ? String(payer.payment.recipients) : to}</Code>
       </Screen>
     );
   }

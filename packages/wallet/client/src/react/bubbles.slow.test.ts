@@ -110,6 +110,64 @@ test("a payment that was confirmed offline shows its amount, and waits for a ret
   await poll(() => bubble.now.status).toBe("paid");
 });
 
+/** Confirms a payment under a new key without a network. */
+function failAnother(payee = invoice) {
+  key = createIdempotencyKey();
+  return confirmOffline({}, payee);
+}
+
+async function payDirectly(payee = invoice): Promise<void> {
+  await (await (await openTab()).pay(payee)).confirmed();
+}
+
+test.each([
+  ["a direct payment", () => payDirectly()],
+  ["a call that has also failed", () => failAnother()],
+])(
+  "a retry needs a review after %s with the same terms, even if the clock steps back",
+  async (_name, replace) => {
+    const id = key;
+    const bubble = await confirmOffline();
+    vi.spyOn(wallClock, "now").mockReturnValue(Date.now() - 3_600_000);
+    await replace();
+    const sent = ledger.proposed.length;
+    bubble.now.retry();
+    await poll(() => bubble.now.needsReview || bubble.now.status === "paid").toBe(true);
+    expect(bubble.now).toMatchObject({ status: "unpaid", needsReview: true });
+    expect(describeError(bubble.now.error)).toMatch(/later payment/);
+    expect(ledger.proposed).toHaveLength(sent);
+
+    bubble.now.review();
+    await poll(() => bubble.now.quote?.amount.value).toBe(MOB);
+    bubble.now.confirm();
+    await poll(() => bubble.now.receipt).toBeDefined();
+    expect(bubble.now).toMatchObject({ needsReview: false, payment: { id } });
+    const message = { receipt: bubble.now.receipt!, from: alice!, messageId: "1" };
+    await poll(() => bubble.now.status).toBe("paid");
+    expect(await (await openTab(payeePhrase)).acceptReceipt(message)).toMatchObject({ paymentRequestId: 7n });
+  },
+);
+
+test("retrying every failed payment with the same terms sends only the last one", async () => {
+  const bubbles = [await confirmOffline(), await failAnother(), await failAnother()];
+  for (const bubble of bubbles) bubble.now.retry();
+  await poll(() => bubbles.every(({ now }) => now.needsReview || now.status === "paid")).toBe(true);
+  expect(bubbles.map(({ now }) => now.status)).toEqual(["unpaid", "unpaid", "paid"]);
+});
+
+test("a retry ignores earlier payments, stopped calls, other amounts and other requests", async () => {
+  await payDirectly();
+  const bubble = await confirmOffline();
+  await payDirectly({ ...invoice, amount: "2 MOB" });
+  await payDirectly({ ...invoice, paymentRequestId: 8n });
+  await failAnother({ ...invoice, paymentRequestId: 8n });
+  await failAnother();
+  await (await openTab()).stop(key);
+  bubble.now.retry();
+  await poll(() => bubble.now.needsReview || bubble.now.status === "paid").toBe(true);
+  expect(bubble.now.status).toBe("paid");
+});
+
 test("a payment whose page stopped just after Confirm is unknown, and can be retried", async () => {
   const first = await confirm(() => vi.spyOn(ledger, "networkState").mockReturnValue(new Promise(() => {})));
   await poll(() => first.bubble.now.payment).toMatchObject({ amount: MOB, outcome: "unknown" });

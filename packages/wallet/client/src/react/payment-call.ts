@@ -9,10 +9,14 @@ export type PaymentCheck = CallHooks["check"];
 
 /** A call that stores its arguments and sends a payment, after at most `merges` merges. It can be repeated. */
 export interface PaymentCall {
+  readonly payees: Payee | readonly Payee[];
+  readonly options: PayOptions;
   readonly send: (hooks: CallHooks) => Promise<Payment>;
   /** The terms that the call has saved, if it got that far. */
   termsId?: string;
 }
+
+export type CallArguments = Pick<PaymentCall, "payees" | "options">;
 
 export function createCall(
   wallet: PageWallet,
@@ -21,12 +25,14 @@ export function createCall(
   merges: number,
 ): PaymentCall {
   const call: PaymentCall = {
-    send({ onSaved, check }) {
+    payees: to,
+    options,
+    send({ onSaved, ...hooks }) {
       const rememberTerms = (termsId: string) => {
         call.termsId = termsId;
         onSaved(termsId);
       };
-      return wallet.pay(to, { ...options, savesCall: { merges, check, onSaved: rememberTerms } });
+      return wallet.pay(to, { ...options, savesCall: { ...hooks, merges, onSaved: rememberTerms } });
     },
   };
   return call;
@@ -55,7 +61,23 @@ export async function repeatCall(
   }
   if (own !== undefined && own.termsId === saved?.termsId) return own.send(hooks);
   if (payment !== undefined && payment.outcome !== "unpaid") return wallet.submit(idempotencyKey);
-  throw new SdkError(
+  throw cannotRetry();
+}
+
+/** Returns the arguments of a key's saved call. @throws SdkError `InvalidPayment` if they were not saved. */
+export async function readArguments(
+  wallet: PageWallet,
+  idempotencyKey: string | undefined,
+  own: PaymentCall | undefined,
+): Promise<CallArguments> {
+  const saved = idempotencyKey === undefined ? undefined : await wallet.readSavedCall(idempotencyKey);
+  const found = saved?.repetition ?? (own?.termsId === saved?.termsId ? own : undefined);
+  if (found === undefined) throw cannotRetry();
+  return found;
+}
+
+function cannotRetry(): SdkError {
+  return new SdkError(
     "InvalidPayment",
     "cannot retry this payment by its key, because its call had an option that cannot be stored, such as `authorize`, or was not made with this hook; repeat the original call with the same key",
     { data: { outcome: "unpaid", reason: "cannotRetry" } },

@@ -3,7 +3,7 @@ import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
 import { ExternalStore, toError } from "./external-store.ts";
-import type { PaymentCheck } from "./payment-call.ts";
+import type { CallArguments, PaymentCheck } from "./payment-call.ts";
 
 type Pay = (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
 
@@ -14,6 +14,12 @@ export type PayReviewed = (
   merges: number,
   check: PaymentCheck,
 ) => void;
+
+interface Sender {
+  readonly pay: PayReviewed;
+  /** Returns the arguments of the current key's saved call, and a function that pays under that key. */
+  readSaved(): Promise<CallArguments & { readonly pay: PayReviewed }>;
+}
 
 /** Returns whether a payment may merge. A merge spends any output, pays the change subaddress and skips `authorize`. */
 function allowsMerges({ from, changeTo, inputs, maxInputValue, authorize }: PayOptions = {}): boolean {
@@ -31,31 +37,40 @@ export const NO_REVIEW: ReviewState = { quote: undefined, isReviewing: false, er
 /** A review belongs to one component, so that a quote for one contact never appears in another conversation. */
 export class PaymentReview extends ExternalStore<ReviewState> {
   readonly #wallet: PageWallet;
-  readonly #pay: PayReviewed;
+  readonly #sender: Sender;
   readonly #check: PaymentCheck;
-  #reviewed: Parameters<PayReviewed> | undefined;
+  #reviewed: (() => void) | undefined;
   /** Increases with each review and dismissal, so that a late quote is dropped. */
   #generation = 0;
   /** Repeats a quote that needs the change of a pending payment. */
   #requote: (() => void) | undefined;
   #watch: Watch | undefined;
 
-  constructor(wallet: PageWallet, pay: PayReviewed, check: PaymentCheck) {
+  constructor(wallet: PageWallet, sender: Sender, check: PaymentCheck) {
     super(NO_REVIEW);
     this.#check = check;
     this.#wallet = wallet;
-    this.#pay = pay;
+    this.#sender = sender;
   }
 
-  readonly review: Pay = (to, { ...options } = {}) => {
+  readonly review = (to?: Parameters<Pay>[0], { ...options }: Parameters<Pay>[1] = {}): void => {
     this.dismiss();
+    this.update({ isReviewing: true });
+    if (to === undefined) return void this.#reviewSaved(options);
     // The copies keep later edits of a form's objects from changing what `confirm` pays.
     const payees = [to].flat().map((payee) => ({ ...payee }));
-    this.update({ isReviewing: true });
-    this.#quote(payees, options);
+    this.#quote(this.#sender.pay, payees, options);
   };
 
-  #quote(payees: readonly Payee[], options: Parameters<Pay>[1], hasWaited = false): void {
+  async #reviewSaved(overrides: Parameters<Pay>[1]): Promise<void> {
+    const generation = this.#generation;
+    const saved = await this.#sender.readSaved().catch(toError);
+    if (generation !== this.#generation) return;
+    if (saved instanceof Error) this.update({ isReviewing: false, error: saved });
+    else this.#quote(saved.pay, [saved.payees].flat(), { ...saved.options, ...overrides });
+  }
+
+  #quote(pay: PayReviewed, payees: readonly Payee[], options: Parameters<Pay>[1], hasWaited = false): void {
     const generation = this.#generation;
     this.#setRequote(undefined);
     // The tokens are read first, because a payment can finish before the quote's error arrives.
@@ -79,13 +94,13 @@ export class PaymentReview extends ExternalStore<ReviewState> {
         const merges = allowsMerges(options) ? quoted.merges : 0;
         const total = allowsMerges(options) ? quoted.total : amount + fee;
         const inToken = (value: bigint) => ({ value, tokenId });
-        this.#reviewed = [payees, { ...options, maxFee: inToken(fee) }, merges, this.#check];
+        this.#reviewed = () => pay(payees, { ...options, maxFee: inToken(fee) }, merges, this.#check);
         const quote = { amount: inToken(amount), fee: inToken(total - amount), total: inToken(total) };
         this.update({ quote, isReviewing: false });
       },
       (error: unknown) => {
         if (generation !== this.#generation) return;
-        if (needsChange(error)) this.#setRequote(() => this.#quote(payees, options, true));
+        if (needsChange(error)) this.#setRequote(() => this.#quote(pay, payees, options, true));
         else this.update({ isReviewing: false, error: toError(error) });
       },
     );
@@ -95,12 +110,12 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     const reviewed = this.#reviewed;
     if (reviewed === undefined) return;
     this.dismiss();
-    this.#pay(...reviewed);
+    reviewed();
   };
 
   readonly pay: Pay = (to, options) => {
     this.dismiss();
-    this.#pay(to, options, 0, this.#check);
+    this.#sender.pay(to, options, 0, this.#check);
   };
 
   readonly dismiss = (): void => {

@@ -150,6 +150,8 @@ function describeData({ code, data }: SdkError): string | undefined {
     return "This request already has a payment. Ask for a new request for the rest.";
   if (code === "InvalidPayment" && data.reason === "cannotRetry")
     return "This payment cannot be retried from here.";
+  if (code === "InvalidPayment" && data.reason === "replaced")
+    return "A later payment has the same recipient and amount. Review this one only if you want to pay both.";
   if (code === "InvalidPayment" && data.reason === "suspended") return "This payment was interrupted.";
   if (code !== "InsufficientFunds") return undefined;
   const { required, available, tokenId } = data;

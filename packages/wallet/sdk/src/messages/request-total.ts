@@ -11,16 +11,15 @@ import {
   shortAddressHash,
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { type Amount, decryptMemo } from "@mobilecoin-ts/transaction";
+import type { Amount } from "@mobilecoin-ts/transaction";
 import { readBlockEntries } from "../history/block-entries.ts";
 import { includesKey, sumFlows } from "../history/block-flows.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { type Attempt, prefixOf } from "../payments/journal/attempt.ts";
+import { readRequestId } from "../payments/journal/request-id.ts";
 import { findOutcome } from "../payments/journal/state.ts";
-import { openOutput } from "../payments/outputs.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
-import { MemoReader, paymentRequestIdOf, readChangeMemo, statedPayment } from "../sync/activity.ts";
-import { readMemo, type UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
+import { MemoReader, readChangeMemo, statedPayment } from "../sync/activity.ts";
+import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 
 /** @internal The account's payments to a request, without their fees. */
 export interface RequestTotal {
@@ -117,18 +116,8 @@ function listPending(context: PaymentContext, { request, outputs, exceptKey }: Q
     const amounts = attempt.outputs.flatMap(({ role, recipient, amount }) =>
       role === "payee" && recipient && amount && addressesEqual(recipient, request.address) ? amount : [],
     );
-    return amounts.length > 0 && readRequestId(context, attempt) === request.paymentId ? amounts : [];
+    return amounts.length > 0 && readRequestId(context.account, attempt) === request.paymentId ? amounts : [];
   });
-}
-
-/** Returns the request id in the memo of a transaction's change. The journal does not store it anywhere else. */
-function readRequestId({ account }: PaymentContext, { outputs, built }: Attempt): bigint | undefined {
-  const change = outputs.find(({ role }) => role === "change");
-  const txOut = change && prefixOf(built).outputs.find((one) => equalBytes(one.publicKey, change.publicKey));
-  const opened = txOut && openOutput(txOut, account.viewPrivateKey);
-  if (txOut === undefined || opened === undefined) return undefined;
-  const memo = readMemo(decryptMemo(txOut.eMemo, opened.sharedSecret), CHANGE_SUBADDRESS);
-  return paymentRequestIdOf(memo).paymentRequestId;
 }
 
 function sumByToken(amounts: readonly Amount[]): readonly Amount[] {

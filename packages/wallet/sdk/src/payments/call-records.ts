@@ -90,6 +90,14 @@ export async function findCallRecord(
   return decodeCall(await records?.get(CALL, id));
 }
 
+/** Yields every call record. The records do not contain their keys. */
+export async function* listCallRecords(records: WalletRecords): AsyncGenerator<CallRecord> {
+  for await (const bytes of records.each(CALL)) {
+    const call = decodeCall(bytes);
+    if (call !== undefined) yield call;
+  }
+}
+
 /** Changes a key's call record atomically, and returns the result. */
 export async function updateCallRecord(
   records: WalletRecords,

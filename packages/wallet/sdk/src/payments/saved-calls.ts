@@ -9,11 +9,12 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import { callListener } from "../wallet/payment-feed.ts";
 import { readValue } from "./arguments.ts";
 import { CallClaim, expireLeases } from "./call-claim.ts";
+import { isReplaced, recordRequest } from "./call-order.ts";
 import { type CallOptions, type CallRecord, findCallRecord } from "./call-records.ts";
 import type { PaymentContext } from "./context.ts";
 import { keyCancelled, keyReused } from "./errors.ts";
 import type { Intent } from "./intent.ts";
-import { type PaymentState, requireNotStopped } from "./journal/state.ts";
+import { findOutcome, type PaymentState, requireNotStopped } from "./journal/state.ts";
 import { mergeSteps } from "./merge.ts";
 import type { Payee, PayOptions } from "./payee.ts";
 import { Payment } from "./payment.ts";
@@ -76,6 +77,8 @@ export async function payAndSave(
   const ended = new AbortController();
   const onAdmitted = async (): Promise<void> => {
     if (claim.isHeld) return;
+    if (options.savesCall?.isRetry) await requireNotReplaced(context, records, intent);
+    else await recordRequest(context, records, intent);
     await claim.take(toCallOptions(context, intent, options));
     void keepRenewing(context, claim, AbortSignal.any([ended.signal, closing]));
     await pipeline.journal.announce(id);
@@ -105,6 +108,20 @@ export async function payAndSave(
     // A closing wallet must not wait for the store. A lease that is not released expires.
     if (!closing.aborted) await claim.release(failure).catch(() => {});
   }
+}
+
+async function requireNotReplaced(
+  context: PaymentContext,
+  records: WalletRecords,
+  intent: Intent,
+): Promise<void> {
+  if (findOutcome(await context.pipeline.journal.findOrNew(intent)) !== "unpaid") return;
+  if (!(await isReplaced(context, records, intent))) return;
+  throw new SdkError(
+    "InvalidPayment",
+    "a later payment has the same payees, amounts and request id, so a retry could pay twice; to send this one as well, review and confirm it with the same key",
+    { data: { reason: "replaced" } },
+  );
 }
 
 async function keepRenewing({ clock }: PaymentContext, claim: CallClaim, ended: AbortSignal): Promise<void> {

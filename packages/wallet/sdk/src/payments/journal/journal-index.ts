@@ -98,6 +98,12 @@ export class JournalIndex {
     this.#now = now;
   }
 
+  /** Returns the length of the list of all payments. */
+  async count(): Promise<number> {
+    const { pages, recent } = await this.#head();
+    return pages * PAGE_SIZE + recent.length;
+  }
+
   async openIds(): Promise<readonly string[]> {
     const head = await this.#head();
     this.#syncedHead = head;

@@ -168,6 +168,12 @@ export class Journal {
     return (await this.#store?.index.listChanged(position)) ?? { position: 0, ids: [] };
   }
 
+  /** Returns the position in `list` that follows every payment stored so far. */
+  async count(): Promise<number> {
+    await this.#store?.index.listOpen();
+    return (await this.#store?.index.count()) ?? 0;
+  }
+
   /** Returns up to `limit` payments starting at position `start`, and the position at which the next page starts. */
   async list(start: number, limit: number): Promise<{ records: readonly PaymentSummary[]; next: number }> {
     await this.#store?.index.listOpen();

@@ -1,0 +1,103 @@
+/**
+ * A user whose payment has failed often sends a new one instead, and a retry of the first would then pay twice. This module
+ * records the order in which calls with equal terms were requested. It uses positions and not times, because clocks step.
+ */
+import { f, message } from "@mobilecoin-ts/wire";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { type CallRecord, findCallRecord, listCallRecords } from "./call-records.ts";
+import type { PaymentContext } from "./context.ts";
+import type { Intent } from "./intent.ts";
+import { readRequestId } from "./journal/request-id.ts";
+import { canonicalTerms } from "./terms.ts";
+
+/** The record kind. The record's id is the result of `identifyRequest`. */
+const ORDER = "payment call order";
+const PAGE_SIZE = 64;
+
+interface Entry {
+  readonly id: string;
+  /** The number of payments that the journal had when the call was requested. */
+  readonly position: number;
+}
+
+const orderCodec = message<{ readonly entries: readonly Entry[] }>("CallOrder", {
+  entries: f.repeated(1, message<Entry>("OrderedCall", { id: f.string(1), position: f.uint32(2) })),
+});
+
+function decodeEntries(bytes: Uint8Array | undefined): readonly Entry[] {
+  return bytes === undefined ? [] : orderCodec.decode(bytes).entries;
+}
+
+/** Returns a string that is equal for requests with the same payees, amounts and request id. */
+function identifyRequest({
+  terms,
+  paymentRequestId = 0n,
+}: Pick<Intent, "terms" | "paymentRequestId">): string {
+  return `${canonicalTerms(terms)} ${paymentRequestId}`;
+}
+
+/** Records a call as the latest one with its terms. A retry keeps the position of the call that it repeats. */
+export async function recordRequest(
+  context: PaymentContext,
+  records: WalletRecords,
+  intent: Intent,
+): Promise<void> {
+  const entry = { id: intent.id, position: await context.pipeline.journal.count() };
+  await records.update(ORDER, identifyRequest(intent), (bytes) =>
+    orderCodec.encode({ entries: [...decodeEntries(bytes).filter(({ id }) => id !== entry.id), entry] }),
+  );
+}
+
+/** Returns whether the store has a later payment or saved call that is not stopped, and that matches a key's saved call. */
+export async function isReplaced(
+  context: PaymentContext,
+  records: WalletRecords,
+  intent: Intent,
+): Promise<boolean> {
+  const entries = decodeEntries(await records.get(ORDER, identifyRequest(intent)));
+  const index = entries.findIndex(({ id }) => id === intent.id);
+  for (const { id } of entries.slice(index + 1)) {
+    const call = await findCallRecord(records, id);
+    if (call !== undefined && matchesCall(call, intent) && !(await isStopped(context, id))) return true;
+  }
+
+  // Release 0.7 recorded no order, so only the time shows what came after one of its calls.
+  const since = index < 0 ? (await findCallRecord(records, intent.id))?.startedAt : undefined;
+  if (since !== undefined) {
+    for await (const call of listCallRecords(records))
+      if (call.startedAt > since && matchesCall(call, intent)) return true;
+  }
+
+  const ordered = new Set([intent.id, ...entries.map(({ id }) => id)]);
+  for (let position = entries[index]?.position ?? 0; ; ) {
+    const page = await context.pipeline.journal.list(position, PAGE_SIZE);
+    if (page.records.length === 0) return false;
+    for (const { id, terms, createdAt } of page.records) {
+      if (ordered.has(id) || createdAt < (since ?? 0n)) continue;
+      if (canonicalTerms(terms) !== canonicalTerms(intent.terms)) continue;
+      if ((await mayHaveRequestId(context, id, intent)) && !(await isStopped(context, id))) return true;
+    }
+    position = page.next;
+  }
+}
+
+function matchesCall({ terms, options, isCancelled }: CallRecord, intent: Intent): boolean {
+  // A call whose options could not be stored may have any request id.
+  const { paymentRequestId } = options ?? intent;
+  return !isCancelled && identifyRequest({ terms, paymentRequestId }) === identifyRequest(intent);
+}
+
+async function mayHaveRequestId(
+  { account, pipeline }: PaymentContext,
+  id: string,
+  intent: Intent,
+): Promise<boolean> {
+  const attempt = (await pipeline.journal.find(id))?.attempts.at(-1);
+  return attempt === undefined || (readRequestId(account, attempt) ?? 0n) === (intent.paymentRequestId ?? 0n);
+}
+
+async function isStopped({ pipeline: { journal } }: PaymentContext, id: string): Promise<boolean> {
+  if ((await journal.findStopped(id)) !== undefined) return true;
+  const state = (await journal.findSummary(id))?.state;
+  return state?.kind === "void" && (state.reason === "discarded" || state.isCancelled === true);
+}
