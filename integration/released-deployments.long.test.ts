@@ -1,6 +1,6 @@
 /** Checks the chart, the shop's directory and the alert rules against installations of the two previous releases. */
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
@@ -15,6 +15,7 @@ import { listMissing, type Requirement } from "../scripts/test-run/requirements.
 import { stepsOf } from "../testkit/cli/terminal.ts";
 import { type OtherCommit, otherCommit } from "../testkit/commits/other-commit.ts";
 import { type ContainerSpec, containersOf, named, podTemplate } from "../testkit/kubernetes/pod-schema.ts";
+import { findRuleTestFailures } from "../testkit/monitoring/rule-tests.ts";
 import { createMachine } from "./shop/machine.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -98,18 +99,13 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
 
   test("the alert rules judge its sample metrics as its own rules did", ({ skip }) => {
     const { directory, node } = checkOut(skip, ["Prometheus"]);
-    using temporary = mkdtempDisposableSync(join(tmpdir(), "released-alerts-"));
-    const file = join(temporary.path, "tests.json");
     const script = `import { alertTests } from "./deploy/monitoring/alerts.ts";
       console.log(JSON.stringify(alertTests(process.argv[1])));`;
     const args = ["--input-type=module", "--eval", script, join(root, "deploy/monitoring/alerts.yaml")];
     const output = execFileSync(node, args, { cwd: directory, encoding: "utf8" });
     const samples = ruleTests.parse(JSON.parse(output));
     for (const { input_series } of samples.tests) input_series.push(BUILD_INFO);
-    writeFileSync(file, JSON.stringify(samples));
-
-    const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
-    expect(status, stdout + stderr).toBe(0);
+    expect(findRuleTestFailures(samples)).toBeUndefined();
   });
 
   test("its shop runs the new version after the guide's upgrade, and keeps its data", async ({ skip }) => {

@@ -3,7 +3,7 @@
  * and compares the alerts and `doctor` with what wallets see.
  */
 
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,6 +19,7 @@ import { scrapeConfig } from "../deploy/monitoring/scrape-config.ts";
 import { toYaml } from "../deploy/yaml.ts";
 import { freePorts } from "../packages/devnet/src/ports.ts";
 import { SeededRandom } from "../packages/protocol/scp/src/simulator/random.ts";
+import { findRuleTestFailures } from "../testkit/monitoring/rule-tests.ts";
 import { checkSignals, type Injection } from "./monitoring/check-signals.ts";
 import { FAULTS } from "./monitoring/faults.ts";
 import { ObservedNetwork } from "./monitoring/observed-network.ts";
@@ -98,13 +99,8 @@ function planInjections(): Injection[] {
 }
 
 function testRules(): void {
-  const tests = join(directory, "alert-tests.yaml");
-  writeFileSync(tests, toYaml(alertTests(rules)));
-  const { status, stdout, stderr, error } = spawnSync("promtool", ["test", "rules", tests], {
-    encoding: "utf8",
-  });
-  if (error !== undefined) throw new Error("cannot run promtool; install Prometheus", { cause: error });
-  if (status !== 0) failures.push(`some alerts did not fire on their sample data:\n${stdout}${stderr}`);
+  const output = findRuleTestFailures(alertTests(rules));
+  if (output !== undefined) failures.push(`some alerts did not fire on their sample data:\n${output}`);
   else log("each alert fires on its sample data");
 }
 

@@ -4,16 +4,23 @@
 const OUR_METRICS =
   '{__name__=~"mobilecoin_build_info|chain_served_blocks|wallet_service_ready|(ledger_db|watcher_peer|fog_[a-z]+)_gauge|fog_.+_num_req|fog_report_served_expiry"}';
 
-/** The job names in the manual and the `app` labels in the chart, which identify a server that has never responded. */
-const OUR_NAMES =
-  "mobilecoin.*|consensus|consensus-node|fog|fog-.+|key-image-store|ledger-sync|ledger-distribution|watcher|wallet-service|explorer";
-const NAMED_TARGETS = `up{job=~"${OUR_NAMES}"} or up{app=~"${OUR_NAMES}"}`;
+/** The job names in the manual and the `app` labels in the chart. Other programs also use the common ones. */
+const OUR_NAMES = "mobilecoin.*|fog|fog-.+|key-image-store|ledger-sync|ledger-distribution";
+const COMMON_NAMES = "consensus|consensus-node|watcher|wallet-service|explorer";
+
+const selectNamed = (names: string, wrap = (selector: string) => selector) =>
+  ["job", "app"].map((label) => wrap(`up{${label}=~"${names}"}`)).join(" or ");
+
+const NAMED_TARGETS = selectNamed(OUR_NAMES);
+
+/** A common name counts only for a target that has never responded, and so has no metrics to identify it. */
+const SILENT_TARGETS = selectNamed(COMMON_NAMES, (up) => `max_over_time(${up}[30d]) == 0`);
 
 /** The labels that a pod shares with its replacement, which has another address and may have another name. */
 const WORKLOAD = "network, job, namespace, app, service";
 
 /** A server that stays down for more than a day is remembered through its alert. */
-const KNOWN_SERVERS = `last_over_time(${OUR_METRICS}[1d]) or last_over_time(ALERTS{alertname="ServerIsDown"}[1d])`;
+const KNOWN_SERVERS = `last_over_time(${OUR_METRICS}[1d]) or last_over_time(ALERTS{alertname="ServerIsDown"}[1d]) or ${SILENT_TARGETS}`;
 
 /** Restricts a query to the targets that have one of our names or a series in `evidence`. */
 export function keepOurServers(query: string, evidence = KNOWN_SERVERS): string {
@@ -22,8 +29,10 @@ export function keepOurServers(query: string, evidence = KNOWN_SERVERS): string 
 
 const countTargets = (evidence: string) => `count by (${WORKLOAD}) (${keepOurServers("up", evidence)})`;
 
-/** The highest count that lasted for about 15 minutes in the last day, which excludes the extra pods of a rolling update. */
-const USUAL_COUNT = `max_over_time(min_over_time(${countTargets(OUR_METRICS)}[15m:5m])[1d:5m])`;
+const RECENT_COUNTS = `${countTargets(OUR_METRICS)}[15m:5m]`;
+
+/** The highest count that lasted for 10 to 15 minutes in the last day, which excludes the extra pods of a rolling update. */
+const USUAL_COUNT = `max_over_time((min_over_time(${RECENT_COUNTS}) and count_over_time(${RECENT_COUNTS}) > 1)[1d:5m])`;
 
 /** The number of targets that each workload has lost. Unlike a subtraction, the sum also covers a workload with none left. */
 export const SHRUNKEN_WORKLOADS = `sum without (term) (${USUAL_COUNT} or label_replace(-${countTargets(KNOWN_SERVERS)}, "term", "current", "", "")) > 0`;

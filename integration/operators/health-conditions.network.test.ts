@@ -1,11 +1,7 @@
 /** Gives the same metrics to the shipped alert rules and to `doctor`, which must name the same conditions. */
 
-import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { describe, expect, test } from "vitest";
@@ -13,9 +9,9 @@ import { z } from "zod";
 import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
 import { CONDITIONS, type ConditionName } from "../../apps/cli/src/health/conditions.ts";
 import { ALERTS, alertTests } from "../../deploy/monitoring/alerts.ts";
-import { toYaml } from "../../deploy/yaml.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
+import { findRuleTestFailures } from "../../testkit/monitoring/rule-tests.ts";
 
 /** One server's metrics. */
 type Server = readonly string[];
@@ -179,11 +175,7 @@ const COMMON_LABELS = ["role", "component", "reason", "server"];
 const RULES = fileURLToPath(new URL("../../deploy/monitoring/alerts.yaml", import.meta.url));
 
 function expectRuleTestsPass(tests: object): void {
-  using directory = mkdtempDisposableSync(join(tmpdir(), "alerts-"));
-  const file = join(directory.path, "test.yaml");
-  writeFileSync(file, toYaml(tests));
-  const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
-  expect(status, `${stdout}${stderr}`).toBe(0);
+  expect(findRuleTestFailures(tests)).toBeUndefined();
 }
 
 const Report = z.object({ findings: z.array(z.object({ what: z.string(), advice: z.string() })) });

@@ -1,6 +1,7 @@
 import { isatty } from "node:tty";
 
-const OUTPUT_DESCRIPTORS = [1, 2];
+/** Standard input reveals the terminal of a command whose output is piped. */
+const DESCRIPTORS = [0, 1, 2];
 
 /**
  * Replaces the default responses to the signals that log rotation scripts send. SIGUSR1 would open an unauthenticated
@@ -10,7 +11,7 @@ const OUTPUT_DESCRIPTORS = [1, 2];
 export function handleSignals([command]: readonly string[]): void {
   process.on("SIGUSR1", () => {});
 
-  const terminals = OUTPUT_DESCRIPTORS.filter(isatty);
+  const terminals = DESCRIPTORS.filter(isatty);
   process.on("SIGHUP", () => {
     // A descriptor is no longer a terminal after a hangup.
     if (command === "devnet" || !terminals.every(isatty)) process.kill(process.pid, "SIGTERM");

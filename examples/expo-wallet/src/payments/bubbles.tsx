@@ -18,7 +18,7 @@ export function describePayment(payer: Omit<UsePaymentFlow, "pay" | "reset">, ca
 export function SentPayment({ wallet, closed, ...message }: Props<"idempotencyKey" | "receipt">) {
   const payer = usePayment(wallet, { idempotencyKey: message.idempotencyKey });
   if (message.receipt && payer.status === "idle") return <Bubble title="Payment" status="checking" />;
-  if (payer.quote && !closed)
+  if (payer.quote && payer.needsReview && !closed)
     return <Review quote={payer.quote} onConfirm={payer.confirm} onClose={payer.dismiss} />;
   const progress = describePayment(payer, !closed);
   return <Bubble title="Payment" amount={payer.payment} closed={closed} {...progress} />;

@@ -133,12 +133,13 @@ test.each([
     const sent = ledger.proposed.length;
     bubble.now.retry();
     await poll(() => bubble.now.needsReview || bubble.now.status === "paid").toBe(true);
-    expect(bubble.now).toMatchObject({ status: "unpaid", needsReview: true });
+    expect([bubble.now.status, bubble.now.needsReview]).toEqual(["unpaid", true]);
     expect(describeError(bubble.now.error)).toMatch(/later payment/);
     expect(ledger.proposed).toHaveLength(sent);
 
+    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
     bubble.now.review();
-    await poll(() => bubble.now.quote?.amount.value).toBe(MOB);
+    await poll(() => bubble.now.quote?.total.value).toBe(MOB + 2n * FEE);
     bubble.now.confirm();
     await poll(() => bubble.now.receipt).toBeDefined();
     expect(bubble.now).toMatchObject({ needsReview: false, payment: { id } });

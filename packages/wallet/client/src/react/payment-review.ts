@@ -66,8 +66,10 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     const generation = this.#generation;
     const saved = await this.#sender.readSaved().catch(toError);
     if (generation !== this.#generation) return;
-    if (saved instanceof Error) this.update({ isReviewing: false, error: saved });
-    else this.#quote(saved.pay, [saved.payees].flat(), { ...saved.options, ...overrides });
+    if (saved instanceof Error) return this.update({ isReviewing: false, error: saved });
+    // The fee that the user confirms replaces the saved limit.
+    const { maxFee: _approved, ...options } = saved.options;
+    this.#quote(saved.pay, [saved.payees].flat(), { ...options, ...overrides });
   }
 
   #quote(pay: PayReviewed, payees: readonly Payee[], options: Parameters<Pay>[1], hasWaited = false): void {
