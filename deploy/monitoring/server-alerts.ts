@@ -26,7 +26,11 @@ export const serverAlerts: AlertGroup = {
       todo: "Resolve this alert first, because servers that depend on this one raise alerts too. Run `mobilecoin doctor` with the server's admin port on the server's own machine. If the connection is refused, read the end of its log, and start it. If it times out, the process is frozen or overloaded, so check the machine's memory and disk, and restart the process. If it responds, Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection.",
       example: { 'up{job="consensus",instance="a"}': "0x30", ...listPod("b", "1x5 stale", "1x5 0x30") },
       exampleLabels: ['instance="a"', 'instance="b"'],
-      counterexample: { ...listPod("a", "1x40"), 'up{job="consensus",instance="other-program"}': "1x5 0x30" },
+      counterexample: {
+        ...listPod("a", "1x40"),
+        'up{job="consensus",instance="other-program"}': "1x5 0x30",
+        'up{job="consensus",instance="its-replacement"}': "_x5 0x30",
+      },
     },
     {
       name: "ServerIsMissing",

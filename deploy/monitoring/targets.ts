@@ -13,11 +13,14 @@ const selectNamed = (names: string, wrap = (selector: string) => selector) =>
 
 const NAMED_TARGETS = selectNamed(OUR_NAMES);
 
-/** A common name counts only for a target that has never responded, and so has no metrics to identify it. */
-const SILENT_TARGETS = selectNamed(COMMON_NAMES, (up) => `max_over_time(${up}[30d]) == 0`);
-
 /** The labels that a pod shares with its replacement, which has another address and may have another name. */
 const WORKLOAD = "network, job, namespace, app, service";
+
+const HAS_RESPONDED = `(${selectNamed(COMMON_NAMES, (up) => `max_over_time(${up}[30d])`)})`;
+const OTHER_PROGRAMS = `${HAS_RESPONDED} == 1 unless on (${WORKLOAD}) last_over_time(${OUR_METRICS}[1d])`;
+
+/** A common name counts only for a target that has never responded, and whose workload is not known to be another program. */
+const SILENT_TARGETS = `(${HAS_RESPONDED} == 0 unless on (${WORKLOAD}) (${OTHER_PROGRAMS}))`;
 
 /** A server that stays down for more than a day is remembered through its alert. */
 const KNOWN_SERVERS = `last_over_time(${OUR_METRICS}[1d]) or last_over_time(ALERTS{alertname="ServerIsDown"}[1d]) or ${SILENT_TARGETS}`;

@@ -1,7 +1,5 @@
+import { fstatSync } from "node:fs";
 import { isatty } from "node:tty";
-
-/** Standard input reveals the terminal of a command whose output is piped. */
-const DESCRIPTORS = [0, 1, 2];
 
 /**
  * Replaces the default responses to the signals that log rotation scripts send. SIGUSR1 would open an unauthenticated
@@ -11,7 +9,8 @@ const DESCRIPTORS = [0, 1, 2];
 export function handleSignals([command]: readonly string[]): void {
   process.on("SIGUSR1", () => {});
 
-  const terminals = DESCRIPTORS.filter(isatty);
+  // Only standard input reveals the terminal of a pipeline. A command that writes to a file may outlive its terminal.
+  const terminals = (fstatSync(1).isFIFO() ? [0, 2] : [1, 2]).filter(isatty);
   process.on("SIGHUP", () => {
     // A descriptor is no longer a terminal after a hangup.
     if (command === "devnet" || !terminals.every(isatty)) process.kill(process.pid, "SIGTERM");

@@ -188,7 +188,7 @@ test.each([
   await change();
   bubble.now.retry();
   await poll(() => bubble.now.error?.code).toBe(code);
-  expect(bubble.now.status).toBe("unpaid");
+  expect([bubble.now.status, bubble.now.needsReview]).toEqual(["unpaid", code === "FeeTooHigh"]);
 });
 
 /** Replaces the payer's outputs with one that is larger than any of them. */

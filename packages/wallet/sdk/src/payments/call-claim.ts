@@ -60,8 +60,7 @@ export class CallClaim {
         if (!isSame && others.length > 0) return known;
         const leases = [...others, { ticket: this.#ticket, renewedAt: readTime() }];
         const { isCancelled = false, isReused = false } = known ?? {};
-        const startedAt = isSame ? known.startedAt : readTime();
-        return { terms, options, startedAt, leases, isCancelled, isReused };
+        return { terms, options, startedAt: readTime(), leases, isCancelled, isReused };
       },
       keyReused({ outcome: "unknown" }),
     );

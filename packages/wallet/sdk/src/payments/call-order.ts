@@ -61,19 +61,19 @@ export async function isReplaced(
     if (call !== undefined && matchesCall(call, intent) && !(await isStopped(context, id))) return true;
   }
 
-  // Release 0.7 recorded no order, so only the time shows what came after one of its calls.
-  const since = index < 0 ? (await findCallRecord(records, intent.id))?.startedAt : undefined;
-  if (since !== undefined) {
+  // Release 0.7 recorded no order, so any other call or payment may be later than one of its calls.
+  if (index < 0) {
+    let matches = 0;
     for await (const call of listCallRecords(records))
-      if (call.startedAt > since && matchesCall(call, intent)) return true;
+      if (matchesCall(call, intent) && ++matches > 1) return true;
   }
 
   const ordered = new Set([intent.id, ...entries.map(({ id }) => id)]);
   for (let position = entries[index]?.position ?? 0; ; ) {
     const page = await context.pipeline.journal.list(position, PAGE_SIZE);
     if (page.records.length === 0) return false;
-    for (const { id, terms, createdAt } of page.records) {
-      if (ordered.has(id) || createdAt < (since ?? 0n)) continue;
+    for (const { id, terms } of page.records) {
+      if (ordered.has(id)) continue;
       if (canonicalTerms(terms) !== canonicalTerms(intent.terms)) continue;
       if ((await mayHaveRequestId(context, id, intent)) && !(await isStopped(context, id))) return true;
     }

@@ -77,7 +77,8 @@ export async function payAndSave(
   const ended = new AbortController();
   const onAdmitted = async (): Promise<void> => {
     if (claim.isHeld) return;
-    if (options.savesCall?.isRetry) await requireNotReplaced(context, records, intent);
+    const isRetry = options.savesCall?.isRetry && (await findCallRecord(records, id)) !== undefined;
+    if (isRetry) await requireNotReplaced(context, records, intent);
     else await recordRequest(context, records, intent);
     await claim.take(toCallOptions(context, intent, options));
     void keepRenewing(context, claim, AbortSignal.any([ended.signal, closing]));
