@@ -66,6 +66,7 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly sealedBlockSigningKey: string;
   readonly tokens?: string;
   readonly blockVersion: number;
+  readonly haltAtBlock?: number;
   readonly clientTrackingCapacity: number;
   readonly mintingTrustRoot?: Uint8Array;
   readonly feeSpendPublicKey?: Uint8Array;
@@ -150,6 +151,14 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
         .env("MC_BLOCK_VERSION")
         .default(0)
         .argParser(parseWholeNumber(0, 4)),
+    )
+    .addOption(
+      new Option(
+        "--halt-at-block <index>",
+        "stop voting and reject transactions once the ledger has this block",
+      )
+        .env("MC_HALT_AT_BLOCK")
+        .argParser(parseWholeNumber(0, Number.MAX_SAFE_INTEGER)),
     )
     .addOption(
       new Option("--client-tracking-capacity <n>", "maximum number of client sessions to track")
@@ -257,6 +266,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
         sealedKeyFile: new SealedKeyFile(options.sealedBlockSigningKey),
         peerListenUri: options.peerListenUri,
         clientListenUri: options.clientListenUri,
+        haltAtBlock: options.haltAtBlock === undefined ? undefined : BigInt(options.haltAtBlock),
         trackedSessions: options.clientTrackingCapacity,
         ...(adminListenUri === undefined ? {} : { adminListenUri }),
         ...(enclaveWorkers === undefined ? {} : { enclaveWorkers }),

@@ -10,6 +10,7 @@ import { type Consensus, joinConsensus } from "./start/join-consensus.ts";
 import { listenForClients, listenForOperators, listenForPeers } from "./start/listen.ts";
 import { createNodeParts, type NodeParts } from "./start/node-parts.ts";
 import { initializeEnclave, startEvidenceRenewal } from "./start/prepare-enclave.ts";
+import { requirePossibleHalt } from "./start/require-possible-halt.ts";
 import { requireUsableLedger } from "./start/require-usable-ledger.ts";
 import { openVotes } from "./votes/open-votes.ts";
 import type { ConsensusStatus } from "./worker/byzantine-ledger.ts";
@@ -65,6 +66,7 @@ export class ConsensusNode implements AsyncDisposable {
     const parts = createNodeParts(options);
     started.use(await startEvidenceRenewal(parts));
     const votes = started.use(await openVotes(options));
+    requirePossibleHalt(options, votes);
     const consensus = joinConsensus(parts, connectPeers(parts, started), votes, started);
     started.use(reportChainStatus(options.metrics, "validator", () => readChainStatus(parts, consensus)));
     await listening(listenForPeers(parts, consensus));

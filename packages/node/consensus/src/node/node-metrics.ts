@@ -6,6 +6,7 @@ export type NodeGauge =
   | "byzantine_ledger_msg_queue_size"
   | "cur_num_pending_values"
   | "tx_cache_num_entries"
+  | "replay_buffer_bytes"
   | "cur_slot_num"
   | "cur_slot_phase"
   | "cur_slot_num_voted_nominated"

@@ -49,6 +49,8 @@ export interface ConsensusNodeOptions {
   /** A custom source of timestamps and intervals. Its `now` must return milliseconds since the Unix epoch. */
   readonly clock?: Clock | ReleasedClock;
   readonly behindGraceMs?: number;
+  /** The index of the last block. Once the ledger has it, the node rejects transactions and casts no later vote. */
+  readonly haltAtBlock?: bigint | undefined;
   /** The directory in which to log all consensus messages (see `ScpLog`). By default, they are not logged. */
   readonly scpLogFolder?: string;
   /** Returns the configuration to include in the admin service's `GetInfo` response. */

@@ -22,6 +22,7 @@ function explainNotServing(
   worker: Consensus["worker"],
 ): string {
   if (forkCheck.isForked) return "forked";
+  if (worker.isHalted) return "halted";
   if (worker.isBehind) return "catchingUp";
   if (signerCheck.isIsolated) return "unknownKeys";
   if (worker.waitReason !== undefined) return "storedVotes";

@@ -65,7 +65,8 @@ export function joinConsensus(
     peers: connections.map((peer) => new PeerBlockSource(peer)),
     archives: options.txSourceUrls,
     metadataFor: async (block) => metadataOf(block, await evidence.get()),
-    isRepeated: true,
+    // A sync that stops at the halt must not leave its blocks deferred.
+    isRepeated: options.haltAtBlock === undefined,
     log,
   });
   const warmUp = new WarmUp(log);
@@ -76,6 +77,7 @@ export function joinConsensus(
     messageSigningSeed: options.messageSigningSeed,
     store,
     voteDisk,
+    haltAtBlock: options.haltAtBlock,
     blockRules: identifyBlockRules(options),
     enclave,
     evidence,

@@ -11,6 +11,7 @@ import type { SignerCheck } from "../worker/signer-check.ts";
 export interface NodeStatusParts {
   readonly store: Pick<LedgerStore, "blockCount" | "latestBlock" | "blockSignature">;
   readonly worker: {
+    readonly isHalted?: boolean;
     readonly isStalled?: boolean;
     readonly waitReason?: string | undefined;
     readonly catchUpProgress?: Progress | undefined;
@@ -47,7 +48,7 @@ export function nodeStatus({
     version: VERSION,
     broadcast_peer_count: network.broadcastPeers.length,
     known_peer_count: network.knownPeers.length,
-    sync_status: forkCheck.isForked ? "forked" : syncStatus,
+    sync_status: forkCheck.isForked ? "forked" : worker.isHalted ? "halted" : syncStatus,
     waiting_reason: worker.waitReason,
     blocks_behind: Math.max(0, ...ahead),
     sync_progress: toProgressJson(worker.catchUpProgress),

@@ -28,6 +28,7 @@ export interface TestWorkerOptions {
   /** The directory of the votes. By default, it is a new one. */
   readonly votes?: string;
   readonly blockRules?: string;
+  readonly haltAtBlock?: bigint;
 }
 
 /** The worker of node `a`, with its dependencies mocked. Its quorum set defaults to node `b`. */
@@ -92,6 +93,7 @@ export class TestWorker implements AsyncDisposable {
       store,
       voteDisk: this.votes,
       blockRules: options.blockRules ?? "",
+      haltAtBlock: options.haltAtBlock,
       enclave: { formBlock: this.formBlock },
       evidence: { get: async () => TEST_EVIDENCE },
       forkCheck: this.forkCheck,

@@ -30,6 +30,7 @@ import { IssuedMessages } from "./issued-messages.ts";
 import { MentionedTxs } from "./mentioned-txs.ts";
 import { PendingValues } from "./pending-values.ts";
 import { ProgressCheck } from "./progress-check.ts";
+import { ReplayBuffer } from "./replay-buffer.ts";
 import type { ScpLog } from "./scp-log.ts";
 import type { SignerCheck } from "./signer-check.ts";
 import { SlotTimers } from "./slot-timers.ts";
@@ -63,6 +64,8 @@ export interface ByzantineLedgerOptions
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
   readonly behindGraceMs?: number;
+  /** See `ConsensusNodeOptions`. */
+  readonly haltAtBlock?: bigint | undefined;
   /** A debug log of all SCP inputs and outputs. */
   readonly scpLog?: ScpLog;
   /** Called when there is consensus work: a new value, or a message for the current slot or a later one. */
@@ -83,7 +86,7 @@ export interface ConsensusStatus {
   readonly pendingValues: number;
   readonly behind: boolean;
   /**
-   * False if the node is behind, stalled, forked or shutting down, cannot reach a quorum, or cannot follow the network
+   * False if the node is behind, stalled, forked, halted or shutting down, cannot reach a quorum, or cannot follow the network
    * because its peers sign with keys other than the configured ones.
    */
   readonly serving: boolean;
@@ -105,6 +108,7 @@ export class ByzantineLedger {
   readonly #inbox: Inbox;
   readonly #mentionedTxs: MentionedTxs;
   readonly #catchingUp: CatchingUp;
+  readonly #replayBuffer: ReplayBuffer;
   readonly #progress: ProgressCheck;
   readonly #blockMaker: BlockMaker;
   readonly #issued: IssuedMessages;
@@ -130,7 +134,7 @@ export class ByzantineLedger {
     this.#log = options.log;
     this.#metrics = options.metrics;
     const rules = nodeValueRules(txManager, mintManager);
-    this.#pending = new PendingValues(rules.isValid);
+    this.#pending = new PendingValues((value) => !this.isHalted && rules.isValid(value));
     const shares = new MessageQuotas(quorumSet);
     const { signal } = this.#stopping;
     this.#inbox = new Inbox({ ...options, shares });
@@ -141,7 +145,20 @@ export class ByzantineLedger {
       receive: ({ message, from, length }) => this.receive(message, from, length),
       onProgress: () => this.#loop.wake(),
     });
-    this.#catchingUp = new CatchingUp({ ...options, signal, ...(graceMs === undefined ? {} : { graceMs }) });
+    this.#catchingUp = new CatchingUp({
+      ...options,
+      signal,
+      ...(graceMs === undefined ? {} : { graceMs }),
+      beforeAttempt: () => this.#issued.sent(),
+      onAttemptEnd: () => this.#loop.wake(),
+      onFailure: (error) => this.#loop.fail(error),
+    });
+    this.#replayBuffer = new ReplayBuffer({
+      ...options,
+      inbox: this.#inbox,
+      signal,
+      onProgress: () => this.#loop.wake(),
+    });
     this.#progress = new ProgressCheck(options);
     this.#drain = new Drain(options.clock, quorumSet.members.length > 0);
     this.#blockMaker = new BlockMaker(options);
@@ -184,7 +201,6 @@ export class ByzantineLedger {
    */
   async drain(): Promise<void> {
     const finished = this.#drain.start();
-    // A catch-up can occupy the loop for a long time, and `close` interrupts it.
     if (!this.#isVoting) return this.#drain.finish();
     this.#loop.wake();
     await Promise.race([finished, this.#loop.stopped()]);
@@ -194,6 +210,7 @@ export class ByzantineLedger {
   async close(): Promise<void> {
     this.#stopping.abort();
     await this.#loop.close();
+    await this.#catchingUp.interrupt();
     // The error is safe to ignore, because the statements whose votes were not stored are never sent.
     await this.#issued.sent().catch(() => undefined);
   }
@@ -210,6 +227,12 @@ export class ByzantineLedger {
   /** The reason why the node cannot honor its stored votes yet, or undefined if it can. */
   get waitReason(): string | undefined {
     return this.#wait && WAIT_REASONS[this.#wait.reason];
+  }
+
+  /** Whether the ledger has the block after which the node must not vote. */
+  get isHalted(): boolean {
+    const { haltAtBlock } = this.#options;
+    return haltAtBlock !== undefined && this.#store.blockCount() > haltAtBlock;
   }
 
   /** Whether the node is catching up instead of participating in consensus. */
@@ -287,15 +310,20 @@ export class ByzantineLedger {
     this.#mentionedTxs.deliveredAgain({ message, from, length });
   }
 
+  /** Whether SCP may receive input for the slot that follows the ledger, live or replayed. */
+  get #mayVote(): boolean {
+    const isWaiting = this.#wait !== undefined && this.#store.blockCount() < this.#wait.until;
+    return !isWaiting && !this.isHalted && !this.#drain.isFinished && !this.#options.forkCheck.isForked;
+  }
+
   get #isVoting(): boolean {
-    return !this.isBehind && !this.#drain.isFinished && !this.#options.forkCheck.isForked;
+    return this.#mayVote && !this.isBehind;
   }
 
   #deadlines(): readonly number[] {
     if (this.#drain.isFinished || this.#options.forkCheck.isForked) return [];
-    // A node that is behind does not nominate or process slot timers.
     const { nextAttemptAt } = this.#catchingUp;
-    if (nextAttemptAt !== undefined) return [nextAttemptAt];
+    if (!this.#isVoting) return nextAttemptAt === undefined ? [] : [nextAttemptAt];
     return this.#needNominate
       ? [this.#gathering.nextCheckAt ?? 0, ...this.#timers.deadlines]
       : this.#timers.deadlines;
@@ -308,8 +336,10 @@ export class ByzantineLedger {
       await this.#enterSlot();
     }
     this.#takeNewValues();
-    const received = this.#inbox.take(this.#store.blockCount());
+    this.#collectMessages();
     await this.#keepUp();
+    // A node that is not voting keeps the current slot's messages, which it needs in order to rejoin.
+    const received = this.#inbox.take(this.#store.blockCount() - (this.#isVoting ? 0n : 1n));
     if (this.#isVoting && this.#needNominate && !this.#isGathering()) await this.#nominate();
     if (this.#isVoting) await this.#process(received);
     if (this.#isVoting) await this.#processTimers();
@@ -329,19 +359,45 @@ export class ByzantineLedger {
     }
   }
 
+  /** Records the peers' progress, and buffers the slots that they have decided without this node. */
+  #collectMessages(): void {
+    const current = this.#store.blockCount();
+    const firstBuffered = this.#isVoting ? current + 1n : current;
+    this.#replayBuffer.dropBefore(current);
+    for (const { message } of this.#inbox.collect())
+      if (message.message.slotIndex >= firstBuffered && !this.isHalted) this.#replayBuffer.hear(message);
+  }
+
   /** Step 2: catches up if necessary. */
   async #keepUp(): Promise<void> {
     const { clock, signerCheck, forkCheck } = this.#options;
     const blockCount = this.#store.blockCount();
     signerCheck.look(blockCount - 1n, clock.now());
-    this.#progress.update(blockCount, this.#findOpenWork(), clock.now());
+    if (!this.#catchingUp.isFetching) this.#progress.update(blockCount, this.#findOpenWork(), clock.now());
     this.#metrics.gauge("is_serving", Number(this.isServing));
     if (forkCheck.isForked || this.#drain.hasStarted) return;
-    if ((await this.#catchingUp.step()) === "rejoins") await this.#enterSlot();
+    if (
+      this.isBehind &&
+      this.#mayVote &&
+      this.#replayBuffer.claim(blockCount, this.#blockIds.of(blockCount - 1n))
+    ) {
+      await this.#replay(blockCount);
+      this.#loop.wake();
+    } else if ((await this.#catchingUp.step()) === "rejoins") await this.#enterSlot();
+  }
+
+  /** Passes a decided slot's messages to SCP. If that appends no block, the next iteration returns to the archives. */
+  async #replay(slotIndex: bigint): Promise<void> {
+    const isNext = () => this.#mayVote && this.#store.deferred.storedCount() === slotIndex;
+    await this.#catchingUp.interrupt();
+    if (isNext()) await this.#replayBuffer.validate(slotIndex);
+    if (isNext()) await this.#enterSlot();
+    if (isNext()) await this.#handle(this.#inbox.list(slotIndex).filter((held) => this.#isRelevant(held)));
   }
 
   /** Returns the reason why the node expects to append a block, or undefined if it expects none. */
   #findOpenWork(): Exclude<StallCause, "peersAhead"> | undefined {
+    if (this.isHalted) return undefined;
     const { isResumed, h } = this.#scp.currentState;
     const isHeld = this.#wait !== undefined || (isResumed === true && h !== undefined);
     if (isHeld && !this.#options.network.isBehind(this.#store.blockCount() - 1n)) return "storedVotes";
@@ -385,6 +441,12 @@ export class ByzantineLedger {
   }
 
   #startSlot(): void {
+    const slotIndex = this.#store.blockCount();
+    if (this.isHalted) {
+      const details = { blockIndex: slotIndex - 1n, blockId: bytesToHex(this.#blockIds.of(slotIndex - 1n)) };
+      this.#log.warn(details, "the node has halted; restart it without --halt-at-block to continue");
+    }
+    void this.#replayBuffer.validate(slotIndex);
     this.#mentionedTxs.beginSlot();
     this.#pending.dropInvalid();
     this.#needNominate = this.#pending.size > 0;
@@ -421,13 +483,15 @@ export class ByzantineLedger {
     for (let at = 0; at < resolved.length && this.#isVoting; at += SCP_BATCH_SIZE) {
       // The previous batch may have completed a slot.
       const batch = resolved.slice(at, at + SCP_BATCH_SIZE).filter((received) => this.#isRelevant(received));
-      for (const { message, from } of batch) {
-        this.#options.peers.broadcast(message, from);
-        this.#options.scpLog?.write(message.message.slotIndex, { kind: "received", message });
-      }
-      if (batch.length > 0)
-        await this.#applyEffects(this.#scp.handle(batch.map(({ message }) => message.message)));
+      for (const { message, from } of batch) this.#options.peers.broadcast(message, from);
+      if (batch.length > 0) await this.#handle(batch);
     }
+  }
+
+  async #handle(batch: readonly ReceivedMessage[]): Promise<void> {
+    for (const { message } of batch)
+      this.#options.scpLog?.write(message.message.slotIndex, { kind: "received", message });
+    await this.#applyEffects(this.#scp.handle(batch.map(({ message }) => message.message)));
   }
 
   /** Returns whether a message is for a retained slot and builds on this node's chain. */
@@ -507,7 +571,7 @@ export class ByzantineLedger {
     this.#blockMaker.append(candidate);
     txManager.removeExpired(count + 1n - MAX_EXTERNALIZED_SLOTS);
     this.#startSlot();
-    this.#catchingUp.markSynced();
+    this.#catchingUp.recordProgress();
     this.#lastExternalizedSlot = slotIndex;
     this.#publishBlock(candidate.block, values);
     onBlock?.(candidate.block);
@@ -538,6 +602,7 @@ export class ByzantineLedger {
     this.#metrics.gauge("cur_num_pending_values", this.#pending.size);
     this.#metrics.gauge("byzantine_ledger_msg_queue_size", this.#inbox.count);
     this.#metrics.gauge("consensus_msgs_from_network_queue_size", this.#inbox.newCount);
+    this.#metrics.gauge("replay_buffer_bytes", this.#replayBuffer.bytes);
     this.#metrics.gauge("tx_cache_num_entries", this.#options.txManager.size);
   }
 }

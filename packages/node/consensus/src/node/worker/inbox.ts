@@ -11,24 +11,25 @@ export interface InboxOptions {
   readonly signerCheck: Pick<SignerCheck, "overhear">;
 }
 
-/** Holds unprocessed messages and messages for future slots (04 section 2.11, steps 1 and 4). */
+/** Holds messages until the node can process their slots (04 section 2.11, steps 1 and 4). */
 export class Inbox {
   readonly #options: InboxOptions;
   #received: ReceivedMessage[] = [];
-  #later: readonly ReceivedMessage[] = [];
+  #held: readonly ReceivedMessage[] = [];
+  #mayExceedQuotas = false;
 
   constructor(options: InboxOptions) {
     this.#options = options;
   }
 
-  /** The number of messages received since the last `take`. */
+  /** The number of messages received since the last `collect`. */
   get newCount(): number {
     return this.#received.length;
   }
 
   /** The total number of queued messages. */
   get count(): number {
-    return this.#received.length + this.#later.length;
+    return this.#received.length + this.#held.length;
   }
 
   /** Queues a message. Returns false if its issuer's message or size quota is exhausted. */
@@ -38,23 +39,35 @@ export class Inbox {
     return true;
   }
 
-  /**
-   * Removes and returns the messages for the current slot or earlier. Every new message first updates the state tracked
-   * for its sender.
-   */
-  take(currentSlot: bigint): ReceivedMessage[] {
+  /** Returns the new messages, and holds them for `take`. Each one first updates the state tracked for its sender. */
+  collect(): readonly ReceivedMessage[] {
     const received = this.#received;
     this.#received = [];
     for (const one of received) {
       this.#options.shares.release(one);
       this.#receive(one);
     }
-    const waiting = [...this.#later, ...received];
-    this.#later = retainFutureMessages(
-      waiting.filter(({ message }) => message.message.slotIndex > currentSlot),
-      this.#options.quorumSet,
-    );
-    return waiting.filter(({ message }) => message.message.slotIndex <= currentSlot);
+    this.#held = [...this.#held, ...received];
+    this.#mayExceedQuotas ||= received.length > 0;
+    return received;
+  }
+
+  /** Removes and returns the held messages up to a slot, and limits the others to their issuers' quotas. */
+  take(lastSlot: bigint): readonly ReceivedMessage[] {
+    const taken = this.#held.filter(({ message }) => message.message.slotIndex <= lastSlot);
+    this.dropBefore(lastSlot + 1n);
+    if (this.#mayExceedQuotas) this.#held = retainFutureMessages(this.#held, this.#options.quorumSet);
+    this.#mayExceedQuotas = false;
+    return taken;
+  }
+
+  /** Returns a slot's held messages without removing them. */
+  list(slotIndex: bigint): readonly ReceivedMessage[] {
+    return this.#held.filter(({ message }) => message.message.slotIndex === slotIndex);
+  }
+
+  dropBefore(slotIndex: bigint): void {
+    this.#held = this.#held.filter(({ message }) => message.message.slotIndex >= slotIndex);
   }
 
   /** Records the sender's progress (04 section 2.10) and the key that it signs with. */

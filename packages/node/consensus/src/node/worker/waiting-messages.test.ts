@@ -15,6 +15,11 @@ test("retains the earliest slots if an issuer has too many messages for future s
   const [far, next, nearer] = [of("b", 2n ** 64n - 1n, 20 * MIB), of("b", 7n, 1000), of("b", 8n, 20 * MIB)];
   expect(retained(far, next)).toEqual([next, far]);
   expect(retained(far, nearer, next)).toEqual([next, nearer]);
-  const flood = new Array(5_000).fill(of("x", 7n, 100));
-  expect(retained(...flood, of("y", 7n, 100), nearer)).toEqual([...flood.slice(0, 4_000), nearer]);
+  const stranger = of("x", 9n, 100);
+  expect(retained(stranger, stranger, nearer)).toEqual([nearer, stranger]);
+  const flood = Array.from({ length: 5_000 }, (_, i) => ({
+    ...stranger,
+    message: { ...stranger.message, message: { ...stranger.message.message, slotIndex: 9n + BigInt(i) } },
+  }));
+  expect(retained(...flood, of("y", 6_000n, 100), far)).toEqual([...flood.slice(0, 4_000), far]);
 });

@@ -1,5 +1,6 @@
-import { nodeKey, nodesOf, type QuorumSet } from "@mobilecoin-ts/scp";
-import type { ConsensusMessage } from "../../messages/index.ts";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { compareTopics, nodeKey, nodesOf, type QuorumSet } from "@mobilecoin-ts/scp";
+import { type ConsensusMessage, compareConsensusValues } from "../../messages/index.ts";
 
 export interface ReceivedMessage {
   readonly message: ConsensusMessage;
@@ -56,8 +57,8 @@ export class MessageQuotas {
 }
 
 /**
- * Returns the future-slot messages to retain. If an issuer exceeds its quota, the earliest slots take priority, so that
- * a message for a distant slot cannot displace one for the next slot.
+ * Returns the future-slot messages to retain, which are each issuer's highest ones. If an issuer exceeds its quota, the
+ * earliest slots take priority, so that a message for a distant slot cannot displace one for the next slot.
  */
 export function retainFutureMessages(
   messages: readonly ReceivedMessage[],
@@ -65,8 +66,16 @@ export function retainFutureMessages(
 ): readonly ReceivedMessage[] {
   // This runs on every worker iteration, and the list is almost always empty.
   if (messages.length === 0) return messages;
+  const highest = new Map<string, ReceivedMessage>();
+  for (const received of messages) {
+    const { message, previousBlockId } = received.message;
+    const key = `${nodeKey(message.sender)} ${message.slotIndex} ${bytesToHex(previousBlockId)}`;
+    const known = highest.get(key)?.message.message.topic;
+    if (known === undefined || compareTopics(message.topic, known, compareConsensusValues) > 0)
+      highest.set(key, received);
+  }
   const shares = new MessageQuotas(quorumSet);
-  return messages
+  return [...highest.values()]
     .toSorted((a, b) => Number(a.message.message.slotIndex - b.message.message.slotIndex))
     .filter((received) => shares.take(received));
 }
