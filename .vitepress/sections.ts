@@ -67,7 +67,9 @@ export const SECTIONS: readonly Section[] = [
         title: "Servers",
         entries: [
           "docs/operators/consensus.md",
+          "docs/operators/maintenance.md",
           "docs/operators/restarts.md",
+          "docs/operators/lost-votes.md",
           "docs/operators/archives.md",
           "docs/operators/fog.md",
           "docs/operators/gateway.md",

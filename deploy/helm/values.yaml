@@ -42,9 +42,11 @@ sgx:
 
 consensus:
   blockVersion: 4
+  # Set `haltAtBlock` to halt all nodes for a change. See docs/operators/maintenance.md.
   # A new installation needs only 64Gi for 4 million blocks. See docs/operators/sizing.md.
   disk: 512Gi
   # Wallets connect to clientHost, and other nodes connect to peerHost. A node may have its own `image`.
+  # Set `lostVotes: true` on a node before you replace its volume. See docs/operators/lost-votes.md.
   nodes:
     - { name: node1, clientHost: node1.example.com, peerHost: peer1.example.com }
     - { name: node2, clientHost: node2.example.com, peerHost: peer2.example.com }

@@ -159,16 +159,20 @@ test.skipIf(!hasPromtool())(
     expect(devnet.ledger.stores[2]?.blockCount()).toBe(2n);
 
     await devnet.stopNode(forked.name);
-    const [repair] = stepsOf(join(root, "docs/operators/restarts.md"));
+    const [repair, waive] = stepsOf(join(root, "docs/operators/restarts.md"));
     const env = {
       ...process.env,
       PATH: installCommand(directory.path),
       MC_LEDGER_PATH: nodeLedgerFolder(forked),
       MC_SEALED_BLOCK_SIGNING_KEY: join(forked.folder, "sealed-block-signing-key"),
       EVIDENCE: join(directory.path, "evidence"),
+      BLOCK_ID: bytesToHex(devnet.store.block(2n).id),
       ARCHIVE: nodeArchiveFolder(others[0]!),
     };
-    await using repairing = startShell(`set -e\n${repair?.commands}`, { env, cwd: directory.path });
+    await using repairing = startShell(`set -e\n${repair?.commands}\n${waive?.commands}`, {
+      env,
+      cwd: directory.path,
+    });
     expect(await repairing.ended).toMatchObject({ status: 0 });
     renameSync(nodeArchiveFolder(forked), join(env.EVIDENCE, "archive"));
     await devnet.startNode(forked.name);

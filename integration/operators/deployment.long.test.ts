@@ -61,7 +61,10 @@ function here({ isServer, commands }: Step): Step {
     .replaceAll("/etc/mobilecoin", settings)
     .replaceAll("/var/lib/mobilecoin", state)
     // Another process may be using the default ports.
-    .replaceAll(/localhost:320(\d)/g, (_, node: string) => clientResponderId(plan.nodes[Number(node)]!));
+    .replaceAll(
+      /127\.0\.0\.1:340(\d)/g,
+      (_, node: string) => `127.0.0.1:${plan.nodes[Number(node)]!.adminPort}`,
+    );
   return { isServer, commands: text };
 }
 
@@ -79,6 +82,7 @@ beforeAll(async () => {
       MC_CLIENT_RESPONDER_ID: clientResponderId(node),
       MC_PEER_LISTEN_URI: `insecure-mcp://127.0.0.1:${node.peerPort}/`,
       MC_CLIENT_LISTEN_URI: `insecure-mc://127.0.0.1:${node.clientPort}/`,
+      MC_ADMIN_LISTEN_URI: `insecure-mca://127.0.0.1:${node.adminPort}/`,
       MC_MSG_SIGNER_KEY: Buffer.from(encodeEd25519PrivateDer(node.messageSigningSeed)).toString("base64"),
       MC_NETWORK: "network.toml",
       MC_TOKENS: "tokens.json",
@@ -141,7 +145,7 @@ test("payments continue while servers are replaced, backed up and restored with 
     for (const step of steps) {
       const before = paid.length;
       await Promise.race([terminal.run(here(step)), paying]);
-      if (step.commands.includes("takes_part")) expect(paid.length).toBeGreaterThan(before);
+      if (step.commands.includes("--for voting")) expect(paid.length).toBeGreaterThan(before);
     }
   } finally {
     done.abort();

@@ -2,6 +2,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import {
+  formatNetworkConfig,
   networkFileFormat,
   parseNetworkConfig,
   TEST_MINTING_TRUST_ROOT_SEED,
@@ -67,6 +68,7 @@ export async function runNode(
     ),
   );
   const file = networkFile(node);
+  const network = parseNetworkConfig(readTextFile(file), networkFileFormat(file));
   const { MC_SCP_DEBUG_DUMP: scpLogs } = process.env;
   const statedAs = readStatedEnclave(dataDir);
   const sealedKeyFile = new SealedKeyFile(join(node.folder, "sealed-block-signing-key"));
@@ -76,7 +78,11 @@ export async function runNode(
     peerResponderId: peerResponderId(node),
     clientResponderId: clientResponderId(node),
     messageSigningSeed: node.messageSigningSeed,
-    network: parseNetworkConfig(readTextFile(file), networkFileFormat(file)),
+    network,
+    describeConfig: () => ({
+      config: { public_key: [...ed25519PublicKey(node.messageSigningSeed)] },
+      network: JSON.parse(formatNetworkConfig(network)),
+    }),
     config: devnetConfig(plan),
     store,
     enclave: {

@@ -33,6 +33,12 @@
             {{- end }}
             - { name: MC_CHAIN_ID, value: {{ quote $.Values.chainId }} }
             - { name: MC_BLOCK_VERSION, value: {{ quote $.Values.consensus.blockVersion }} }
+            {{- if hasKey $.Values.consensus "haltAtBlock" }}
+            - { name: MC_HALT_AT_BLOCK, value: {{ int64 $.Values.consensus.haltAtBlock | quote }} }
+            {{- end }}
+            {{- if .lostVotes }}
+            - { name: MC_LOST_VOTES, value: "true" }
+            {{- end }}
             - { name: MC_CLIENT_RESPONDER_ID, value: "{{ .clientHost }}:443" }
             - { name: MC_PEER_RESPONDER_ID, value: "{{ .peerHost }}:443" }
             - { name: MC_CLIENT_LISTEN_URI, value: "insecure-mc://0.0.0.0:3223/" }

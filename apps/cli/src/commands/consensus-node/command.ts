@@ -67,6 +67,7 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly tokens?: string;
   readonly blockVersion: number;
   readonly haltAtBlock?: number;
+  readonly lostVotes?: boolean;
   readonly clientTrackingCapacity: number;
   readonly mintingTrustRoot?: Uint8Array;
   readonly feeSpendPublicKey?: Uint8Array;
@@ -159,6 +160,12 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
       )
         .env("MC_HALT_AT_BLOCK")
         .argParser(parseWholeNumber(0, Number.MAX_SAFE_INTEGER)),
+    )
+    .addOption(
+      new Option(
+        "--lost-votes",
+        "after a lost disk, do not vote until the peers have decided a new block (ignored once votes are stored)",
+      ).env("MC_LOST_VOTES"),
     )
     .addOption(
       new Option("--client-tracking-capacity <n>", "maximum number of client sessions to track")
@@ -267,6 +274,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
         peerListenUri: options.peerListenUri,
         clientListenUri: options.clientListenUri,
         haltAtBlock: options.haltAtBlock === undefined ? undefined : BigInt(options.haltAtBlock),
+        lostVotes: options.lostVotes,
         trackedSessions: options.clientTrackingCapacity,
         ...(adminListenUri === undefined ? {} : { adminListenUri }),
         ...(enclaveWorkers === undefined ? {} : { enclaveWorkers }),

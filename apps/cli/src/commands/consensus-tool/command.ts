@@ -1,10 +1,12 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { CommandContext } from "../../core/command-context.ts";
 import type { OpenNode } from "../../network/node-connection.ts";
-import { VariableArgument, withEnvironment } from "../../options/environment.ts";
+import { collectList, VariableArgument, withEnvironment } from "../../options/environment.ts";
 import { examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
+import type { CheckOptions } from "./check.ts";
 import type { WaitOptions } from "./consensus-tool.ts";
 import type { PlayOptions } from "./scp-play.ts";
+import type { WaiveOptions } from "./waive-lost-votes.ts";
 
 const ENVIRONMENT = { "--index": "MC_INDEX", "--period": "MC_PERIOD", "--beyond-block": "MC_BEYOND_BLOCK" };
 
@@ -18,7 +20,7 @@ export function addConsensusToolCommands(
   const tool = program
     .command("consensus-tool")
     .description(
-      "query consensus nodes for their last block, wait for a block, or inspect a node's consensus log",
+      "check whether a consensus node can stop, query nodes for their last block, wait for a block, or inspect a node's consensus log",
     )
     .addHelpText(
       "after",
@@ -49,6 +51,60 @@ export function addConsensusToolCommands(
     .option("--beyond-block <n>", "also wait until there is a block after this index", parseBlockIndex)
     .action(async (uris: readonly string[], options: WaitOptions & { readonly beyondBlock?: bigint }) =>
       (await load()).waitForQuiet(uris, options),
+    );
+
+  tool
+    .command("check")
+    .description(
+      "report whether a node is voting, and whether the others keep a quorum if it stops; exits with status 0 for yes, 3 for no and 4 for unknown",
+    )
+    .addArgument(new VariableArgument("<admin-uri>", "the node's admin URI", "MC_ADMIN_LISTEN_URI"))
+    .addOption(
+      new Option(
+        "--for <condition>",
+        "condition that determines the exit status (default: both voting and safe-to-stop)",
+      ).choices(["voting", "safe-to-stop", "halted"]),
+    )
+    .option(
+      "--wait <seconds>",
+      "repeat the check until the condition holds, for at most this long",
+      parseSeconds,
+    )
+    .option(
+      "--peer-admin <uris>",
+      "admin URIs of peers that do not report their state on the peer port",
+      collectList(),
+    )
+    .option("--json", "print the result as JSON")
+    .addHelpText(
+      "after",
+      examples("mobilecoin consensus-tool check insecure-mca://127.0.0.1:8001 --for safe-to-stop --wait 600"),
+    )
+    .action(async (uri: string, options: CheckOptions) =>
+      (await import("./check.ts")).checkValidator(uri, options, terminal),
+    );
+
+  withEnvironment(tool.command("waive-lost-votes"), {
+    "--ledger-path": "MC_LEDGER_PATH",
+    "--sealed-block-signing-key": "MC_SEALED_BLOCK_SIGNING_KEY",
+  })
+    .description(
+      "let a node that has lost its votes vote on the next block; this can fork the chain unless you have checked every validator's ledger (see docs/operators/lost-votes.md)",
+    )
+    .requiredOption("--block-id <hex>", "id of the latest block, on which all operators have agreed")
+    .requiredOption("--ledger-path <folder>", "the node's ledger")
+    .requiredOption(
+      "--sealed-block-signing-key <file>",
+      "the node's sealed key, next to which it stores its votes",
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin consensus-tool waive-lost-votes --block-id $BLOCK_ID --ledger-path ledger --sealed-block-signing-key sealed-key",
+      ),
+    )
+    .action(async (options: WaiveOptions) =>
+      (await import("./waive-lost-votes.ts")).waiveLostVotes(options, terminal),
     );
 
   tool

@@ -12,7 +12,7 @@ export interface WaitOptions {
   readonly period: number;
 }
 
-const NOTHING_CHANGED = "nothing was changed: this tool is read-only";
+export const NOTHING_CHANGED = "nothing was changed: this command is read-only";
 
 /** Implements the `mobilecoin consensus-tool` subcommands. */
 export class ConsensusTool {

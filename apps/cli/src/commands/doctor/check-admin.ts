@@ -1,11 +1,10 @@
 import { createClient, type Transport } from "@connectrpc/connect";
-import { parseNetworkConfig, resolveNetworkConfig } from "@mobilecoin-ts/consensus";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { MAX_LAG } from "../../health/conditions.ts";
 import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { checkMetrics } from "./check-metrics.ts";
-import { findPeerUri, type NodeInfo, parseNodeInfo } from "./node-info.ts";
+import { findPeerUri, type NodeInfo, parseNodeInfo, readNetwork } from "./node-info.ts";
 import { createReportedChain } from "./remote-chain.ts";
 import type { ServerCheck, ServerState } from "./server-check.ts";
 
@@ -40,6 +39,13 @@ export function checkNodeInfo(
       "confirm the key with its operator, and correct consensus-msg-key in network.toml",
     );
   }
+  for (const peer of status.rejecting_peers ?? []) {
+    findings.problem(
+      about,
+      `${peer} rejects this node's consensus messages as UnknownPeer`,
+      `ask its operator to list ${info.id} in broadcast_peers, or remove that peer from this node's network file`,
+    );
+  }
   checkQuorumSet(check, info);
   const state = checkMetrics(check, metrics, { status });
   const { block_height: blockCount, latest_block_hash: lastId, blocks_behind: behind } = status;
@@ -60,15 +66,14 @@ export function checkNodeInfo(
   return { chain, isUnready: true };
 }
 
-function checkQuorumSet({ findings, about }: ServerCheck, { id, config, network }: NodeInfo): void {
-  if (network === undefined) return;
-  try {
-    const resolved = resolveNetworkConfig(parseNetworkConfig(JSON.stringify(network), "json"), id);
-    const publicKey = config?.public_key && Uint8Array.from(config.public_key);
-    const split = findQuorumSplit(resolved, { responderId: id, publicKey });
-    if (split !== undefined) findings.problem(about, split.what, split.advice);
-  } catch {
-    // The error is omitted, because it may quote a peer URI with credentials.
+function checkQuorumSet({ findings, about }: ServerCheck, info: NodeInfo): void {
+  if (info.network === undefined) return;
+  const network = readNetwork(info);
+  if (network === undefined) {
     findings.skip(`the quorum set of ${about}, because its format is not supported`);
+    return;
   }
+  const publicKey = info.config?.public_key && Uint8Array.from(info.config.public_key);
+  const split = findQuorumSplit(network, { responderId: info.id, publicKey });
+  if (split !== undefined) findings.problem(about, split.what, split.advice);
 }

@@ -1,3 +1,4 @@
+import { parseNetworkConfig, type ResolvedNetwork, resolveNetworkConfig } from "@mobilecoin-ts/consensus";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { z } from "zod";
@@ -13,6 +14,8 @@ const NodeConfig = z.object({
     latest_block_hash: lenient(z.string().regex(/^[0-9a-f]{64}$/)),
     sync_status: lenient(z.string()),
     waiting_reason: lenient(z.string()),
+    voting_state: lenient(z.string()),
+    rejecting_peers: lenient(z.array(z.string())),
     blocks_behind: z.coerce.number().default(0),
     peers_with_unknown_keys: z.array(z.object({ responder_id: z.string(), key: z.string() })).default([]),
     block_conflicts: z
@@ -36,6 +39,16 @@ export type NodeStatus = NodeInfo["status"];
 export function parseNodeInfo(id: string, configJson: string): NodeInfo | undefined {
   const config = NodeConfig.safeParse(JSON.parse(configJson === "" ? "{}" : configJson)).data;
   return config && { ...config, id };
+}
+
+/** Returns the peers and the quorum set that a node reports, or undefined if their format is not supported. */
+export function readNetwork({ id, network }: NodeInfo): ResolvedNetwork | undefined {
+  try {
+    return resolveNetworkConfig(parseNetworkConfig(JSON.stringify(network), "json"), id);
+  } catch {
+    // The error is omitted, because it may quote a peer URI with credentials.
+    return undefined;
+  }
 }
 
 const AdminResponse = z.object({ id: z.string().default(""), configJson: z.string() });

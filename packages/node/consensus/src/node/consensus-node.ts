@@ -65,8 +65,8 @@ export class ConsensusNode implements AsyncDisposable {
     const identity = await initializeEnclave(options);
     const parts = createNodeParts(options);
     started.use(await startEvidenceRenewal(parts));
-    const votes = started.use(await openVotes(options));
-    requirePossibleHalt(options, votes);
+    const votes = await openVotes(parts, started);
+    requirePossibleHalt(options, votes.database);
     const consensus = joinConsensus(parts, connectPeers(parts, started), votes, started);
     started.use(reportChainStatus(options.metrics, "validator", () => readChainStatus(parts, consensus)));
     await listening(listenForPeers(parts, consensus));
@@ -92,7 +92,7 @@ export class ConsensusNode implements AsyncDisposable {
       ...worker.status,
       blockCount: options.store.blockCount(),
       lastBlockId: options.store.latestBlock().id,
-      peers: { connected: peers.connectedCount, dialled: peers.addresses.length },
+      peers: { connected: peers.connectedCount, dialled: peers.responderIds.length },
       cachedTxs: txManager.size,
     };
   }

@@ -51,6 +51,8 @@ export interface ConsensusNodeOptions {
   readonly behindGraceMs?: number;
   /** The index of the last block. Once the ledger has it, the node rejects transactions and casts no later vote. */
   readonly haltAtBlock?: bigint | undefined;
+  /** Whether the node has voted before and has lost its disk. It then waits before it votes, unless it has stored votes. */
+  readonly lostVotes?: boolean | undefined;
   /** The directory in which to log all consensus messages (see `ScpLog`). By default, they are not logged. */
   readonly scpLogFolder?: string;
   /** Returns the configuration to include in the admin service's `GetInfo` response. */

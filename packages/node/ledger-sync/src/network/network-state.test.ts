@@ -20,6 +20,14 @@ describe("network state", () => {
     expect(network.highestBlockIndex()).toBe(7n);
   });
 
+  test("lowers a peer's height after a poll", () => {
+    const network = tracker(quorumOf(1, "a:1"));
+    network.observe(nodeNamed("a:1"), 40n, true);
+    expect(network.isBehind(2n)).toBe(true);
+    network.observeHeight(nodeNamed("a:1"), 2n);
+    expect([network.isBehind(2n), network.highestBlockIndex()]).toEqual([false, 2n]);
+  });
+
   test("attributes messages other than Externalize to the previous slot, and never moves backward", () => {
     const network = tracker(quorumOf(1, "a:1"));
     network.observe(nodeNamed("a:1"), 0n, false);

@@ -33,7 +33,7 @@ export class NetworkStateTracker {
   /** The members' public keys in hex, by responder id. The key is "" if the configuration has none. */
   readonly #members = new Map<string, Set<string>>();
   readonly #highest = new Map<string, bigint>();
-  /** The cached result of `isBehind`, which a node calls for every message. It is cleared when a peer advances. */
+  /** The cached result of `isBehind`, which a node calls for every message. It is cleared when a height changes. */
   #behind: { readonly localBlockIndex: bigint; readonly isBehind: boolean } | undefined;
 
   constructor({ localNode, quorumSet }: NetworkStateOptions) {
@@ -54,15 +54,21 @@ export class NetworkStateTracker {
    * slot is decided.
    */
   observe(sender: NodeId, slotIndex: bigint, isExternalize: boolean): void {
-    const keys = this.#members.get(sender.responderId);
-    if (keys === undefined) return;
-    const key = nodeKey(sender);
-    if (key !== "" && !keys.has("") && !keys.has(key)) return;
     const externalized = isExternalize ? slotIndex : slotIndex - 1n;
-    if (externalized < 0n) return;
-    const before = this.#highest.get(sender.responderId);
-    if (before !== undefined && externalized <= before) return;
-    this.#highest.set(sender.responderId, externalized);
+    if (externalized > (this.#highest.get(sender.responderId) ?? -1n))
+      this.observeHeight(sender, externalized);
+  }
+
+  /**
+   * Records the latest block that a peer has just reported in a poll. Unlike a message, which may be old, this can
+   * lower the peer's height, as is necessary after its ledger has been replaced.
+   */
+  observeHeight(peer: NodeId, blockIndex: bigint): void {
+    const keys = this.#members.get(peer.responderId);
+    if (keys === undefined) return;
+    const key = nodeKey(peer);
+    if (key !== "" && !keys.has("") && !keys.has(key)) return;
+    this.#highest.set(peer.responderId, blockIndex);
     this.#behind = undefined;
   }
 

@@ -81,7 +81,7 @@ export class PeerPoller {
         "the request timed out",
         (limited) => abortable(peer.lastBlockInfo(limited), limited),
       );
-      network.observe({ responderId: name, publicKey: new Uint8Array(0) }, index, true);
+      network.observeHeight({ responderId: name, publicKey: new Uint8Array(0) }, index);
       this.#results.set(name, index);
       if (hadFailed) log.info({ peer: name }, "a node is responding again");
     } catch (error) {

@@ -8,8 +8,8 @@ import type { GrpcTransport, MessageStream } from "@mobilecoin-ts/service";
  */
 export const CONSENSUS_STREAM = "/mobilecoin_ts.ConsensusPeerStream/SendConsensusMsgs";
 
-/** The header that carries the percent-encoded `from_responder_id` for all messages on the stream. */
-const FROM_HEADER = "from-responder-id";
+/** The header that carries the percent-encoded `from_responder_id` for a poll, or for all messages on the stream. */
+export const FROM_HEADER = "from-responder-id";
 
 /**
  * Creates the consensus message stream to a peer.

@@ -9,13 +9,13 @@ export interface PeerNetwork {
    */
   broadcast(message: ConsensusMessage, receivedFrom: string): void;
   /**
-   * Fetches transactions from the peer at `address` (`host:port`) and passes them to `onTxs` as they arrive.
+   * Fetches transactions from a peer and passes them to `onTxs` as they arrive.
    *
    * @throws NodeError `NotInCache` with the hashes that the peer does not have, or `Peer` for any other failure. Some
    * transactions may already have been delivered.
    */
   fetchTxs(
-    address: string,
+    responderId: string,
     txHashes: readonly Uint8Array[],
     signal: AbortSignal,
     onTxs: OnTxs,

@@ -15,12 +15,15 @@ const TICK_MS = 1_000;
  */
 const POLL_INTERVAL_MS = 5_000;
 
+/** The interval at which a peer is polled although it sends messages, because only a poll can lower its height. */
+const BUSY_POLL_INTERVAL_MS = 30_000;
+
 export interface PeerPollerOptions {
   readonly peers: readonly Peer[];
   readonly clock: Clock;
   readonly log: NodeLog;
   readonly quorum: Pick<QuorumCheck, "record">;
-  readonly network: Pick<NetworkStateTracker, "observe">;
+  readonly network: Pick<NetworkStateTracker, "observeHeight">;
   readonly forkCheck: Pick<ForkCheck, "poll">;
   /** Called with the index of a peer's latest block. */
   readonly onHeight: (peer: Peer, lastBlockIndex: bigint) => void;
@@ -55,7 +58,7 @@ export class PeerPoller {
     const never = Number.NEGATIVE_INFINITY;
     this.#peers = new Map(
       options.peers.map((peer) => [
-        peer.address,
+        peer.responderId,
         { peer, heardAt: never, polledAt: never, failures: 0, isPolling: false },
       ]),
     );
@@ -67,14 +70,14 @@ export class PeerPoller {
   }
 
   /** Postpones the next poll of a reachable peer, because it has sent a message. */
-  heardFrom(address: string): void {
-    const polled = this.#peers.get(address);
+  heardFrom(responderId: string): void {
+    const polled = this.#peers.get(responderId);
     if (polled !== undefined) polled.heardAt = this.#options.clock.now();
   }
 
   /** Cancels the effect of `heardFrom`. */
-  pollSoon(address: string): void {
-    const polled = this.#peers.get(address);
+  pollSoon(responderId: string): void {
+    const polled = this.#peers.get(responderId);
     if (polled !== undefined) polled.heardAt = Number.NEGATIVE_INFINITY;
   }
 
@@ -109,7 +112,7 @@ export class PeerPoller {
       if (polled.failures > 0) log.info({ peer: peer.responderId }, "a peer is responding again");
       polled.failures = 0;
       quorum.record(peer.responderId, { isReachable: true, latest: message?.message });
-      if (message !== undefined) onMessage(message, peer.address);
+      if (message !== undefined) onMessage(message, peer.responderId);
       await this.#observeHeight(peer, message);
     } catch (error) {
       if (this.#stopping.signal.aborted) return;
@@ -137,7 +140,12 @@ export class PeerPoller {
     if (index === undefined) return;
     // Pass the key if it is known, so that a peer with an unexpected key is ignored, as its messages are.
     const publicKey = latest?.message.sender.publicKey ?? new Uint8Array(0);
-    network.observe({ responderId: peer.responderId, publicKey }, index, true);
+    // A peer externalizes a slot before it appends the block.
+    const isAppending = latest?.message.topic.kind === "externalize" && latest.message.slotIndex > index;
+    network.observeHeight(
+      { responderId: peer.responderId, publicKey },
+      isAppending ? latest.message.slotIndex : index,
+    );
     onHeight(peer, index);
     await forkCheck.poll(peer.responderId, index, (common) => peer.fetchBlock(common).catch(() => undefined));
   }
@@ -146,5 +154,5 @@ export class PeerPoller {
 /** Returns the time of a peer's next poll. Incoming messages do not prove that this node can reach the peer. */
 function dueAt({ heardAt, polledAt, failures }: PolledPeer): number {
   if (failures > 0) return polledAt + Math.min(failures * TICK_MS, POLL_INTERVAL_MS);
-  return polledAt === Number.NEGATIVE_INFINITY ? polledAt : Math.max(heardAt, polledAt) + POLL_INTERVAL_MS;
+  return Math.min(Math.max(heardAt, polledAt) + POLL_INTERVAL_MS, polledAt + BUSY_POLL_INTERVAL_MS);
 }

@@ -5,17 +5,15 @@ import { type Clock, LruMap } from "@mobilecoin-ts/runtime";
 import type { MessageStream } from "@mobilecoin-ts/service";
 import type { NodeId, ServiceUri } from "@mobilecoin-ts/wire";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import { ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
-import {
-  type ConsensusMessage,
-  decodeConsensusMessage,
-  verifyConsensusMessage,
-} from "../../messages/index.ts";
+import { ConsensusMsgResult, ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
+import type { ConsensusMessage } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
-import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
+import { KNOWN_PEER_HEADER } from "../survey/voting-report.ts";
 import type { TxManager } from "../tx-manager.ts";
+import { FROM_HEADER } from "./consensus-stream.ts";
+import { readLatestMessage } from "./latest-message.ts";
 import type { OnTxs } from "./peer-network.ts";
 import { PeerSession } from "./peer-session.ts";
 import { KNOWN_MESSAGE_HEADER, type Relay, Relays } from "./relays.ts";
@@ -79,8 +77,7 @@ interface QueuedMessage {
 /** An outbound peer: an attested connection with send queues for messages and transactions (04 section 2.8). */
 export class Peer {
   readonly uri: ServiceUri;
-  /** The `host:port` that identifies the peer when fetching transactions and receiving messages. */
-  readonly address: string;
+  /** The `host:port` that identifies the peer in messages. Behind a proxy, it differs from the address in the URI. */
   readonly responderId: string;
   /** Whether the peer receives broadcasts of consensus messages and transactions. */
   readonly getsBroadcasts: boolean;
@@ -103,11 +100,11 @@ export class Peer {
   /** The calls in flight for large messages, and their total size. */
   readonly #largeCalls = new Set<Promise<void>>();
   #largeBytes = 0;
+  #rejectsMessages = false;
 
   constructor(options: PeerOptions) {
     this.uri = options.uri;
     // Cache these values: the URI parses its query on each access, and they are needed for every message.
-    this.address = options.uri.address;
     this.responderId = options.uri.responderId;
     this.getsBroadcasts = options.uri.broadcastsConsensusMessages;
     this.#options = options;
@@ -137,6 +134,11 @@ export class Peer {
   /** Whether either side rejected the latest handshake. */
   get isHandshakeRejected(): boolean {
     return this.#session.isRejected;
+  }
+
+  /** Whether the peer rejects this node's messages, because it does not list this node as a peer. */
+  get rejectsMessages(): boolean {
+    return this.#rejectsMessages;
   }
 
   /** Whether there is an attested connection. */
@@ -220,7 +222,7 @@ export class Peer {
    */
   #sendByStream(message: QueuedMessage): boolean {
     const { about, payload, issuer } = message;
-    if (!this.isConnected || this.isBlocked) return false;
+    if (!this.isConnected || this.isBlocked || this.#rejectsMessages) return false;
     if (issuer !== undefined && !this.#relays.isHeard(issuer)) return false;
     return this.#stream.send(payload, () => {
       if (!this.#stopping.signal.aborted && this.#latest.get(about) === payload) this.#queue(message);
@@ -237,8 +239,21 @@ export class Peer {
               this.#relays.learn(issuer, headers.has(KNOWN_MESSAGE_HEADER)),
           };
     await this.#session.call(payload.length, async (_channelId, options) => {
-      await this.#api.sendConsensusMsg(request, { ...options, ...headerOptions });
+      const { result } = await this.#api.sendConsensusMsg(request, { ...options, ...headerOptions });
+      this.#recordRejection(result === ConsensusMsgResult.UnknownPeer);
     });
+  }
+
+  #recordRejection(isRejected: boolean): void {
+    if (!this.getsBroadcasts || isRejected === this.#rejectsMessages) return;
+    this.#rejectsMessages = isRejected;
+    const { responderId } = this.#options.localNode;
+    if (isRejected)
+      this.#log.warn(
+        { responderId },
+        "a peer rejects this node's messages as UnknownPeer; its broadcast_peers must list this node's responder id",
+      );
+    else this.#log.info({}, "a peer accepts this node's messages again");
   }
 
   /** Fetches transactions from this peer (see `PeerNetwork.fetchTxs`). */
@@ -255,17 +270,20 @@ export class Peer {
     const payload = await this.#session.call(LATEST_MESSAGE_BYTES, async (_channelId, options) => {
       return (await this.#api.getLatestMsg({}, options)).payload;
     });
-    if (payload.length === 0) return undefined;
-    const message = decodeConsensusMessage(payload);
-    if (!verifyConsensusMessage(message)) {
-      throw new NodeError("Peer", "the peer's latest message has an invalid signature");
-    }
-    return message;
+    return readLatestMessage(payload);
   }
 
   /** Fetches the index of the peer's latest block. A failure leaves the attested session open. @throws gRPC errors */
   async lastBlockIndex(): Promise<bigint> {
-    const options = { signal: this.#stopping.signal, timeoutMs: HEIGHT_TIMEOUT_MS };
+    const options = {
+      signal: this.#stopping.signal,
+      timeoutMs: HEIGHT_TIMEOUT_MS,
+      // An idle node sends no messages, so only this exchange can reveal that they would be rejected.
+      headers: { [FROM_HEADER]: encodeURIComponent(this.#options.localNode.responderId) },
+      onHeader: (headers: Headers): void => {
+        if (headers.has(KNOWN_PEER_HEADER)) this.#recordRejection(headers.get(KNOWN_PEER_HEADER) === "0");
+      },
+    };
     return (await this.blockchain.getLastBlockInfo({}, options)).index;
   }
 

@@ -1,4 +1,5 @@
 import { silentLogger } from "@mobilecoin-ts/service";
+import { ConsensusMsgResult } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { type ConsensusValue, encodeConsensusMessage } from "../../messages/index.ts";
 import { TestClock } from "../testing/test-clock.ts";
@@ -15,7 +16,7 @@ let clock: TestClock;
 let remotes: readonly TestPeer[];
 let peers: Peers;
 const record = vi.fn<PeersOptions["quorum"]["record"]>();
-const observe = vi.fn<PeersOptions["network"]["observe"]>();
+const observeHeight = vi.fn<PeersOptions["network"]["observeHeight"]>();
 const onMessage = vi.fn<PeersOptions["onMessage"]>();
 
 /** Connects node `a` to the specified peers, each with its URI query parameters. */
@@ -28,7 +29,7 @@ function connect(addresses: Readonly<Record<string, string>>): void {
     clock,
     log: silentLogger,
     quorum: { record },
-    network: { observe },
+    network: { observeHeight },
     forkCheck: { poll: async () => {} },
     onMessage,
   });
@@ -38,9 +39,26 @@ beforeEach(() => {
   clock = new TestClock();
   onMessage.mockReset();
   record.mockReset();
-  observe.mockReset();
+  observeHeight.mockReset();
 });
 afterEach(() => peers.close());
+
+test("identifies a peer behind a proxy by its responder id", async () => {
+  connect({ p: `responder-id=${b.responderId}` });
+  expect([peers.has(b.responderId), peers.has("p.test:8443")]).toEqual([true, false]);
+  const onTxs = vi.fn();
+  await peers.fetchTxs(b.responderId, [txContext(1).txHash], new AbortController().signal, onTxs);
+  expect(onTxs).toHaveBeenCalledOnce();
+});
+
+test("reports a peer that rejects its messages, until the peer accepts one", async () => {
+  connect({ b: "", c: "" });
+  remotes[0]!.api.sendConsensusMsg.mockReturnValueOnce({ result: ConsensusMsgResult.UnknownPeer });
+  peers.broadcast(nomination(testNode("a"), 1n), "a.test:8443");
+  await until(() => expect(peers.rejectingPeers).toEqual([b.responderId]));
+  peers.broadcast(nomination(testNode("a"), 2n), "a.test:8443");
+  await until(() => expect(peers.rejectingPeers).toEqual([]));
+});
 
 describe("broadcasting", () => {
   /** Returns the names of the peers that have something queued. */
@@ -132,7 +150,7 @@ describe("a silent peer", () => {
     remotes[0]!.lastBlockIndex = 9n;
     peers.start();
     const sender = { responderId: b.responderId, publicKey: new Uint8Array(0) };
-    await until(() => expect(observe.mock.calls).toEqual([[sender, 9n, true]]));
+    await until(() => expect(observeHeight.mock.calls).toEqual([[sender, 9n]]));
   });
 
   test("receives the latest messages for the slots that it lacks again after each poll", async () => {

@@ -39,7 +39,7 @@ export class Peers implements PeerNetwork {
 
   constructor(options: PeersOptions) {
     this.#options = options;
-    this.#peers = new Map(options.peers.map((peer) => [peer.address, peer]));
+    this.#peers = new Map(options.peers.map((peer) => [peer.responderId, peer]));
     this.#poller = new PeerPoller({ ...options, onHeight: (peer, index) => this.#resend(peer, index) });
   }
 
@@ -51,17 +51,22 @@ export class Peers implements PeerNetwork {
     this.#poller.start();
   }
 
-  get addresses(): readonly string[] {
+  get responderIds(): readonly string[] {
     return [...this.#peers.keys()];
   }
 
-  /** Returns whether `host:port` is one of this node's outbound peers. */
-  has(address: string): boolean {
-    return this.#peers.has(address);
+  /** Returns whether a responder id belongs to one of this node's outbound peers. */
+  has(responderId: string): boolean {
+    return this.#peers.has(responderId);
   }
 
-  isBlocked(address: string): boolean {
-    return this.#peers.get(address)?.isBlocked ?? false;
+  isBlocked(responderId: string): boolean {
+    return this.#peers.get(responderId)?.isBlocked ?? false;
+  }
+
+  /** The responder ids of the peers that reject this node's messages. */
+  get rejectingPeers(): readonly string[] {
+    return this.responderIds.filter((responderId) => this.#peers.get(responderId)?.rejectsMessages);
   }
 
   /** The number of peers with an attested connection. */
@@ -71,17 +76,17 @@ export class Peers implements PeerNetwork {
 
   /** Blocks the specified peers and unblocks all others, to simulate a partition in tests. */
   block(addresses: ReadonlySet<string>): void {
-    for (const [address, peer] of this.#peers) peer.setBlocked(addresses.has(address));
+    for (const peer of this.#peers.values()) peer.setBlocked(addresses.has(peer.uri.address));
   }
 
   /** Records that a peer sent a message. */
-  heardFrom(address: string): void {
-    this.#poller.heardFrom(address);
+  heardFrom(responderId: string): void {
+    this.#poller.heardFrom(responderId);
   }
 
   /** Schedules a request for the peer's latest message at the next opportunity. */
-  pollSoon(address: string): void {
-    this.#poller.pollSoon(address);
+  pollSoon(responderId: string): void {
+    this.#poller.pollSoon(responderId);
   }
 
   /** Polls the unreachable peers immediately. Call it when there is a sign that one of them has returned. */
@@ -115,9 +120,9 @@ export class Peers implements PeerNetwork {
     };
     const relay = { issuer, about, payload };
     for (const peer of this.#peers.values()) {
-      const { responderId, address, getsBroadcasts } = peer;
+      const { responderId, getsBroadcasts } = peer;
       if (!getsBroadcasts || responderId === sender.responderId) continue;
-      if (responderId === receivedFrom || address === receivedFrom) continue;
+      if (responderId === receivedFrom) continue;
       if (isOwn) peer.send(about, payload());
       else peer.relay(relay);
     }
@@ -167,13 +172,13 @@ export class Peers implements PeerNetwork {
   }
 
   async fetchTxs(
-    address: string,
+    responderId: string,
     txHashes: readonly Uint8Array[],
     signal: AbortSignal,
     onTxs: OnTxs,
   ): Promise<void> {
-    const peer = this.#peers.get(address);
-    if (peer === undefined) throw new NodeError("Peer", `${address} is not a peer of this node`);
+    const peer = this.#peers.get(responderId);
+    if (peer === undefined) throw new NodeError("Peer", `${responderId} is not a peer of this node`);
     return peer.fetchTxs(txHashes, signal, onTxs);
   }
 

@@ -3,6 +3,7 @@ import type { NodeId } from "@mobilecoin-ts/wire";
 import type { ConsensusValue } from "../../messages/index.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
+import { findLargestQuorum, type QuorumCandidate } from "./largest-quorum.ts";
 
 /** The outcome of a request for a peer's latest message. A peer that has not issued a message yet returns none. */
 export type PollResult =
@@ -79,25 +80,20 @@ export class QuorumCheck {
    */
   #findQuorum(excluded?: ReadonlySet<string>): boolean {
     const { localNode, quorumSet, dialled } = this.#options;
-    const available = new Map<string, QuorumSet | undefined>();
+    const available = new Map<string, QuorumCandidate>();
     for (const peer of dialled) {
       const result = this.#results.get(peer.responderId);
       if (result?.isReachable !== true) continue;
       // Consensus ignores a peer that signs with a key other than the configured one.
       if (result.latest !== undefined && nodeKey(result.latest.sender) !== nodeKey(peer)) continue;
-      available.set(nodeKey(peer), result.latest?.quorumSet);
+      if (!excluded?.has(nodeKey(peer)))
+        available.set(nodeKey(peer), { quorumSet: result.latest?.quorumSet });
     }
     const hasRelay = this.unreachablePeers.length < dialled.length;
     const dialledKeys = new Set(dialled.map(nodeKey));
-    const isAvailable = (key: string): boolean =>
-      key === nodeKey(localNode) ||
-      (excluded?.has(key) !== true && (dialledKeys.has(key) ? available.has(key) : hasRelay));
-    for (let size = Number.POSITIVE_INFINITY; available.size < size; ) {
-      size = available.size;
-      for (const [key, required] of available) {
-        if (required !== undefined && !isSatisfied(required, isAvailable)) available.delete(key);
-      }
-    }
-    return isSatisfied(quorumSet, isAvailable);
+    const isAssumed = (key: string): boolean =>
+      key === nodeKey(localNode) || (hasRelay && !dialledKeys.has(key) && !excluded?.has(key));
+    const quorum = findLargestQuorum(available, isAssumed);
+    return isSatisfied(quorumSet, (key) => quorum.has(key) || isAssumed(key));
   }
 }

@@ -17,7 +17,8 @@ export function readChainStatus(parts: NodeParts, { worker }: Consensus): ChainS
   };
 }
 
-function explainNotServing(
+/** Returns the reason why a node reports NOT_SERVING. */
+export function explainNotServing(
   { forkCheck, signerCheck, quorum }: NodeParts,
   worker: Consensus["worker"],
 ): string {

@@ -10,8 +10,7 @@ import type { Peer } from "../peers/peer.ts";
 import { PeerBlockSource } from "../peers/peer-block-source.ts";
 import { Peers } from "../peers/peers.ts";
 import { ValueIntake } from "../value-intake.ts";
-import { identifyBlockRules } from "../votes/open-votes.ts";
-import type { VoteDatabase } from "../votes/vote-database.ts";
+import { identifyBlockRules, type OpenVotes } from "../votes/open-votes.ts";
 import { WarmUp } from "../warm-up/warm-up.ts";
 import { ByzantineLedger } from "../worker/byzantine-ledger.ts";
 import { ScpLog } from "../worker/scp-log.ts";
@@ -33,15 +32,14 @@ export interface Consensus {
 export function joinConsensus(
   parts: NodeParts,
   connections: readonly Peer[],
-  voteDisk: VoteDatabase,
+  votes: OpenVotes,
   started: AsyncDisposableStack,
 ): Consensus {
   const { options, nodeId, clock, metrics, txManager, mintManager, network, signerCheck, quorum } = parts;
   const { forkCheck, evidence } = parts;
   const { store, enclave, logger: log } = options;
-  const responderIds = new Map(connections.map(({ address, responderId }) => [address, responderId]));
   const onMessage = (message: ConsensusMessage, from: string): void => {
-    signerCheck.hear(responderIds.get(from) ?? from, message.message);
+    signerCheck.hear(from, message.message);
     const { length } = encodeConsensusMessage(message);
     if (!worker.receive(message, from, length))
       log.warn({ from }, "dropped a consensus message: the queue is full");
@@ -76,7 +74,8 @@ export function joinConsensus(
     quorumSet: options.network.quorumSet,
     messageSigningSeed: options.messageSigningSeed,
     store,
-    voteDisk,
+    voteDisk: votes.database,
+    lostVotes: votes.lostVotes,
     haltAtBlock: options.haltAtBlock,
     blockRules: identifyBlockRules(options),
     enclave,

@@ -19,6 +19,7 @@ import { streamedConsensusMsg } from "../services/peer/send-consensus-msg.ts";
 import type { Consensus } from "./join-consensus.ts";
 import type { NodeParts } from "./node-parts.ts";
 import { nodeStatus } from "./node-status.ts";
+import { findVotingState, reportVoting } from "./report-voting.ts";
 
 /** The prefix of the node's RPC metric names. */
 const SERVICE = "consensus_service";
@@ -26,10 +27,8 @@ const SERVICE = "consensus_service";
 /** The default number of client sessions to track, in order to identify clients that send invalid transactions. */
 const DEFAULT_TRACKED_SESSIONS = 10_000;
 
-export function listenForPeers(
-  parts: NodeParts,
-  { worker, peers, intake }: Consensus,
-): Promise<RunningServer> {
+export function listenForPeers(parts: NodeParts, consensus: Consensus): Promise<RunningServer> {
+  const { worker, peers, intake } = consensus;
   const { options, txManager, signerCheck } = parts;
   const { enclave, store, chainId, logger } = options;
   const checks = requestChecks({ chainId });
@@ -53,7 +52,11 @@ export function listenForPeers(
         },
         messages,
       );
-      addBlockchainService(router, { ...blockchainOf(parts), authenticate: checks.authenticate });
+      addBlockchainService(router, {
+        ...blockchainOf(parts),
+        authenticate: checks.authenticate,
+        addHeaders: (call) => reportVoting(parts, consensus, call),
+      });
       addAttestedService(router, {
         context: "peer_auth",
         ...checks,
@@ -115,16 +118,22 @@ export function listenForClients(
 
 export function listenForOperators(
   listen: ServiceUri,
-  { options, signerCheck, forkCheck, quorum }: NodeParts,
-  { worker }: Consensus,
+  parts: NodeParts,
+  consensus: Consensus,
 ): Promise<RunningServer> {
+  const { options, signerCheck, forkCheck, quorum } = parts;
+  const { worker, peers } = consensus;
   const { store, network, metrics, logger } = options;
   return startAdminServer(listen, {
     name: "Consensus Service",
     id: options.peerResponderId,
     config: () => ({
       ...options.describeConfig?.(),
-      status: nodeStatus({ store, worker, signerCheck, forkCheck, quorum, network }),
+      status: {
+        ...nodeStatus({ store, worker, signerCheck, forkCheck, quorum, network }),
+        voting_state: findVotingState(parts, consensus),
+        rejecting_peers: peers.rejectingPeers,
+      },
     }),
     metrics,
     logger,

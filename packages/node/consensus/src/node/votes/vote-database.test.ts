@@ -95,8 +95,8 @@ test("rejects a damaged file, a damaged record and a later format instead of sta
     using votes = open();
     expect(() => votes.read()).toThrow(/cannot read the node's votes/);
   }
-  alter("PRAGMA user_version = 2");
-  expect(open).toThrow(/expected format version 1, got 2/);
+  alter("PRAGMA user_version = 3");
+  expect(open).toThrow(/expected format version 1 or 2, got 3/);
   writeFileSync(file(), "not a database, but long enough to look like one");
   expect(open).toThrow(expect.objectContaining({ code: "Votes" }));
 });

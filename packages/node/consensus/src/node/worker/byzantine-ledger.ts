@@ -19,6 +19,7 @@ import type { PeerNetwork } from "../peers/peer-network.ts";
 import type { QuorumCheck } from "../peers/quorum-check.ts";
 import type { TxManager } from "../tx-manager.ts";
 import { nodeValueRules } from "../value-rules.ts";
+import type { LostVotes } from "../votes/lost-votes.ts";
 import { NodeVotes, type NodeVotesOptions, WAIT_REASONS } from "../votes/node-votes.ts";
 import { BlockIds } from "./block-ids.ts";
 import { BlockMaker, type BlockMakerOptions } from "./block-maker.ts";
@@ -60,6 +61,7 @@ export interface ByzantineLedgerOptions
   readonly quorum: Pick<QuorumCheck, "hasQuorum" | "hasQuorumWithout">;
   readonly ledgerSync: Pick<LedgerSync, "attempt"> & { readonly meter?: ProgressMeter };
   readonly peers: PeerNetwork;
+  readonly lostVotes?: Pick<LostVotes, "reason">;
   readonly clock: SteadyClock;
   readonly log: NodeLog;
   readonly metrics: NodeMetrics;
@@ -226,7 +228,7 @@ export class ByzantineLedger {
 
   /** The reason why the node cannot honor its stored votes yet, or undefined if it can. */
   get waitReason(): string | undefined {
-    return this.#wait && WAIT_REASONS[this.#wait.reason];
+    return this.#options.lostVotes?.reason ?? (this.#wait && WAIT_REASONS[this.#wait.reason]);
   }
 
   /** Whether the ledger has the block after which the node must not vote. */
@@ -312,6 +314,7 @@ export class ByzantineLedger {
 
   /** Whether SCP may receive input for the slot that follows the ledger, live or replayed. */
   get #mayVote(): boolean {
+    if (this.#options.lostVotes?.reason !== undefined) return false;
     const isWaiting = this.#wait !== undefined && this.#store.blockCount() < this.#wait.until;
     return !isWaiting && !this.isHalted && !this.#drain.isFinished && !this.#options.forkCheck.isForked;
   }
@@ -399,7 +402,7 @@ export class ByzantineLedger {
   #findOpenWork(): Exclude<StallCause, "peersAhead"> | undefined {
     if (this.isHalted) return undefined;
     const { isResumed, h } = this.#scp.currentState;
-    const isHeld = this.#wait !== undefined || (isResumed === true && h !== undefined);
+    const isHeld = this.waitReason !== undefined || (isResumed === true && h !== undefined);
     if (isHeld && !this.#options.network.isBehind(this.#store.blockCount() - 1n)) return "storedVotes";
     return this.#pending.size > 0 ? "pendingValues" : undefined;
   }

@@ -7,9 +7,11 @@ export function getLastBlockInfo({
   fees,
   blockVersion,
   authenticate,
+  addHeaders,
 }: BlockchainServiceOptions): BlockchainRpc<"getLastBlockInfo"> {
   return (_request, context) => {
     authenticate(context);
+    addHeaders?.(context);
     return {
       index: store.blockCount() - 1n,
       mobMinimumFee: fees.get(MOB_TOKEN_ID) ?? 0n,

@@ -9,6 +9,8 @@ export interface BlockchainServiceOptions {
   readonly blockVersion: number;
   /** Throws if the caller is not authorized. */
   readonly authenticate: (call: HandlerContext) => unknown;
+  /** Adds headers to a `GetLastBlockInfo` response. */
+  readonly addHeaders?: (call: HandlerContext) => void;
 }
 
 /** The handler type for one of the service's RPCs. */

@@ -1,0 +1,67 @@
+import type { PeerObservation } from "@mobilecoin-ts/consensus/internal";
+import { nodeKey, type QuorumSet } from "@mobilecoin-ts/scp";
+import { expect, test } from "vitest";
+import { assessValidator, type Sample } from "./assess-validator.ts";
+
+type Changes = Partial<NonNullable<PeerObservation["response"]>>;
+
+const identify = (name: string) => ({
+  responderId: name,
+  publicKey: new Uint8Array(32).fill(name.charCodeAt(0)),
+});
+
+function trust(names: string): QuorumSet {
+  return { threshold: 1, members: [...names].map((name) => ({ kind: "node", node: identify(name) })) };
+}
+
+/** Returns a sample of node `a` and its peers `b` and `c`, any two of which form a quorum. The changes apply to `c`. */
+function createSample(changes: Changes, state = "voting", blockCount = 5n): Sample {
+  const response = { blockCount, block: { index: 4n, id: "aa" }, signedSlot: 0n, state, cutOff: [] };
+  return {
+    node: { key: nodeKey(identify("a")), state, quorumSet: trust("bc"), blockCount, blockId: "aa" },
+    peers: [
+      { node: identify("b"), response: { ...response, quorumSet: trust("ac") } },
+      { node: identify("c"), response: { ...response, quorumSet: trust("ab"), ...changes } },
+    ],
+  };
+}
+
+const assess = (first: Sample, second = first) => assessValidator(first, second).verdicts;
+
+test.for<[string, Changes, string]>([
+  ["is voting", {}, "yes"],
+  ["is waiting", { state: "waiting" }, "no"],
+  ["is behind", { blockCount: 4n }, "no"],
+  ["is on another chain", { block: { index: 4n, id: "bb" } }, "no"],
+  ["needs the node", { quorumSet: trust("a") }, "no"],
+  ["cannot reach the other peer", { cutOff: [nodeKey(identify("b"))] }, "no"],
+  ["needs an unlisted validator", { quorumSet: trust("ad") }, "unknown"],
+  ["has an unknown quorum set", { quorumSet: undefined }, "unknown"],
+  ["reports no state, and signed an old slot", { state: undefined, signedSlot: 3n }, "unknown"],
+  ["reports no state, but signed the latest slot", { state: undefined, signedSlot: 4n }, "yes"],
+])("assesses a stop if a needed peer %s", ([, changes, answer]) => {
+  expect(assess(createSample(changes))).toMatchObject({
+    voting: { answer: "yes" },
+    "safe-to-stop": { answer },
+  });
+});
+
+test("counts a node as voting only if it keeps up without catching up", () => {
+  const first = createSample({ blockCount: 6n });
+  const later = createSample({ blockCount: 7n }, "voting", 6n);
+  expect(assess(first).voting.answer).toBe("no");
+  expect(assess(first, later).voting.answer).toBe("yes");
+  expect(assess(createSample({}, "catchingUp"), later).voting.answer).toBe("no");
+  expect(assess({ ...first, peers: [{ node: identify("b"), failure: "timeout" }] }).voting.answer).toBe(
+    "unknown",
+  );
+});
+
+test.for<[Changes, string]>([
+  [{}, "yes"],
+  [{ state: undefined }, "no"],
+  [{ blockCount: 6n }, "no"],
+  [{ block: { index: 4n, id: "bb" } }, "no"],
+])("confirms a halt only if every peer has halted at the same block: %#", ([changes, answer]) => {
+  expect(assess(createSample(changes, "halted")).halted.answer).toBe(answer);
+});

@@ -1,0 +1,134 @@
+import { findLargestQuorum, type PeerObservation } from "@mobilecoin-ts/consensus/internal";
+import { isSatisfied, nodeKey, type QuorumSet } from "@mobilecoin-ts/scp";
+
+export type Condition = "voting" | "safe-to-stop" | "halted";
+
+export interface Verdict {
+  readonly answer: "yes" | "no" | "unknown";
+  readonly reason: string;
+}
+
+/** The checked node and its peers at one time. */
+export interface Sample {
+  readonly node: {
+    readonly key: string;
+    readonly state: string;
+    readonly quorumSet: QuorumSet;
+    readonly blockCount: bigint;
+    readonly blockId: string;
+  };
+  readonly peers: readonly PeerObservation[];
+}
+
+interface AssessedPeer extends PeerObservation {
+  readonly state: string;
+}
+
+export interface Assessment {
+  readonly verdicts: Readonly<Record<Condition, Verdict>>;
+  readonly peers: readonly AssessedPeer[];
+}
+
+/**
+ * Returns the verdicts for two consecutive samples, whose peers were both polled for the node's latest block in the first.
+ * A busy network has no single height, so a validator is current if it has reached the first sample's height in the second.
+ */
+export function assessValidator(first: Sample, second: Sample): Assessment {
+  let height = first.node.blockCount;
+  for (const { response } of first.peers)
+    if (response?.block.id === first.node.blockId && response.blockCount > height)
+      height = response.blockCount;
+  const peers = second.peers.map((peer) => ({
+    ...peer,
+    state: findPeerState(peer, height, first.node.blockId),
+  }));
+  const state =
+    first.node.state === "voting" || second.node.state !== "voting" ? second.node.state : first.node.state;
+  return {
+    verdicts: {
+      voting: assessVoting({ ...second.node, state }, peers, height),
+      "safe-to-stop": assessStop(second.node, peers),
+      halted: assessHalt(first.node, peers),
+    },
+    peers,
+  };
+}
+
+function findPeerState({ response }: PeerObservation, height: bigint, blockId: string): string {
+  if (response === undefined) return "unreachable";
+  if (response.blockCount < height) return "behind";
+  if (response.block.id !== blockId) return "otherChain";
+  // A peer that reports no state must have signed a statement for the latest block or a later one.
+  const hasVoted = response.signedSlot > 0n && response.signedSlot >= height - 1n;
+  const state = response.state ?? (hasVoted ? "voting" : "unknown");
+  return state === "voting" && response.quorumSet === undefined ? "unknown" : state;
+}
+
+function assessVoting(node: Sample["node"], peers: readonly AssessedPeer[], height: bigint): Verdict {
+  if (node.state !== "voting")
+    return {
+      answer: node.state === "unknown" ? "unknown" : "no",
+      reason: `the node's state is ${node.state}`,
+    };
+  if (node.blockCount < height)
+    return {
+      answer: "no",
+      reason: `the node is at block ${node.blockCount - 1n}, but a peer has block ${height - 1n}`,
+    };
+
+  const hasPeersIn = (...states: readonly string[]) =>
+    isSatisfied(node.quorumSet, (key) =>
+      peers.some(
+        (peer) =>
+          nodeKey(peer.node) === key &&
+          states.includes(peer.state) &&
+          !peer.response?.cutOff.includes(node.key),
+      ),
+    );
+  if (hasPeersIn("voting", "unknown"))
+    return { answer: "yes", reason: `the node is synced at block ${node.blockCount - 1n}` };
+  return hasPeersIn("voting", "unknown", "unreachable")
+    ? { answer: "unknown", reason: "too few voting peers responded to confirm the network's height" }
+    : { answer: "no", reason: "too few of the node's peers are voting and can reach it" };
+}
+
+function assessStop(node: Sample["node"], peers: readonly AssessedPeer[]): Verdict {
+  const select = (...states: readonly string[]) =>
+    new Map(
+      peers.flatMap(({ node, state, response }) =>
+        response && states.includes(state) ? [[nodeKey(node), response] as const] : [],
+      ),
+    );
+  const listStranded = (quorum: ReadonlySet<string>) =>
+    peers.filter((peer) => peer.state === "voting" && !quorum.has(nodeKey(peer.node)));
+
+  const certain = findLargestQuorum(select("voting"));
+  if (certain.size > 0 && listStranded(certain).length === 0)
+    return { answer: "yes", reason: "the voting peers keep a quorum without this node" };
+
+  const listed = new Set([node.key, ...peers.map((peer) => nodeKey(peer.node))]);
+  const possible = findLargestQuorum(select("voting", "unknown"), (key) => !listed.has(key));
+  const stranded = listStranded(possible);
+  if (stranded.length > 0) return { answer: "no", reason: `${formatNames(stranded)} would have no quorum` };
+  if (possible.size === 0) return { answer: "no", reason: "no other validator would be voting" };
+  return {
+    answer: "unknown",
+    reason:
+      "the quorum depends on validators whose state is unknown; send a payment or pass --peer-admin, and list every validator in the node's network file",
+  };
+}
+
+function assessHalt(node: Sample["node"], peers: readonly AssessedPeer[]): Verdict {
+  if (node.state !== "halted") return { answer: "no", reason: `the node's state is ${node.state}` };
+  const block = `block ${node.blockCount - 1n} (${node.blockId})`;
+  const others = peers.filter(
+    ({ state, response }) => state !== "halted" || response?.blockCount !== node.blockCount,
+  );
+  return others.length === 0
+    ? { answer: "yes", reason: `the node and all of its peers have halted at ${block}` }
+    : { answer: "no", reason: `${formatNames(others)} did not report a halt at ${block}` };
+}
+
+function formatNames(peers: readonly AssessedPeer[]): string {
+  return peers.map(({ node }) => node.responderId).join(", ");
+}
