@@ -84,6 +84,8 @@ export function playSlot({ node, quorum_set, slot_index, steps }: SlotRow): Slot
     quorumSet: quorumSetOf(quorum_set),
     slotIndex: BigInt(slot_index),
     rules,
+    // The vectors record each intermediate statement, which depends on how votes are counted (ADR 0005).
+    countsAsReference: true,
   };
   let slot = new Slot(config, initialSlotState(config));
   const change = (state: SlotState<bigint>) => {

@@ -114,6 +114,7 @@ describeVectors("scp: network runs", () => {
           quorumSet: quorumSetOf(quorum_set),
           slotIndex: BigInt(row.slot_index),
           rules,
+          countsAsReference: true,
         }),
       ]),
     );
@@ -140,6 +141,23 @@ describeVectors("scp: network runs", () => {
     for (const slot of slots.values()) {
       const topic = slot.lastMessage?.topic;
       expect(topic?.kind === "externalize" && topic.c.values).toEqual(row.externalized_values.map(BigInt));
+    }
+
+    // A node that counts strictly decides the same values from the reference's messages.
+    for (const { node, quorum_set } of row.nodes) {
+      const slot = new Slot({
+        local: nodeOf(node),
+        quorumSet: quorumSetOf(quorum_set),
+        slotIndex: BigInt(row.slot_index),
+        rules,
+      });
+      for (const step of row.steps)
+        if (step.op === "propose" && step.node === node) slot.propose(step.values.map(BigInt));
+      for (const message of messages) slot.handle([message]);
+      expect(slot.state).toMatchObject({
+        phase: "externalize",
+        c: { values: row.externalized_values.map(BigInt) },
+      });
     }
   });
 });

@@ -135,15 +135,10 @@ export function ballotLists<V>({ topic }: Message<V>): readonly (readonly V[])[]
   }
 }
 
-/** Returns whether a message states that a ballot with these values is confirmed as prepared. */
-export function confirmsPrepared<V>(
-  { topic }: Message<V>,
-  values: readonly V[],
-  compare: Compare<V>,
-): boolean {
-  if (topic.kind === "nominate") return false;
-  const ballot = topic.kind === "externalize" ? topic.c : topic.b;
-  return topic.hn > 0 && compareSequences(ballot.values, values, compare) === 0;
+/** Returns the ballot that a message states is confirmed as prepared, or undefined if there is none. */
+export function confirmsPrepared<V>({ topic }: Message<V>): Ballot<V> | undefined {
+  if (topic.kind === "nominate" || topic.hn === 0) return undefined;
+  return { counter: topic.hn, values: (topic.kind === "externalize" ? topic.c : topic.b).values };
 }
 
 /** Returns every value that a message refers to, possibly with duplicates. */

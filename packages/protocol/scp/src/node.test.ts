@@ -120,6 +120,18 @@ describe("ScpNode", () => {
 });
 
 describe("timers", () => {
+  test("a timeout that externalizes the slot advances the node", () => {
+    let canCombine = false;
+    const combine = (values: readonly number[]) => (canCombine ? values : undefined);
+    const node = ScpNode.start({ ...config, quorumSet: alone, rules: { ...rules, combine } }, 1n);
+    expect(node.propose([7]).timers).toContainEqual(
+      expect.objectContaining({ kind: "set", timer: "ballot" }),
+    );
+    canCombine = true;
+    expect(node.timeout(new Set(["ballot"])).externalized).toEqual([{ slotIndex: 1n, values: [7] }]);
+    expect(node.currentSlotIndex).toBe(2n);
+  });
+
   test("the first step arms the nomination timer, and both timers stop when the slot ends", () => {
     const node = ScpNode.start(config, 1n);
     expect(node.propose([7]).timers).toContainEqual({ kind: "set", timer: "nomination", delayMs: 1000 });

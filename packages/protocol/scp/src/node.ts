@@ -17,6 +17,8 @@ export interface ScpNodeConfig<V> {
   readonly maxExternalizedSlots?: number;
   /** @internal By default, no content is ever lost. */
   readonly lostValues?: LostValueRules<V>;
+  /** @internal See `SlotConfig`. */
+  readonly countsAsReference?: boolean;
 }
 
 export interface ExternalizedValues<V> {
@@ -138,13 +140,9 @@ export class ScpNode<V> {
     return this.#advance(this.#current.handle(current), late);
   }
 
-  /**
-   * Handles expired timers of the current slot and returns the effects. As in the reference, if a timeout externalizes
-   * the slot, the node advances only with the next message that changes the slot.
-   */
+  /** Handles expired timers of the current slot and returns the effects. */
   timeout(timers: ReadonlySet<TimerName>): NodeEffects<V> {
-    const { message, timers: changes } = this.#current.timeout(timers);
-    return { messages: message === undefined ? [] : [message], timers: changes, externalized: [] };
+    return this.#advance(this.#current.timeout(timers), []);
   }
 
   /**

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { MAX_COUNTER } from "./ballot.ts";
 import type { Message } from "./message.ts";
 import type { NodeEffects, ScpNode } from "./node.ts";
 import { MemoryDisk } from "./simulator/memory-disk.ts";
@@ -15,6 +16,8 @@ class TestHost {
   readonly disk = new MemoryDisk();
   /** The values whose transactions the node has. */
   txs = new Set<number>();
+  /** The values that other settings have made invalid. */
+  revoked: number[] = [];
   votes!: StoredVotes<number, true>;
   node!: ScpNode<number>;
   sent: Topic<number> | undefined;
@@ -25,13 +28,17 @@ class TestHost {
 
   restart(...txs: number[]): void {
     this.txs = new Set(txs);
-    const rules = { ...numberRules, isValid: (value: number) => this.txs.has(value) };
+    const rules = {
+      ...numberRules,
+      isValid: (value: number) => this.txs.has(value) && !this.revoked.includes(value),
+    };
     this.votes = new StoredVotes({
       config: { local: idOf(0), quorumSet: setOf(3, 1, 2, 3, 4), rules },
       disk: this.disk,
       isMissing: (value) => !this.txs.has(value),
-      findBasis: () => "",
+      findBasis: () => this.revoked.join(),
     });
+    if (this.votes.findWait(1n) !== undefined) return;
     const { node, effects } = this.votes.resume(1n);
     this.node = node;
     this.sent = undefined;
@@ -48,6 +55,7 @@ class TestHost {
       const pending = this.votes.findPending(this.node, message);
       const formed = pending?.unformed.map((values) => ({ values, block: true as const })) ?? [];
       if (pending !== undefined) this.votes.store(pending, formed);
+      this.votes.assertStored(message);
       this.sent = message.topic;
     }
   }
@@ -121,4 +129,93 @@ test("a resumed node follows a blocking set to the block that it has confirmed",
   host.restart();
   host.hear([1, 2], { kind: "prepare", b: ballot(9, 7), ...NO_BALLOTS, p: ballot(1, 7), hn: 1 });
   expect(host.sent).toMatchObject({ b: ballot(9, 7) });
+});
+
+describe("a node whose stored ballot has become invalid", () => {
+  const vote = { kind: "nominatePrepare", x: [], y: [], ...NO_BALLOTS } as const;
+
+  function restartAfter(topic: Topic<number>): TestHost {
+    const host = new TestHost(7);
+    host.hear([1, 2, 3], accepting(7));
+    host.hear([1, 2], topic);
+    host.revoked = [7];
+    host.restart(5, 7);
+    return host;
+  }
+
+  test("nominates without it, and starts its next ballot above it, even after another restart", () => {
+    const host = restartAfter({ ...vote, b: ballot(4, 7) });
+    expect([host.votes.findWait(1n), host.sent]).toEqual([undefined, undefined]);
+    host.hear([1, 2], accepting(5));
+    expect(host.sent).toEqual(accepting(5));
+    host.restart(5, 7);
+    host.hear([1, 2, 3], accepting(5));
+    expect(host.sent).toMatchObject({ b: ballot(6, 5) });
+  });
+
+  test.each([[[1, 2]], [[1, 2, 3]]])(
+    "joins peers %j without voting to commit a ballot that it aborted",
+    (peers) => {
+      const host = restartAfter({ ...vote, b: ballot(4, 7) });
+      host.hear(peers, { ...vote, b: ballot(4, 5), p: ballot(4, 5) });
+      expect(host.sent).toMatchObject({ b: ballot(5, 5), p: ballot(4, 5), cn: 0 });
+    },
+  );
+
+  test.each([
+    ["it has accepted the ballot", { b: ballot(1, 7), p: ballot(1, 7) }],
+    ["there is no higher counter", { b: ballot(MAX_COUNTER, 7) }],
+  ])("waits if %s", (_, ballots) => {
+    expect(restartAfter({ ...vote, ...ballots }).votes.findWait(1n)).toEqual({
+      reason: "otherBasis",
+      until: 2n,
+    });
+  });
+});
+
+describe("stored votes", () => {
+  /** Returns a host that votes to commit one ballot, and whose last statement added only a second prepared ballot. */
+  function acceptTwoBallots(): TestHost {
+    const host = new TestHost(5, 7);
+    const vote = { kind: "prepare", b: ballot(2, 7), ...NO_BALLOTS, p: ballot(2, 7) } as const;
+    host.hear([1, 2, 3], accepting(7));
+    host.hear([1, 2, 3], vote);
+    host.hear([1, 2], { ...vote, pp: ballot(1, 5) });
+    expect(host.sent).toEqual({ ...vote, pp: ballot(1, 5), cn: 1, hn: 2 });
+    return host;
+  }
+
+  test("restore every ballot and its block", () => {
+    const host = acceptTwoBallots();
+    const { phase, b, p, pp, h, c, told } = host.node.currentState;
+    const ballots = { phase, b, p, pp, h, c, told };
+    expect(host.disk.read()).toMatchObject([{ ballots, blocks: [{ values: [7] }, { values: [5] }] }]);
+    host.restart();
+    expect(host.node.currentState).toMatchObject(ballots);
+  });
+
+  test.each([
+    { phase: "nominatePrepare" as const },
+    { b: ballot(1, 7) },
+    { p: ballot(1, 7) },
+    { pp: undefined },
+    { h: ballot(1, 7) },
+    { c: undefined },
+  ])("with %o do not cover the statement, and are written again", (outdated) => {
+    const { node, votes } = acceptTwoBallots();
+    const message = node.lastMessages[0]!;
+    expect(votes.findPending(node, message)).toBeUndefined();
+    votes.store({ slotIndex: 1n, ballots: { ...node.currentState, ...outdated }, unformed: [] }, []);
+    expect(() => votes.assertStored(message)).toThrow(/do not cover the node's prepare statement/);
+    expect(votes.findPending(node, message)).toBeDefined();
+  });
+
+  test("do not cover a statement if their write failed", () => {
+    const host = new TestHost(7);
+    host.disk.write = () => {
+      throw new Error("the disk is full");
+    };
+    expect(() => host.hear([1, 2, 3], accepting(7))).toThrow("the disk is full");
+    expect(() => host.votes.assertStored(host.node.lastMessages[0]!)).toThrow(/do not cover/);
+  });
 });

@@ -5,14 +5,13 @@
  * with the block for each ballot that the node has accepted. A restart therefore loses only nominations and the content of
  * values, and neither is needed to honor a vote.
  */
-import { type Ballot, compareOptionalBallots, incremented } from "./ballot.ts";
+import { type Ballot, compareOptionalBallots, compatible, incremented, MAX_COUNTER } from "./ballot.ts";
 import type { Message } from "./message.ts";
 import { type NodeEffects, ScpNode, type ScpNodeConfig } from "./node.ts";
-import { type BallotState, initialSlotState, type SlotState } from "./slot/state.ts";
+import { type Ballots, initialSlotState, type SlotState } from "./slot/state.ts";
 import { statementOf } from "./slot/statement.ts";
+import { compareTopics, type Topic, topicsEqual } from "./topic.ts";
 import { compareSequences } from "./value-set.ts";
-
-type Ballots<V> = Omit<BallotState<V>, "ballotTimeouts">;
 
 /** A block that stands in for the content of its values. */
 export interface StoredBlock<V, Block> {
@@ -94,9 +93,7 @@ export class StoredVotes<V, Block> {
     const votes = this.#slots.get(slotIndex);
     if (votes === undefined || votes.basis === this.#options.findBasis(slotIndex)) return undefined;
     // Peers would form another block from the same values.
-    return listAccepted(votes.ballots).length > 0
-      ? { reason: "otherBasis", until: slotIndex + 1n }
-      : undefined;
+    return canLeave(votes.ballots) ? undefined : { reason: "otherBasis", until: slotIndex + 1n };
   }
 
   /**
@@ -114,8 +111,7 @@ export class StoredVotes<V, Block> {
 
   /** Returns what the host must pass to `store` before a node's message may leave it, or undefined if there is nothing. */
   findPending(node: ScpNode<V>, { slotIndex, topic }: Message<V>): PendingVotes<V> | undefined {
-    // No other node relies on the votes of a node that decides alone.
-    if (topic.kind === "nominate" || this.#config.quorumSet.members.length === 0) return undefined;
+    if (!this.#needsStorage(topic)) return undefined;
     const stored = this.#slots.get(slotIndex)?.ballots;
     if (stored?.phase === "externalize") return undefined;
     const { current, externalized } = node.state;
@@ -144,12 +140,44 @@ export class StoredVotes<V, Block> {
     this.#slots.set(slotIndex, votes);
   }
 
+  /** Throws unless the stored votes cover a message. The host calls this last before it sends one, and stops if it throws. */
+  assertStored({ slotIndex, topic }: Message<V>): void {
+    if (!this.#needsStorage(topic)) return;
+    const stored = this.#slots.get(slotIndex)?.ballots;
+    if (stored !== undefined && this.#covers(stored, topic)) return;
+    throw new Error(
+      `the stored votes for slot ${slotIndex} do not cover the node's ${topic.kind} statement, so it was not sent; keep the votes, restart the node and report this bug`,
+    );
+  }
+
+  #needsStorage(topic: Topic<V>): boolean {
+    // No other node relies on the votes of a node that decides alone.
+    return topic.kind !== "nominate" && this.#config.quorumSet.members.length > 0;
+  }
+
+  /** Returns whether these ballots produce the statement, or one that supersedes it. */
+  #covers(ballots: Ballots<V>, topic: Topic<V>): boolean {
+    const { compare } = this.#config.rules;
+    const stored = statementOf(topic.kind === "nominatePrepare" ? topic : { x: [], y: [] }, ballots, compare);
+    if (stored === undefined) return false;
+    // A decision covers every counter.
+    if (stored.kind === "externalize" && topic.kind === "externalize")
+      return compatible(stored.c, topic.c, compare);
+    return topicsEqual(stored, topic, compare) || compareTopics(stored, topic, compare) > 0;
+  }
+
   #rebuild({ slotIndex, ballots }: SlotVotes<V, Block>): SlotState<V> {
     const { phase, b } = ballots;
     // Peers ignore a statement that is not higher than the last one, and this one has lost its nominations.
     const counter = phase === "nominatePrepare" ? incremented(b.counter) : b.counter;
+    // Peers also ignore a statement with an invalid value, such as a mint configuration from a former governor.
+    const values = canLeave(ballots) && b.values.some((value) => this.#isInvalid(value)) ? [] : b.values;
     const initial = initialSlotState({ ...this.#config, slotIndex });
-    return { ...initial, ...ballots, b: { counter, values: b.values }, isResumed: true };
+    return { ...initial, ...ballots, b: { counter, values }, isResumed: true };
+  }
+
+  #isInvalid(value: V): boolean {
+    return !this.#options.isMissing(value) && !this.#config.rules.isValid(value);
   }
 
   #rebuildExternalized(slotIndex: bigint): SlotState<V>[] {
@@ -173,6 +201,11 @@ export class StoredVotes<V, Block> {
   #equals(one: readonly V[], other: readonly V[]): boolean {
     return one === other || compareSequences(one, other, this.#config.rules.compare) === 0;
   }
+}
+
+/** Returns whether a node has only voted to prepare B, so that any values with the next counter honor its votes. */
+function canLeave<V>(ballots: Ballots<V>): boolean {
+  return listAccepted(ballots).length === 0 && ballots.b.counter < MAX_COUNTER;
 }
 
 /** Returns every ballot that a node has accepted as prepared or committed. */

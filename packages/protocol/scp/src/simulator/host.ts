@@ -254,6 +254,7 @@ export class Host {
     this.#setTimers(timers);
     for (const message of messages) {
       if (!this.#storeVotes(message)) return;
+      this.#process.votes.assertStored(message);
       for (const peer of this.#options.peers) {
         if (!this.#survivesStep()) return;
         this.#options.onSent(message);

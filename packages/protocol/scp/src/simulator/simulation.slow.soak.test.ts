@@ -10,7 +10,7 @@ const LARGE_AGAIN = new Set([104, 170, 228, 231]);
 const SEED_COUNT = inject("isFullSize") ? 240 : 66;
 
 // These are the first seeds, and `npm run simulate -- --seeds 10000` runs more. The listed seeds are regressions that
-// once wedged.
+// once stalled.
 const SEEDS = [
   ...Array.from({ length: SEED_COUNT }, (_, i) => i + 1).filter((seed) => !LARGE_AGAIN.has(seed)),
   ...[335, 455, 663, 1426, 1853, 1865, 2351, 3302, 3581, 4382, 4672, 4885, 7964],
@@ -44,7 +44,7 @@ describe("simulated networks", () => {
   });
 
   test("fork if crashes lose the stored votes", () => {
-    const failing = { topology: "mesh 3, quorum 2", divergences: 1, contradictions: 1 };
+    const failing = { topology: "mesh 3, quorum 2", divergences: 1, contradictions: 2 };
     expect(simulate(147, { losesVotes: true })).toMatchObject(failing);
     expect(simulate(147)).toMatchObject({ divergences: 0, contradictions: 0, stalls: 0 });
   });

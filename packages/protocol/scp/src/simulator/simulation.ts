@@ -46,7 +46,7 @@ const WATCH_MS = 30_000;
 const SLOTS = 4;
 const MAX_VALUES = 100;
 
-const RULES: ValueRules<number> = {
+export const RULES: ValueRules<number> = {
   compare: (a, b) => a - b,
   isValid: (value) => value > 0,
   combine: (values) => values.slice(0, MAX_VALUES),

@@ -58,14 +58,14 @@ export function liveNodes({ nodes, quorumSets, liars, dead }: Topology): Readonl
   return new Set(live.values());
 }
 
-function randomNodes(random: SeededRandom, count: number): NodeId[] {
+export function randomNodes(random: SeededRandom, count: number): NodeId[] {
   return Array.from({ length: count }, (_, i) => ({
     responderId: `node${i}.test:8443`,
     publicKey: Uint8Array.from({ length: 32 }, () => random.integer(0, 255)),
   }));
 }
 
-const setOf = (threshold: number, nodes: readonly NodeId[]): QuorumSet => ({
+export const setOf = (threshold: number, nodes: readonly NodeId[]): QuorumSet => ({
   threshold,
   members: nodes.map((node) => ({ kind: "node", node })),
 });

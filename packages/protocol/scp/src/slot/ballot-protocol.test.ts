@@ -79,3 +79,33 @@ test("after a commit is accepted, a timeout changes the counter but never the va
   ballots.commit();
   expect(ballots.state).toMatchObject({ phase: "commit", b: ballot(3, 2), h: two, c: two });
 });
+
+test("a vote to commit counts only for its own values, although B has not moved to them yet", () => {
+  const { ballots, hear } = started({ b: ballot(1, 2) });
+  const voted = { ...prepare(ballot(2, 2), { cn: 2, hn: 2 }), p: ballot(2, 1) };
+  hear(voted, voted).prepare();
+  expect(ballots.state).toMatchObject({ phase: "prepare", b: ballot(2, 1), c: ballot(2, 1) });
+});
+
+test("B skips a counter for the first confirmed values, and takes later ones at its timeout", () => {
+  const { ballots, hear } = started({ b: ballot(2, 1) });
+  for (const confirmed of [ballot(1, 2), ballot(2, 1)]) {
+    const accepted = prepare(confirmed, { p: confirmed });
+    hear(accepted, accepted).prepare();
+    expect(ballots.state).toMatchObject({ b: ballot(3, 2), h: confirmed, c: undefined });
+  }
+  ballots.timeout();
+  expect(ballots.state.b).toEqual(ballot(4, 1));
+});
+
+test.each([
+  { outcome: "follows a peer that every quorum needs", confirmed: [2], thirdCounter: 1, next: [2] },
+  { outcome: "ignores a peer if the others are a quorum", confirmed: [2], thirdCounter: 2, next: [1] },
+  { outcome: "ignores values that cannot be combined", confirmed: [2, 2], thirdCounter: 1, next: [1] },
+  { outcome: "ignores an empty list of values", confirmed: [], thirdCounter: 1, next: [1] },
+])("a node that has confirmed no ballot $outcome", ({ confirmed, thirdCounter, next }) => {
+  const { ballots, hear } = started({ b: ballot(2, 1) });
+  const claim = prepare(ballot(2, ...confirmed), { p: ballot(1, ...confirmed), hn: 1 });
+  hear(claim, prepare(ballot(2, 1)), prepare(ballot(thirdCounter, 1))).timeout();
+  expect(ballots.state).toMatchObject({ b: ballot(3, ...next), p: undefined });
+});

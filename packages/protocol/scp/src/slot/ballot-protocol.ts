@@ -1,6 +1,7 @@
 import {
   aborts,
   type Ballot,
+  ballotSet,
   compareBallots,
   compatible,
   incremented,
@@ -8,11 +9,11 @@ import {
   MAX_COUNTER,
   movedOnto,
 } from "../ballot.ts";
-import { ballotCounter, type CounterRange, confirmsPrepared } from "../message.ts";
+import { ballotCounter, type CounterRange, confirmsPrepared, type Message } from "../message.ts";
 import { type BallotRange, when } from "../narrowing.ts";
 import type { Topic } from "../topic.ts";
-import { type Compare, compareSequences } from "../value-set.ts";
-import type { SlotConfig } from "./config.ts";
+import { type Compare, compareSequences, valueSet } from "../value-set.ts";
+import type { SlotConfig, ValueRules } from "./config.ts";
 import type { HeardMessages } from "./heard-messages.ts";
 import type { Nomination } from "./nomination.ts";
 import { ReferenceVotes } from "./reference-votes.ts";
@@ -20,21 +21,22 @@ import type { BallotState, Phase, SlotState } from "./state.ts";
 import { updateAnnounced } from "./statement.ts";
 import { StrictVotes } from "./strict-votes.ts";
 import { BASE_INTERVAL_MS, type SlotTimers } from "./timers.ts";
-import { isWedged, rangeOf, type Votes } from "./votes.ts";
+import { rangeOf, type Votes } from "./votes.ts";
 
 /**
  * The ballot protocol, which prepares a ballot, commits it and externalizes its values. Step numbers match 04 sections
  * 2.4.6 to 2.4.8.
  */
 export class BallotProtocol<V> {
+  readonly #rules: ValueRules<V>;
   readonly #compare: Compare<V>;
   readonly #heard: HeardMessages<V>;
   readonly #timers: SlotTimers;
   readonly #nomination: Pick<Nomination<V>, "combined" | "isConfirmed">;
   readonly #canFormBlock: (values: readonly V[]) => boolean;
   readonly #isResumed: boolean;
-  readonly #referenceVotes: Votes<V>;
-  readonly #strictVotes: Votes<V>;
+  readonly #isStrict: boolean;
+  readonly #votes: Votes<V>;
   #phase: Phase;
   #b: Ballot<V>;
   #p: Ballot<V> | undefined;
@@ -46,7 +48,7 @@ export class BallotProtocol<V> {
 
   /** @param canFormBlock Returns whether the host can produce the block for a list of values. */
   constructor(
-    { rules: { compare } }: SlotConfig<V>,
+    { rules, countsAsReference = false }: SlotConfig<V>,
     heard: HeardMessages<V>,
     timers: SlotTimers,
     nomination: Pick<Nomination<V>, "combined" | "isConfirmed">,
@@ -63,14 +65,16 @@ export class BallotProtocol<V> {
     }: BallotState<V> & Pick<SlotState<V>, "isResumed">,
     canFormBlock: (values: readonly V[]) => boolean = () => true,
   ) {
+    const { compare } = rules;
+    this.#rules = rules;
     this.#compare = compare;
     this.#heard = heard;
     this.#timers = timers;
     this.#nomination = nomination;
     this.#canFormBlock = canFormBlock;
     this.#isResumed = isResumed;
-    this.#referenceVotes = new ReferenceVotes(heard, compare);
-    this.#strictVotes = new StrictVotes(heard, compare);
+    this.#isStrict = !countsAsReference;
+    this.#votes = countsAsReference ? new ReferenceVotes(heard, compare) : new StrictVotes(heard, compare);
     this.#phase = phase;
     this.#b = b;
     this.#p = p;
@@ -103,17 +107,14 @@ export class BallotProtocol<V> {
     return BASE_INTERVAL_MS * incremented(this.#b.counter);
   }
 
-  /**
-   * Whether votes are counted strictly. A resumed slot always counts strictly, because the reference's rules derive
-   * what a node has accepted from its peers' messages, which a restart loses.
-   */
-  get isStrict(): boolean {
-    return this.#isResumed || isWedged(this.#ballotTimeouts, this.#b.counter);
-  }
-
   /** Whether the slot was resumed, and has confirmed neither a ballot nor new values for one. */
   get isAwaitingValues(): boolean {
     return this.#isResumed && this.#phase === "nominatePrepare" && !this.#nomination.isConfirmed;
+  }
+
+  /** Whether B is only a lower bound, because its stored values became invalid. Such a ballot is never sent. */
+  get isVacant(): boolean {
+    return this.#isResumed && this.#phase === "nominatePrepare" && this.#b.values.length === 0;
   }
 
   /**
@@ -149,10 +150,12 @@ export class BallotProtocol<V> {
     for (;;) {
       const accepted = this.acceptedPrepared();
       if (!this.#acceptPrepared(accepted)) return; // 1
+      if (this.isVacant) this.#bumpTo(this.#b.counter);
+      const hadConfirmed = this.#h !== undefined;
       this.#confirmPrepared(accepted); // 2
       this.#voteToCommit(); // 3
       if (this.#acceptCommit()) return; // 4
-      if (this.#h !== undefined) this.#b = movedOnto(this.#b, this.#h, this.#compare); // 8
+      this.#followConfirmed(hadConfirmed); // 8
       if (!this.#catchUp()) return; // 9
       this.maybeArmTimer();
     }
@@ -188,10 +191,6 @@ export class BallotProtocol<V> {
    */
   acceptedPrepared(): readonly Ballot<V>[] {
     return this.#votes.acceptedPrepared(this.state).filter(({ values }) => this.#canFormBlock(values));
-  }
-
-  get #votes(): Votes<V> {
-    return this.isStrict ? this.#strictVotes : this.#referenceVotes;
   }
 
   /**
@@ -293,6 +292,16 @@ export class BallotProtocol<V> {
     return true;
   }
 
+  /**
+   * Step 8 of the prepare phase: moves B onto H. Only the first H makes B skip to the next counter, and afterwards a higher B
+   * waits for its timeout. The reference always skips, so two nodes can exchange their values with every message.
+   */
+  #followConfirmed(hadConfirmed: boolean): void {
+    if (this.#h === undefined) return;
+    if (!this.#isStrict || !hadConfirmed) this.#b = movedOnto(this.#b, this.#h, this.#compare);
+    else if (compareBallots(this.#b, this.#h, this.#compare) < 0) this.#b = this.#h;
+  }
+
   /** Step 8 of the commit phase: raises B's counter to at least that of H, which has the same values. */
   #raiseCounter(): void {
     if (this.#h !== undefined && this.#b.counter < this.#h.counter) {
@@ -323,7 +332,7 @@ export class BallotProtocol<V> {
     if (this.#phase === "commit") return this.#b.values;
     if (this.#phase === "externalize") return undefined;
     // The peers' messages may no longer show that H is confirmed, but other values would abort the votes to commit it.
-    if (this.isStrict && this.#h !== undefined) return this.#h.values;
+    if (this.#isStrict && this.#h !== undefined) return this.#h.values;
     const accepted = this.acceptedPrepared();
     const confirmed = this.#votes.confirmedPrepared(accepted).at(-1) ?? this.#findConfirmedByPeers(accepted);
     if (confirmed !== undefined) return confirmed.values;
@@ -332,15 +341,31 @@ export class BallotProtocol<V> {
   }
 
   /**
-   * Returns the highest accepted ballot whose values a blocking set has confirmed. Those nodes cannot change their values,
-   * and the local node may be unable to confirm them if higher ballots that were lost hide its peers' acceptance.
+   * Returns a ballot whose values are confirmed by peers without which no quorum has reached B's counter. Those peers cannot
+   * change their values, and a crash or a restart can hide the statements that convinced them. The local node has no H, so
+   * it may vote to prepare any well-formed values. A faulty peer has no influence while the others are a quorum.
    */
   #findConfirmedByPeers(accepted: readonly Ballot<V>[]): Ballot<V> | undefined {
-    if (!this.isStrict) return undefined;
-    return accepted.findLast(({ values }) => {
-      const confirms = when<V>((message) => confirmsPrepared(message, values, this.#compare));
-      return this.#heard.blocking(confirms, true) !== undefined;
+    if (!this.#isStrict) return undefined;
+    const compare = this.#compare;
+    const isCurrent = (message: Message<V>) => ballotCounter(message) >= this.#b.counter;
+    const claimed = this.#heard.ofPeers
+      .filter(isCurrent)
+      .flatMap((message) => confirmsPrepared(message) ?? []);
+    return ballotSet(claimed, compare).findLast((ballot) => {
+      const matches = (other: Ballot<V> | undefined) =>
+        other !== undefined && compatible(other, ballot, compare);
+      const differs = when<V>((message) => isCurrent(message) && !matches(confirmsPrepared(message)));
+      if (this.#heard.quorum(differs, true) !== undefined) return false;
+      return accepted.some(matches) || this.#isWellFormed(ballot.values);
     });
+  }
+
+  /** Returns whether nomination could have produced these values, which rules out values that conflict with each other. */
+  #isWellFormed(values: readonly V[]): boolean {
+    if (values.length === 0 || !this.#canFormBlock(values)) return false;
+    const combined = this.#rules.combine(valueSet(values, this.#compare));
+    return combined !== undefined && compareSequences(combined, values, this.#compare) === 0;
   }
 
   /** Returns the highest ballot accepted as prepared that has the same values as B. */

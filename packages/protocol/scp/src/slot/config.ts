@@ -34,4 +34,6 @@ export interface SlotConfig<V> {
   readonly rules: ValueRules<V>;
   /** @internal By default, no content is ever lost. */
   readonly lostValues?: LostValueRules<V>;
+  /** @internal Follows the reference's rules, which can stall. It is for simulated peers and recorded slots (ADR 0005). */
+  readonly countsAsReference?: boolean;
 }

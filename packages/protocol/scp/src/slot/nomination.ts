@@ -87,17 +87,13 @@ export class Nomination<V> {
     this.#leaders = [...leaders.add(nextLeader(local, quorumSet, slotIndex, this.#round, leaders))];
   }
 
-  /**
-   * Runs steps 1 to 4. Step 5 is `BallotProtocol.begin`.
-   *
-   * @param isWedged Whether the ballots fail to agree. A leader may have confirmed values that other nodes accepted and
-   * then forgot in a restart, so the node keeps voting for the values that its leaders accept.
-   */
-  step(isWedged = false): void {
+  /** Runs steps 1 to 4. Step 5 is `BallotProtocol.begin`. */
+  step(): void {
     const { compare } = this.#config.rules;
     if (!this.#timers.isArmed("nomination")) this.#timers.arm("nomination", this.timeoutMs);
     if (!this.isConfirmed) this.#vote(this.#w, (message) => votesOrAcceptsNominated(message, compare));
-    else if (isWedged) this.#vote([], acceptsNominated);
+    // A leader may have confirmed values with the help of nodes that have since stopped, or forgotten them in a restart.
+    else if (!this.#config.countsAsReference) this.#vote([], acceptsNominated);
     this.#accept();
     this.#confirm();
   }

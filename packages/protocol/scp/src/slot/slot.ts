@@ -10,7 +10,7 @@ import { HeardMessages } from "./heard-messages.ts";
 import { Nomination } from "./nomination.ts";
 import { SharedLists } from "./shared-lists.ts";
 import { initialSlotState, type Phase, type SlotState } from "./state.ts";
-import { statementOf } from "./statement.ts";
+import { statementOf, stateNominations } from "./statement.ts";
 import { SlotTimers, type TimerChange, type TimerName } from "./timers.ts";
 
 /** The effects of an input: at most one message for the host to broadcast, and the timer changes to apply. */
@@ -198,8 +198,8 @@ export class Slot<V> {
   /** Runs nomination, which selects the values for the first ballot (04 section 2.4.4). */
   #nominationStep(): void {
     if (this.phase !== "nominatePrepare") return;
-    const { isAwaitingValues, isStrict } = this.#ballots;
-    this.#nomination.step(isStrict);
+    const { isAwaitingValues } = this.#ballots;
+    this.#nomination.step();
     this.#ballots.begin(isAwaitingValues);
   }
 
@@ -215,7 +215,9 @@ export class Slot<V> {
   #effects(): SlotEffects<V> {
     const { compare } = this.#config.rules;
     const timers = this.#timers.takeChanges();
-    const topic = statementOf(this.#nomination.state, this.#ballots.state, compare);
+    const topic = this.#ballots.isVacant
+      ? stateNominations(this.#nomination.state)
+      : statementOf(this.#nomination.state, this.#ballots.state, compare);
     if (topic === undefined) return { message: undefined, timers };
     if (this.#lastSent !== undefined && topicsEqual(topic, this.#lastSent, compare)) {
       return { message: undefined, timers };

@@ -52,6 +52,9 @@ export interface BallotState<V> {
   readonly told: readonly Ballot<V>[];
 }
 
+/** The part of the ballot state that determines a node's statements, and that it stores. */
+export type Ballots<V> = Omit<BallotState<V>, "ballotTimeouts">;
+
 /**
  * A slot's complete state. A host must persist at least its ballot state before sending, so that the node cannot
  * contradict itself after a restart.

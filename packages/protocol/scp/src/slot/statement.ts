@@ -1,12 +1,12 @@
 import { type Ballot, ballotSet, compareBallots, compatible, isZeroBallot } from "../ballot.ts";
 import type { NominatePayload, PreparePayload, Topic } from "../topic.ts";
 import { type Compare, compareSequences } from "../value-set.ts";
-import type { BallotState } from "./state.ts";
+import type { Ballots } from "./state.ts";
 
 /** Returns the statement for a slot's state, or undefined if there is nothing to send yet (04 section 2.4.9). */
 export function statementOf<V>(
   { x, y }: NominatePayload<V>,
-  own: BallotState<V>,
+  own: Ballots<V>,
   compare: Compare<V>,
 ): Topic<V> | undefined {
   const { phase, b, h, c } = own;
@@ -16,7 +16,7 @@ export function statementOf<V>(
   switch (phase) {
     case "nominatePrepare":
       if (!isZeroBallot(b)) return { kind: "nominatePrepare", x, y, b, ...prepared, cn, hn };
-      return x.length + y.length === 0 ? undefined : { kind: "nominate", x, y };
+      return stateNominations({ x, y });
     case "prepare":
       return { kind: "prepare", b, ...prepared, cn, hn };
     case "commit":
@@ -26,9 +26,14 @@ export function statementOf<V>(
   }
 }
 
+/** Returns the statement of a node without a ballot, or undefined if it has no nominations either. */
+export function stateNominations<V>({ x, y }: NominatePayload<V>): Topic<V> | undefined {
+  return x.length + y.length === 0 ? undefined : { kind: "nominate", x, y };
+}
+
 /** Returns P and PP clamped for sending, so that P is not above B and PP is below P. */
 export function clampedPrepared<V>(
-  { b, p, pp }: BallotState<V>,
+  { b, p, pp }: Ballots<V>,
   compare: Compare<V>,
 ): Pick<PreparePayload<V>, "p" | "pp"> {
   if (p === undefined) return { p: undefined, pp: undefined };

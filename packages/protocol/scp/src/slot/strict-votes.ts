@@ -24,7 +24,7 @@ type StatedCounters<V> = (message: Message<V>, values: readonly V[]) => CounterR
  *
  * The reference instead uses a single greedy search that narrows at each node. A Byzantine node early in that search
  * can narrow it to a useless result, or make a counter appear to be shared although no other node has reached it.
- * Strict voting is equally safe and less prone to stalls, and is used for wedged slots.
+ * Strict voting is equally safe and less prone to stalls (ADR 0005).
  */
 export class StrictVotes<V> implements Votes<V> {
   readonly #heard: HeardMessages<V>;
@@ -138,11 +138,11 @@ export class StrictVotes<V> implements Votes<V> {
 
 /**
  * Returns the range that the local node votes to commit. In the "commit" phase, its messages vote for every counter
- * from C upward.
+ * from C upward. B may still have other values, because it moves onto H only after the votes are counted.
  */
-function votedCommit<V>({ phase, b, c, h }: BallotState<V>): BallotRange<V> | undefined {
+function votedCommit<V>({ phase, c, h }: BallotState<V>): BallotRange<V> | undefined {
   if (c === undefined || h === undefined) return undefined;
-  return { values: b.values, low: c.counter, high: phase === "commit" ? MAX_COUNTER : h.counter };
+  return { values: c.values, low: c.counter, high: phase === "commit" ? MAX_COUNTER : h.counter };
 }
 
 function containing<V>(stated: StatedCounters<V>, values: readonly V[], point: number) {

@@ -4,16 +4,11 @@ import { idOf, numberRules, say, setOf } from "../testing/test-nodes.ts";
 import type { Topic } from "../topic.ts";
 import { Slot } from "./slot.ts";
 import { initialSlotState } from "./state.ts";
-import { isWedged } from "./votes.ts";
 
-test("a slot is wedged after eight timeouts or at counter 20 and above, but not at infinity", () => {
-  expect([isWedged(7, 19), isWedged(7, MAX_COUNTER)]).toEqual([false, false]);
-  expect([isWedged(8, 1), isWedged(0, 20), isWedged(0, MAX_COUNTER - 1)]).toEqual([true, true, true]);
-});
-
-describe("a wedged slot", () => {
+describe("unlike the reference, a slot", () => {
   const quorumSet = setOf(2, 1, 2, 3, 4);
   const config = { local: idOf(1), quorumSet: setOf(2, 2, 3, 4), slotIndex: 1n, rules: numberRules };
+  const reference = { ...config, countsAsReference: true };
   const one = { counter: 1, values: [1] };
 
   test("finds a common counter if nodes accepted different counters as committed", () => {
@@ -35,13 +30,13 @@ describe("a wedged slot", () => {
       c: one,
     };
     const received = [say(2, quorumSet, commit(5, 2)), say(3, quorumSet, commit(5, 3))];
-    expect(new Slot(config, state).handle(received).message?.topic).toMatchObject({
+    expect(new Slot(reference, state).handle(received).message?.topic).toMatchObject({
       kind: "commit",
       cn: 1,
       hn: 1,
     });
-    const wedged = new Slot(config, { ...state, ballotTimeouts: 8 });
-    expect(wedged.handle(received).message?.topic).toMatchObject({ kind: "commit", cn: 3, hn: MAX_COUNTER });
+    const strict = new Slot(config, state);
+    expect(strict.handle(received).message?.topic).toMatchObject({ kind: "commit", cn: 3, hn: MAX_COUNTER });
   });
 
   test("reverts to its announced ballot after a Byzantine node retracts an infinite counter", () => {
@@ -64,8 +59,8 @@ describe("a wedged slot", () => {
       messages: [say(2, quorumSet, prepared)],
     };
     const received = [say(3, quorumSet, prepared)];
-    expect(new Slot(config, state).handle(received).message?.topic).toMatchObject({ cn: 0, hn: 1 });
-    const freed = new Slot(config, { ...state, ballotTimeouts: 8 });
-    expect(freed.handle(received).message?.topic).toMatchObject({ p: { counter: 9 }, cn: 9, hn: 9 });
+    expect(new Slot(reference, state).handle(received).message?.topic).toMatchObject({ cn: 0, hn: 1 });
+    const strict = new Slot(config, state);
+    expect(strict.handle(received).message?.topic).toMatchObject({ p: { counter: 9 }, cn: 9, hn: 9 });
   });
 });

@@ -1,4 +1,4 @@
-import { type Ballot, ballotSet, isZeroBallot, MAX_COUNTER } from "../ballot.ts";
+import { type Ballot, ballotSet, isZeroBallot } from "../ballot.ts";
 import type { CounterRange } from "../message.ts";
 import type { BallotRange } from "../narrowing.ts";
 import type { PreparePayload } from "../topic.ts";
@@ -27,26 +27,6 @@ export interface Votes<V> {
 
 /** The two highest incompatible ballots accepted as prepared. */
 export type Prepared<V> = Pick<PreparePayload<V>, "p" | "pp">;
-
-/**
- * The number of ballot timeouts (about 44 seconds in total) after which a slot is considered wedged. Under the
- * reference's rules, a slot can reach states from which no message or timer can advance it (see the README). A wedged
- * slot counts votes strictly and no longer stalls on an unreachable P. Both changes stay within the protocol and
- * contradict no earlier statement. Until it is wedged, a slot behaves exactly like the reference.
- */
-const WEDGED_AFTER_TIMEOUTS = 8;
-
-/**
- * The ballot counter at which a slot is also considered wedged. Two competing ballots can raise each other's counter
- * with every message, which pushes the next timeout far into the future. An infinite counter is exempt, because nodes
- * jump to it when they catch up with externalized peers.
- */
-const WEDGED_FROM_COUNTER = 20;
-
-/** Returns whether the slot needs strict vote counting to make progress. */
-export function isWedged(ballotTimeouts: number, counter: number): boolean {
-  return ballotTimeouts >= WEDGED_AFTER_TIMEOUTS || (counter >= WEDGED_FROM_COUNTER && counter < MAX_COUNTER);
-}
 
 /** Returns the ballots that the local node votes for or accepts as prepared, in ascending order. */
 export function ownPrepared<V>({ b, p, pp }: BallotState<V>, compare: Compare<V>): readonly Ballot<V>[] {

@@ -11,7 +11,7 @@ export const WAIT_REASONS: Readonly<Record<VoteWait["reason"], string>> = {
   ledgerBehind:
     "the ledger ends before the slots in which the node has voted, so the node waits until it has fetched those blocks",
   otherBasis:
-    "the node voted on its next block with other tokens, block version, fee recipient or previous block, so it waits until its peers have decided that block; if they need this node, restart it with the earlier settings",
+    "the node voted on its next block with other tokens, governors, block version, fee recipient or previous block, so it waits until its peers have decided that block; if they need this node, restart it with the earlier settings",
 };
 
 export interface NodeVotesOptions {
@@ -41,13 +41,15 @@ export class NodeVotes extends StoredVotes<ConsensusValue, CandidateBlock> {
   /** Makes the votes behind a statement durable, with the blocks that can replace their transactions after a restart. */
   async persist(node: ScpNode<ConsensusValue>, message: Message<ConsensusValue>): Promise<void> {
     const pending = this.findPending(node, message);
-    if (pending === undefined) return;
-    const formed = await Promise.all(
-      pending.unformed.map(async (values) => {
-        const block = await this.#blockMaker.form(pending.slotIndex, values);
-        return block === undefined ? [] : [{ values, block }];
-      }),
-    );
-    this.store(pending, formed.flat());
+    if (pending !== undefined) {
+      const formed = await Promise.all(
+        pending.unformed.map(async (values) => {
+          const block = await this.#blockMaker.form(pending.slotIndex, values);
+          return block === undefined ? [] : [{ values, block }];
+        }),
+      );
+      this.store(pending, formed.flat());
+    }
+    this.assertStored(message);
   }
 }

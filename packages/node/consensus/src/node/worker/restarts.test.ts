@@ -13,6 +13,7 @@ import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker, type TestWorkerOptions } from "../testing/test-worker.ts";
 import { txContext } from "../testing/tx-context.ts";
 import { until } from "../testing/until.ts";
+import { NodeVotes } from "../votes/node-votes.ts";
 
 const b = testNode("b");
 const chain = sampleChain(4);
@@ -166,6 +167,28 @@ describe("a restarted node", () => {
       expect(listSent().at(-1)?.topic).toMatchObject({ p: ballot });
     });
   });
+});
+
+test("each statement is sent only after its ballots and their blocks can be read from the database", async () => {
+  const found: unknown[] = [];
+  node.broadcast.mockImplementation(({ message: { topic } }, from) => {
+    const [stored] = node.votes.read();
+    if (from !== b.responderId) found.push([topic.kind, stored?.ballots.phase, stored?.blocks.length]);
+  });
+  await externalize();
+  expect(found).toEqual([
+    ["nominatePrepare", "nominatePrepare", 0],
+    ["commit", "commit", 1],
+    ["externalize", "externalize", 1],
+  ]);
+});
+
+test("a node stops without sending a statement that its stored votes do not cover", async () => {
+  using _store = vi.spyOn(NodeVotes.prototype, "store").mockImplementation(() => {});
+  await node.txManager.insert(txContext(1));
+  say(PREPARE);
+  await until(() => expect(String(node.onFatal.mock.calls[0])).toMatch(/do not cover/));
+  expect([listSent(), node.worker.highestIssuedMessage]).toEqual([[], undefined]);
 });
 
 test("a node stops without sending its vote if it cannot store it", async () => {
