@@ -32,7 +32,7 @@ function createOptions({ environment, image }: typeof proxy) {
   return {
     cwd: volume,
     env: {
-      PATH: `${join(HOME, "images", image, "bin")}:${PATH}`,
+      PATH: `${join(HOME, "images", encodeURIComponent(image), "bin")}:${PATH}`,
       HOME: volume,
       NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
       ...Object.fromEntries(variables),

@@ -30,7 +30,8 @@ export async function createMachine() {
   return {
     shop: join(home, "shop"),
     /** Makes the wallet's container run another checkout whenever the Compose file names `image`. */
-    addImage: (image: string, release: Release) => installCommand(join(home, "images", image), release),
+    addImage: (image: string, release: Release) =>
+      installCommand(join(home, "images", encodeURIComponent(image)), release),
     async run(commands: string): Promise<string> {
       await terminal.run({ isServer: false, commands: `{ ${commands}\n} </dev/null` });
       return terminal.output.trim();
