@@ -90,13 +90,8 @@ export async function loadFixture(
   return { ledger: join(directory, "ledger"), payments };
 }
 
-async function build(
-  directory: string,
-  outputs: number,
-  count: number,
-  expiring: number,
-  log: (line: string) => void,
-): Promise<void> {
+/** Creates a ledger that funds `count` payments. Returns a function that builds payment `n` with a store's current proofs. */
+export async function createFundedLedger(path: string, outputs: number, count: number) {
   const [payer, payee] = [AccountKey.random(), AccountKey.random()];
   const length = countCoins(count);
   const coins = Array.from({ length }, (_, i) => ({
@@ -108,22 +103,31 @@ async function build(
       eFogHint: fakeFogHint(),
     }).txOut,
   }));
-  const path = join(directory, "ledger");
   // Every program starts from this ledger, and releases up to 0.5 read only version 1.
   await new LedgerTables(path, false, { newFormat: 1 }).close();
   const created = LedgerStore.open(path);
   created.appendBlock(newOriginBlock([payee.defaultSubaddress], 32));
   await created.close();
   await writeSparseTree(path, outputs, coins);
+  return (store: LedgerStore, n: number, tombstone = FAR_TOMBSTONE): Uint8Array =>
+    buildPayment(store, chooseRings(coins, n), payer, payee, BigInt(tombstone));
+}
+
+async function build(
+  directory: string,
+  outputs: number,
+  count: number,
+  expiring: number,
+  log: (line: string) => void,
+): Promise<void> {
+  const path = join(directory, "ledger");
+  const pay = await createFundedLedger(path, outputs, count);
   mkdirSync(join(directory, "payments"));
   const store = LedgerStore.open(path, { readOnly: true });
   try {
     for (let n = 0; n < count; n++) {
       const tombstone = n < expiring ? LIFETIME + Math.ceil(expiring / MIN_BLOCK_PAYMENTS) : FAR_TOMBSTONE;
-      writeFileSync(
-        join(directory, "payments", `${n}`),
-        buildPayment(store, chooseRings(coins, n), payer, payee, BigInt(tombstone)),
-      );
+      writeFileSync(join(directory, "payments", `${n}`), pay(store, n, tombstone));
       if ((n + 1) % 250 === 0) log(`built ${n + 1} of ${count} payments`);
       // Let the process handle Ctrl-C.
       await setImmediate();

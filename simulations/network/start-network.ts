@@ -27,6 +27,8 @@ export interface NetworkOptions {
   readonly rttMs: number;
   /** The number of peers that each node needs for a quorum. Defaults to `defaultThreshold`. */
   readonly threshold?: number;
+  /** The directory of an archive. By default, it stays empty, so every node must form each block itself. */
+  readonly archive?: string;
 }
 
 export interface RunningNode {
@@ -41,6 +43,8 @@ export interface RunningNode {
 
 export interface RunningNetwork extends Disposable {
   readonly nodes: readonly RunningNode[];
+  /** Starts a node again after it was killed, and replaces it in `nodes`. */
+  restart(index: number): Promise<void>;
 }
 
 interface NodePlan {
@@ -83,17 +87,26 @@ export async function startNetwork(options: NetworkOptions): Promise<RunningNetw
       plan,
       plans.filter((peer) => peer !== plan),
       threshold,
+      options.archive,
     );
     nodes.push(await startNode(plan, enclaveCss, resources));
   }
   for (const [i, node] of nodes.entries()) await waitUntilListening(node, plans[i]!.clientPort);
   const running = resources.move();
-  return { nodes, [Symbol.dispose]: () => running.dispose() };
+  const restart = async (index: number): Promise<void> => {
+    nodes[index] = await startNode(plans[index]!, enclaveCss, running);
+    await waitUntilListening(nodes[index], plans[index]!.clientPort);
+  };
+  return { nodes, restart, [Symbol.dispose]: () => running.dispose() };
 }
 
-function writeNetworkFile({ directory }: NodePlan, peers: readonly NodePlan[], threshold: number): void {
-  const archive = join(directory, "archive");
-  mkdirSync(archive);
+function writeNetworkFile(
+  { directory }: NodePlan,
+  peers: readonly NodePlan[],
+  threshold: number,
+  archive = join(directory, "archive"),
+): void {
+  mkdirSync(archive, { recursive: true });
   const encodeKey = ({ keys }: NodePlan): string =>
     keys.publicKey
       .export({ type: "spki", format: "der" })
@@ -108,7 +121,6 @@ function writeNetworkFile({ directory }: NodePlan, peers: readonly NodePlan[], t
     broadcast_peers: peers.map(
       (peer) => `insecure-mcp://${HOST}:${peer.publicPort}/?consensus-msg-key=${encodeKey(peer)}`,
     ),
-    // The archive stays empty, so every node must form each block itself.
     tx_source_urls: [`${pathToFileURL(archive)}/`],
   };
   writeFileSync(join(directory, "network.json"), JSON.stringify(network));
@@ -138,7 +150,7 @@ async function startNode(
   const { program, directory } = plan;
   const [executable, ...leading] = program.command({ enclaveCss, sealDirectory: join(directory, "seal") });
   const logFile = join(directory, "log");
-  const log = openSync(logFile, "w");
+  const log = openSync(logFile, "a");
   const child = spawn(executable, [...leading, ...referenceFlags(plan)], {
     env: { MC_LOG: "warn", ...process.env, MC_ENCLAVE_CSS: enclaveCss, ...program.env },
     stdio: ["ignore", log, log],

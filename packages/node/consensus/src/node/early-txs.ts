@@ -46,6 +46,15 @@ export class EarlyTxs<Route> {
     if (!this.#since.has(context)) this.#since.set(context, this.#clock.now());
   }
 
+  /** Removes and returns a stored transaction, even if it has expired. */
+  remove(txHash: Uint8Array): TxContext | undefined {
+    const key = bytesToHex(txHash);
+    const context = this.#waiting.get(key)?.context;
+    this.#waiting.delete(key);
+    this.#bytes -= context?.locallyEncryptedTx.length ?? 0;
+    return context;
+  }
+
   /** Removes all stored transactions and returns those that have not expired. */
   take(): { readonly context: TxContext; readonly route: Route }[] {
     const oldest = this.#clock.now() - MAX_AGE_MS;

@@ -74,6 +74,11 @@ export class ValueIntake {
     }
   }
 
+  /** Removes and returns a transaction that arrived before a block that it depends on. */
+  takeEarly(txHash: Uint8Array): TxContext | undefined {
+    return this.#early.remove(txHash);
+  }
+
   /** Retries the transactions that arrived before a block that they depend on. */
   retryEarly(): void {
     for (const { context, route } of this.#early.take()) void this.acceptFromPeer(context, route);

@@ -94,6 +94,7 @@ export function joinConsensus(
     metrics,
     ...(options.behindGraceMs === undefined ? {} : { behindGraceMs: options.behindGraceMs }),
     ...(options.scpLogFolder === undefined ? {} : { scpLog: new ScpLog(options.scpLogFolder, log) }),
+    takeEarlyTx: (txHash) => intake.takeEarly(txHash),
     onWork: () => warmUp.end(),
     onBlock: (block) => {
       intake.retryEarly();

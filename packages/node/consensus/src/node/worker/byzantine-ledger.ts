@@ -31,7 +31,7 @@ import { IssuedMessages } from "./issued-messages.ts";
 import { MentionedTxs } from "./mentioned-txs.ts";
 import { PendingValues } from "./pending-values.ts";
 import { ProgressCheck } from "./progress-check.ts";
-import { ReplayBuffer } from "./replay-buffer.ts";
+import { ReplayBuffer, type ReplayBufferOptions } from "./replay-buffer.ts";
 import type { ScpLog } from "./scp-log.ts";
 import type { SignerCheck } from "./signer-check.ts";
 import { SlotTimers } from "./slot-timers.ts";
@@ -46,6 +46,7 @@ const MAX_EXTERNALIZED_SLOTS = 1n;
 
 export interface ByzantineLedgerOptions
   extends Pick<BlockMakerOptions, "evidence" | "metadataOf">,
+    Pick<ReplayBufferOptions, "takeEarlyTx">,
     Pick<NodeVotesOptions, "voteDisk" | "blockRules"> {
   readonly localNode: NodeId;
   readonly quorumSet: QuorumSet;

@@ -26,6 +26,8 @@ export interface ReplayBufferOptions {
   readonly network: Pick<NetworkStateTracker, "isBlockingAndQuorum">;
   readonly txManager: Pick<TxManager, "listUnknown" | "insert">;
   readonly peers: Pick<PeerNetwork, "fetchTxs">;
+  /** Returns a transaction that a peer has broadcast. Fetching a full block can take longer than peers keep it. */
+  readonly takeEarlyTx?: (txHash: Uint8Array) => TxContext | undefined;
   readonly log: NodeLog;
   /** A signal that aborts all fetches. */
   readonly signal: AbortSignal;
@@ -123,7 +125,7 @@ export class ReplayBuffer {
     values: readonly ConsensusValue[],
     sources: Iterable<string>,
   ): Promise<void> {
-    const { txManager, peers, log, onProgress } = this.#options;
+    const { txManager, peers, log, takeEarlyTx, onProgress } = this.#options;
     const signal = AbortSignal.any([slot.fetching.signal, this.#options.signal]);
     const hashes = values.flatMap((value) => (value.kind === "txHash" ? [value.hash] : []));
     const listMissing = () => txManager.listUnknown(hashes).filter((hash) => !slot.txs.has(bytesToHex(hash)));
@@ -136,11 +138,12 @@ export class ReplayBuffer {
       }
       this.#enforceLimits();
     };
+    keep(listMissing().flatMap((hash) => takeEarlyTx?.(hash) ?? []));
     for (const from of sources) {
       const missing = listMissing();
       if (missing.length === 0 || signal.aborted) break;
       await peers.fetchTxs(from, missing, signal, keep).catch((error: unknown) => {
-        log.debug({ err: error, from }, "could not fetch a decided slot's transactions");
+        if (!signal.aborted) log.info({ err: error, from }, "could not fetch a decided slot's transactions");
       });
     }
     slot.hasAllTxs = listMissing().length === 0;
