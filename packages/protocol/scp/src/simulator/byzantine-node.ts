@@ -77,7 +77,9 @@ export class Liar {
     const counter = () => random.pick([0, 1, 2, 3, 10, MAX_COUNTER]);
     const ballot = (): Ballot<number> => ({ counter: counter(), values: values() });
     const maybe = () => (random.chance(0.3) ? undefined : ballot());
-    const nominate = () => ({ x: values(), y: random.chance(0.5) ? [] : values() });
+    // A node's decoder sorts nominations and removes duplicates, so SCP never receives any other list for them.
+    const nominated = () => valueSet(values(), compare);
+    const nominate = () => ({ x: nominated(), y: random.chance(0.5) ? [] : nominated() });
     const prepare = () => ({ b: ballot(), p: maybe(), pp: maybe(), cn: counter(), hn: counter() });
     switch (random.integer(0, 4)) {
       case 0:
