@@ -35,6 +35,7 @@ test.for<[string, Changes, string]>([
   ["is on another chain", { block: { index: 4n, id: "bb" } }, "no"],
   ["needs the node", { quorumSet: trust("a") }, "no"],
   ["cannot reach the other peer", { cutOff: [nodeKey(identify("b"))] }, "no"],
+  ["hears the other peer only through a relay", { relayed: [nodeKey(identify("b"))] }, "unknown"],
   ["needs an unlisted validator", { quorumSet: trust("ad") }, "unknown"],
   ["has an unknown quorum set", { quorumSet: undefined }, "unknown"],
   ["reports no state, and signed an old slot", { state: undefined, signedSlot: 3n }, "unknown"],
@@ -44,6 +45,23 @@ test.for<[string, Changes, string]>([
     voting: { answer: "yes" },
     "safe-to-stop": { answer },
   });
+});
+
+test.for([
+  ["a", "no"],
+  ["ab", "yes"],
+] as const)("considers a lagging peer that trusts %s", ([trusted, answer]) => {
+  const sample = createSample({});
+  const lagging = {
+    ...createSample({ blockCount: 4n, quorumSet: trust(trusted) }).peers[1]!,
+    node: identify("d"),
+  };
+  expect(assess({ ...sample, peers: [...sample.peers, lagging] })["safe-to-stop"].answer).toBe(answer);
+});
+
+test("cannot assess a stop if no peer responds", () => {
+  const sample = { ...createSample({}), peers: [{ node: identify("b"), failure: "timeout" }] };
+  expect(assess(sample)["safe-to-stop"].answer).toBe("unknown");
 });
 
 test("counts a node as voting only if it keeps up without catching up", () => {

@@ -99,10 +99,27 @@ function assessStop(node: Sample["node"], peers: readonly AssessedPeer[]): Verdi
         response && states.includes(state) ? [[nodeKey(node), response] as const] : [],
       ),
     );
-  const listStranded = (quorum: ReadonlySet<string>) =>
-    peers.filter((peer) => peer.state === "voting" && !quorum.has(nodeKey(peer.node)));
+  // A peer that lags in this sample cannot support the others, but will need a quorum again.
+  const returning = select("behind", "catchingUp", "unknown");
+  const listStranded = (quorum: ReadonlySet<string>) => {
+    const rejoining = findLargestQuorum(returning, (key) => quorum.has(key));
+    return peers.filter(({ node, state }) => {
+      const key = nodeKey(node);
+      return !quorum.has(key) && (state === "voting" || (returning.has(key) && !rejoining.has(key)));
+    });
+  };
+  if (peers.length > 0 && peers.every(({ response }) => response === undefined))
+    return {
+      answer: "unknown",
+      reason: "no peer responded; run this command on the node's machine, in its directory",
+    };
 
-  const certain = findLargestQuorum(select("voting"));
+  // The node that stops may be the only relay between two peers.
+  const direct = [...select("voting")].map(
+    ([key, { quorumSet, cutOff, relayed = [] }]) =>
+      [key, { quorumSet, cutOff: [...cutOff, ...relayed] }] as const,
+  );
+  const certain = findLargestQuorum(new Map(direct));
   if (certain.size > 0 && listStranded(certain).length === 0)
     return { answer: "yes", reason: "the voting peers keep a quorum without this node" };
 
@@ -114,7 +131,7 @@ function assessStop(node: Sample["node"], peers: readonly AssessedPeer[]): Verdi
   return {
     answer: "unknown",
     reason:
-      "the quorum depends on validators whose state is unknown; send a payment or pass --peer-admin, and list every validator in the node's network file",
+      "the quorum depends on relays, or on validators whose state is unknown; send a payment or pass --peer-admin, and list every validator in the node's network file",
   };
 }
 

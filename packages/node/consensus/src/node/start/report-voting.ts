@@ -1,5 +1,5 @@
 import type { HandlerContext } from "@connectrpc/connect";
-import { nodeKey } from "@mobilecoin-ts/scp";
+import { nodeKey, nodesOf } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import { FROM_HEADER } from "../peers/consensus-stream.ts";
 import { KNOWN_PEER_HEADER, REPORT_REQUEST_HEADER, writeVotingReport } from "../survey/voting-report.ts";
@@ -32,7 +32,15 @@ export function reportVoting(
     state: findVotingState(parts, consensus),
     quorumSet: parts.options.network.quorumSet,
     cutOff: listCutOff(parts, consensus).map(nodeKey),
+    relayed: listRelayed(parts),
   });
+}
+
+function listRelayed({ options: { network } }: NodeParts): readonly string[] {
+  const linked = network.broadcastPeers
+    .filter((uri) => uri.broadcastsConsensusMessages)
+    .map(({ nodeId }) => nodeKey(nodeId));
+  return [...nodesOf(network.quorumSet).keys()].filter((key) => !linked.includes(key));
 }
 
 function listCutOff({ options, quorum }: NodeParts, { peers }: Consensus): readonly NodeId[] {

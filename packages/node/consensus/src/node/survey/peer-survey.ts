@@ -25,6 +25,8 @@ export interface PeerResponse {
   /** The state in the peer's `VotingReport`, or undefined if it sends none. */
   readonly state: string | undefined;
   readonly cutOff: readonly string[];
+  /** The keys of the quorum set members to which the node has no direct link. */
+  readonly relayed?: readonly string[] | undefined;
 }
 
 /** The result of polling a peer, which is either a response or the reason why there is none. */
@@ -91,6 +93,7 @@ export class PeerSurvey implements Disposable {
       quorumSet: report?.quorumSet ?? latest?.quorumSet,
       state: report?.state,
       cutOff: report?.cutOff ?? [],
+      relayed: report?.relayed,
     };
   }
 }

@@ -19,11 +19,17 @@ export interface VotingReport {
   readonly quorumSet: QuorumSet | undefined;
   /** The keys of the peers that the node cannot reach or that reject its messages. */
   readonly cutOff: readonly string[];
+  /** The keys of the quorum set members to which the node has no direct link. */
+  readonly relayed?: readonly string[] | undefined;
 }
 
-export function writeVotingReport(headers: Headers, { key, state, quorumSet, cutOff }: VotingReport): void {
+export function writeVotingReport(
+  headers: Headers,
+  { key, state, quorumSet, cutOff, relayed = [] }: VotingReport,
+): void {
   headers.set("voting-key", key);
   headers.set("voting-state", state);
+  if (relayed.length > 0) headers.set("voting-relayed", relayed.join(" "));
   if (cutOff.length > 0) headers.set("voting-cut-off", cutOff.join(" "));
   const encoded = quorumSet && Buffer.from(quorumSetCodec.encode(quorumSet)).toString("base64");
   if (encoded !== undefined && encoded.length <= MAX_QUORUM_SET_LENGTH)
@@ -40,6 +46,7 @@ export function readVotingReport(headers: Headers): VotingReport | undefined {
     state,
     quorumSet:
       encoded === null ? undefined : quorumSetCodec.decode(new Uint8Array(Buffer.from(encoded, "base64"))),
+    relayed: headers.get("voting-relayed")?.split(" "),
     cutOff: headers.get("voting-cut-off")?.split(" ") ?? [],
   };
 }

@@ -159,7 +159,7 @@ describe("a node that is behind", () => {
   });
 });
 
-describe("a node that is told to halt", () => {
+describe("a node with a halt block", () => {
   test.each([
     ["votes", [1, 2, 3, 4], 0, [1, 2]],
     ["replays", [2, 3, 4], 1, [2]],
