@@ -48,7 +48,9 @@ test("the operator's commands follow a validator through lost votes, a waiver an
   await expect.poll(() => diagnose(restored), POLL).toContain("until its peers have decided block 2");
   const unsafe = await check(first, "--json");
   expect(unsafe.status).toBe(3);
-  expect(JSON.parse(unsafe.out).safeToStop.reason).toBe(`${peerResponderId(second)} would have no quorum`);
+  expect(JSON.parse(unsafe.out).safeToStop.reason).toBe(
+    `${peerResponderId(second)}, ${peerResponderId(restored)} would have no quorum`,
+  );
   await pay();
   expect(await check(restored, "--wait", "90")).toMatchObject({ status: 0 });
 

@@ -47,16 +47,16 @@ test.for<[string, Changes, string]>([
   });
 });
 
-test.for([
-  ["a", "no"],
-  ["ab", "yes"],
-] as const)("considers a lagging peer that trusts %s", ([trusted, answer]) => {
+test.for<[string, Changes, string]>([
+  ["lags", { blockCount: 4n }, "yes"],
+  ["lags and needs the node", { blockCount: 4n, quorumSet: trust("a") }, "no"],
+  ["waits and needs the node", { state: "waiting", quorumSet: trust("a") }, "no"],
+  ["lags behind a relay", { blockCount: 4n, relayed: [nodeKey(identify("b"))] }, "unknown"],
+  ["has an unknown quorum set", { quorumSet: undefined }, "unknown"],
+])("assesses a stop if a peer that the others do not need %s", ([, changes, answer]) => {
   const sample = createSample({});
-  const lagging = {
-    ...createSample({ blockCount: 4n, quorumSet: trust(trusted) }).peers[1]!,
-    node: identify("d"),
-  };
-  expect(assess({ ...sample, peers: [...sample.peers, lagging] })["safe-to-stop"].answer).toBe(answer);
+  const extra = { ...createSample(changes).peers[1]!, node: identify("d") };
+  expect(assess({ ...sample, peers: [...sample.peers, extra] })["safe-to-stop"].answer).toBe(answer);
 });
 
 test("cannot assess a stop if no peer responds", () => {

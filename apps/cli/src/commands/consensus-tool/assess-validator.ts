@@ -92,40 +92,42 @@ function assessVoting(node: Sample["node"], peers: readonly AssessedPeer[], heig
     : { answer: "no", reason: "too few of the node's peers are voting and can reach it" };
 }
 
+/** The states of peers that cannot support the others now, but will need a quorum again. */
+const RETURNING = ["behind", "catchingUp", "waiting", "stalled", "unknown"];
+
 function assessStop(node: Sample["node"], peers: readonly AssessedPeer[]): Verdict {
-  const select = (...states: readonly string[]) =>
-    new Map(
-      peers.flatMap(({ node, state, response }) =>
-        response && states.includes(state) ? [[nodeKey(node), response] as const] : [],
-      ),
-    );
-  // A peer that lags in this sample cannot support the others, but will need a quorum again.
-  const returning = select("behind", "catchingUp", "unknown");
-  const listStranded = (quorum: ReadonlySet<string>) => {
-    const rejoining = findLargestQuorum(returning, (key) => quorum.has(key));
-    return peers.filter(({ node, state }) => {
-      const key = nodeKey(node);
-      return !quorum.has(key) && (state === "voting" || (returning.has(key) && !rejoining.has(key)));
-    });
-  };
   if (peers.length > 0 && peers.every(({ response }) => response === undefined))
     return {
       answer: "unknown",
       reason: "no peer responded; run this command on the node's machine, in its directory",
     };
 
-  // The node that stops may be the only relay between two peers.
-  const direct = [...select("voting")].map(
-    ([key, { quorumSet, cutOff, relayed = [] }]) =>
-      [key, { quorumSet, cutOff: [...cutOff, ...relayed] }] as const,
-  );
-  const certain = findLargestQuorum(new Map(direct));
-  if (certain.size > 0 && listStranded(certain).length === 0)
+  // A certain answer relies on no unknown quorum set and on no relay, because the node that stops may be the only relay.
+  const select = (states: readonly string[], isCertain: boolean) =>
+    new Map(
+      peers.flatMap(({ node, state, response }) => {
+        if (response === undefined || !states.includes(state)) return [];
+        const { quorumSet, cutOff, relayed = [] } = response;
+        if (isCertain && quorumSet === undefined) return [];
+        return [
+          [nodeKey(node), { quorumSet, cutOff: isCertain ? [...cutOff, ...relayed] : cutOff }] as const,
+        ];
+      }),
+    );
+  const listStranded = (quorum: ReadonlySet<string>, isCertain: boolean) => {
+    const rejoining = findLargestQuorum(select(RETURNING, isCertain), (key) => quorum.has(key));
+    return peers
+      .filter(({ state }) => state === "voting" || RETURNING.includes(state))
+      .filter(({ node }) => !quorum.has(nodeKey(node)) && !rejoining.has(nodeKey(node)));
+  };
+
+  const certain = findLargestQuorum(select(["voting"], true));
+  if (certain.size > 0 && listStranded(certain, true).length === 0)
     return { answer: "yes", reason: "the voting peers keep a quorum without this node" };
 
   const listed = new Set([node.key, ...peers.map((peer) => nodeKey(peer.node))]);
-  const possible = findLargestQuorum(select("voting", "unknown"), (key) => !listed.has(key));
-  const stranded = listStranded(possible);
+  const possible = findLargestQuorum(select(["voting", "unknown"], false), (key) => !listed.has(key));
+  const stranded = listStranded(possible, false);
   if (stranded.length > 0) return { answer: "no", reason: `${formatNames(stranded)} would have no quorum` };
   if (possible.size === 0) return { answer: "no", reason: "no other validator would be voting" };
   return {

@@ -139,7 +139,9 @@ export class Peers implements PeerNetwork {
     );
     for (const message of [...this.#issued.values(), ...relayed]) {
       const { sender, slotIndex } = message.message;
-      if (slotIndex > lastBlockIndex && sender.responderId !== peer.responderId)
+      // Only a new message shows whether an older peer still rejects this node.
+      const isNeeded = slotIndex > lastBlockIndex || peer.rejectsMessages;
+      if (isNeeded && sender.responderId !== peer.responderId)
         peer.send(identifySubject(message), encodeConsensusMessage(message));
     }
   }

@@ -38,7 +38,7 @@ export function reportVoting(
 
 function listRelayed({ options: { network } }: NodeParts): readonly string[] {
   const linked = network.broadcastPeers
-    .filter((uri) => uri.broadcastsConsensusMessages)
+    .filter(({ uri }) => uri.broadcastsConsensusMessages)
     .map(({ nodeId }) => nodeKey(nodeId));
   return [...nodesOf(network.quorumSet).keys()].filter((key) => !linked.includes(key));
 }

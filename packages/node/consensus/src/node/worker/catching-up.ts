@@ -78,7 +78,9 @@ export class CatchingUp {
     const { store, network, clock, log, metrics, graceMs = DEFAULT_BEHIND_GRACE_MS } = this.#options;
     const count = store.blockCount();
     const isNetworkAhead = count < this.#requiredCount || network.isBehind(count - 1n);
-    const needsBlocks = isNetworkAhead && count <= (this.#options.haltAtBlock ?? count);
+    // Downloaded blocks must be published even if the peers' heights have fallen since.
+    const isUnfinished = this.isBehind && store.deferred.count() > 0n;
+    const needsBlocks = (isNetworkAhead || isUnfinished) && count <= (this.#options.haltAtBlock ?? count);
     if (!needsBlocks && this.isFetching) await this.interrupt();
     const before = this.#state;
     this.#state = nextSyncState(before, needsBlocks, clock.now(), graceMs);

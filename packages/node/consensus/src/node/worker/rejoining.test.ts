@@ -117,6 +117,17 @@ describe("a node that is behind", () => {
     expect(listVotedSlots()).toEqual([2, 4, 5]);
   });
 
+  test("fetches a slot's transactions from the next peer if the first one hangs", async () => {
+    const c = testNode("c");
+    begin({}, reliesOn(b, c));
+    archived = 1;
+    node.fetchTxs.mockReturnValueOnce(new Promise(() => {}));
+    node.receive(externalize(2));
+    node.receive(externalize(2, c), "c");
+    await reaches(2);
+    expect(node.fetchTxs.mock.calls.map(([from]) => from)).toEqual([b.responderId, c.responderId]);
+  });
+
   test("replays nothing that too few peers agree on", async () => {
     const c = testNode("c");
     begin({}, { ...reliesOn(b, c), threshold: 1 });

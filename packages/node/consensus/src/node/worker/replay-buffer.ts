@@ -5,6 +5,7 @@
  */
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
+import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { compareSequences, nodeKey, nodesOf, type QuorumSet } from "@mobilecoin-ts/scp";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import type { TxContext } from "../../enclave-api/index.ts";
@@ -20,6 +21,9 @@ const MAX_SLOTS = 256;
 /** The maximum total size of their transactions, which is about 7,000 ordinary payments. */
 const MAX_BYTES = 256 * 2 ** 20;
 
+/** The time without a response after which the next peer is also queried, in milliseconds. */
+const HEDGE_MS = 1_000;
+
 export interface ReplayBufferOptions {
   readonly quorumSet: QuorumSet;
   readonly inbox: Pick<Inbox, "list" | "dropBefore">;
@@ -28,6 +32,7 @@ export interface ReplayBufferOptions {
   readonly peers: Pick<PeerNetwork, "fetchTxs">;
   /** Returns a transaction that a peer has broadcast. Fetching a full block can take longer than peers keep it. */
   readonly takeEarlyTx?: (txHash: Uint8Array) => TxContext | undefined;
+  readonly clock: Clock;
   readonly log: NodeLog;
   /** A signal that aborts all fetches. */
   readonly signal: AbortSignal;
@@ -125,29 +130,42 @@ export class ReplayBuffer {
     values: readonly ConsensusValue[],
     sources: Iterable<string>,
   ): Promise<void> {
-    const { txManager, peers, log, takeEarlyTx, onProgress } = this.#options;
+    const { txManager, peers, clock, log, takeEarlyTx, onProgress } = this.#options;
     const signal = AbortSignal.any([slot.fetching.signal, this.#options.signal]);
     const hashes = values.flatMap((value) => (value.kind === "txHash" ? [value.hash] : []));
     const listMissing = () => txManager.listUnknown(hashes).filter((hash) => !slot.txs.has(bytesToHex(hash)));
     const keep = (contexts: readonly TxContext[]): void => {
       if (signal.aborted) return;
       for (const context of contexts) {
+        if (slot.txs.has(bytesToHex(context.txHash))) continue;
         slot.txs.set(bytesToHex(context.txHash), context);
         slot.bytes += context.locallyEncryptedTx.length;
         this.#bytes += context.locallyEncryptedTx.length;
       }
       this.#enforceLimits();
+      slot.hasAllTxs = listMissing().length === 0;
+      onProgress();
     };
     keep(listMissing().flatMap((hash) => takeEarlyTx?.(hash) ?? []));
     for (const from of sources) {
       const missing = listMissing();
       if (missing.length === 0 || signal.aborted) break;
-      await peers.fetchTxs(from, missing, signal, keep).catch((error: unknown) => {
-        if (!signal.aborted) log.info({ err: error, from }, "could not fetch a decided slot's transactions");
-      });
+      const ended = new AbortController();
+      void peers
+        .fetchTxs(from, missing, signal, keep)
+        .catch((error: unknown) => {
+          if (!signal.aborted)
+            log.info({ err: error, from }, "could not fetch a decided slot's transactions");
+        })
+        .finally(() => ended.abort("the fetch has ended"));
+      const over = AbortSignal.any([ended.signal, signal]);
+      for (let received = -1; received < slot.txs.size && !over.aborted; ) {
+        received = slot.txs.size;
+        await pause(clock, HEDGE_MS, over);
+      }
     }
-    slot.hasAllTxs = listMissing().length === 0;
-    onProgress();
+    // The remaining transactions may have arrived by broadcast.
+    keep([]);
   }
 
   /** Drops the oldest slots, because the archives receive those first. */
