@@ -1,9 +1,10 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { Devnet } from "@mobilecoin-ts/devnet";
+import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { createKeyStore } from "@mobilecoin-ts/sdk/internal/key-store";
@@ -157,6 +158,15 @@ describeReleases(
     });
 
     if (saved === undefined) return;
+    test("Fog's database keeps the lease record of its ingress key", async () => {
+      using copy = mkdtempDisposableSync(join(tmpdir(), "released-"));
+      extractArchive(released, ARCHIVE, copy.path);
+      await using database = await RecoveryDatabase.embedded({ folder: join(copy.path, "net/fog/database") });
+      const [record] = await database.ingressKeyRecords();
+      const lease = await database.coordination.watchLease(record!.ingressPublicKey, "backup:1");
+      expect(lease).toMatchObject({ state: "unleased", nextBlock: record!.lastScannedBlock! + 1n });
+    });
+
     test("a saved call keeps its payee and its limits, and notices a replacement", async () => {
       const { mnemonic, payee, idempotencyKey, picoMob } = saved;
       const store = fileStore(join(directory, "saved"));

@@ -214,19 +214,29 @@ test("only the alert for a missing key leads to the lost-key procedure", () => {
   expect(leading.map(({ name }) => name)).toEqual(["IngressKeyIsMissing"]);
 });
 
-describe.skipIf(!hasPromtool())("alerts and doctor", () => {
-  test.concurrent.for(BOUNDARIES)("agree on %s: %s", async ([name, , unhealthy, healthy], { expect }) => {
-    const minutes = name === "ArchivesBreakARule" ? 2 : 17;
-    const expected = name === "WatcherReadsNoArchive" ? ["ArchiveCannotBeRead", name] : [name];
-    const { alerts, status, findings } = await observe(unhealthy, minutes);
-    expect(alerts).toEqual(expected);
-    expect(findings.map(({ advice }) => /see (\w+) in/.exec(advice)?.[1])).toEqual(expected);
-    expect(status).toBe(CONDITIONS[name].finding === "warning" ? 0 : 3);
+/** The situations whose constant samples also show a stalled server, which `doctor` cannot detect without a history. */
+const ALSO_STALLED: Readonly<Record<string, readonly ConditionName[]>> = {
+  "a height that only ledger sync knows": ["LedgerSyncIsBehind"],
+  "ingest follows a busy network": ["IngestIsBehind"],
+  "ingest is late": ["IngestIsBehind"],
+};
 
-    // The samples never advance, so a tolerated lag becomes a stall after five minutes.
-    const beforeStall = Number.parseInt(CONDITIONS[name].lasting, 10) + 2;
-    expect(await observe(healthy, beforeStall)).toEqual({ alerts: [], status: 0, findings: [] });
-  });
+describe.skipIf(!hasPromtool())("alerts and doctor", () => {
+  test.concurrent.for(BOUNDARIES)(
+    "agree on %s: %s",
+    async ([name, situation, unhealthy, healthy], { expect }) => {
+      const minutes = name === "ArchivesBreakARule" ? 2 : 17;
+      const expected = name === "WatcherReadsNoArchive" ? ["ArchiveCannotBeRead", name] : [name];
+      const { alerts, status, findings } = await observe(unhealthy, minutes);
+      expect(alerts).toEqual([...expected, ...(ALSO_STALLED[situation] ?? [])].sort());
+      expect(findings.map(({ advice }) => /see (\w+) in/.exec(advice)?.[1])).toEqual(expected);
+      expect(status).toBe(CONDITIONS[name].finding === "warning" ? 0 : 3);
+
+      // The samples never advance, so a tolerated lag becomes a stall after five minutes.
+      const beforeStall = Number.parseInt(CONDITIONS[name].lasting, 10) + 2;
+      expect(await observe(healthy, beforeStall)).toEqual({ alerts: [], status: 0, findings: [] });
+    },
+  );
 
   test.concurrent.for(STALLS)(
     "%s fires for a stall one block behind: %s",

@@ -110,7 +110,7 @@ export async function openSession({
       connect: {
         ...createConnectOptions(network),
         // The main network is never reset, so its users are spared the extra request in each sync.
-        detectReverts: networkKind(network) === "main" ? false : "always",
+        detectRemoteReverts: networkKind(network) !== "main",
         onEnclave: (check) => enclaves.note(check),
       },
       ...(account.isLedgerDevice ? { deviceGate: gate } : {}),

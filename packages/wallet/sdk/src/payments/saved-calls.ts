@@ -78,7 +78,7 @@ export async function payAndSave(
   const onAdmitted = async (): Promise<void> => {
     if (claim.isHeld) return;
     const isRetry = options.savesCall?.isRetry && (await findCallRecord(records, id)) !== undefined;
-    if (isRetry) await requireNotReplaced(context, records, intent);
+    if (isRetry) await requireNotReplaced(context, records, intent, options);
     else await recordRequest(context, records, intent);
     await claim.take(toCallOptions(context, intent, options));
     void keepRenewing(context, claim, AbortSignal.any([ended.signal, closing]));
@@ -115,9 +115,12 @@ async function requireNotReplaced(
   context: PaymentContext,
   records: WalletRecords,
   intent: Intent,
+  { savesCall }: PayOptions,
 ): Promise<void> {
   if (findOutcome(await context.pipeline.journal.findOrNew(intent)) !== "unpaid") return;
   if (!(await isReplaced(context, records, intent))) return;
+  // A failed check takes precedence, because a review would fail it too.
+  await savesCall?.check?.();
   throw new SdkError(
     "InvalidPayment",
     "a later payment has the same payees, amounts and request id, so a retry could pay twice; to send this one as well, review and confirm it with the same key",

@@ -53,10 +53,10 @@ export interface ConnectOptions extends ServicesOptions, Pick<FogNetworkOptions,
   /**
    * Whether wallets check on every sync that a devnet has not been reverted, which costs up to two round trips. Defaults
    * to true, which has no effect on other networks.
-   *
-   * `"always"` also checks other networks. Their listed nodes may all be lagging, so only a different block counts there.
    */
-  readonly detectReverts?: boolean | "always";
+  readonly detectReverts?: boolean;
+  /** @internal Whether to check other networks too. Their listed nodes may all be lagging, so only a different block counts. */
+  readonly detectRemoteReverts?: boolean;
 }
 
 /**
@@ -109,7 +109,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
 
   constructor(
     network: Network,
-    { onProblem, compareNodes, detectReverts = true, ...options }: ConnectOptions,
+    { onProblem, compareNodes, detectReverts = true, detectRemoteReverts, ...options }: ConnectOptions,
   ) {
     bindToCopy(this);
     this.network = network;
@@ -122,7 +122,7 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
     this.findQuorumBlockCount = this.#comparison?.findQuorumBlockCount.bind(this.#comparison);
     if (detectReverts && isDevnet(network))
       this.revertibleBlockCount = (call) => this.#readHighestBlockCount(call);
-    else if (detectReverts === "always") this.revertibleBlockCount = async () => undefined;
+    else if (detectReverts && detectRemoteReverts) this.revertibleBlockCount = async () => undefined;
     this.#reports = this.#services.openReports();
     const view = this.#services.open("fogView", (session) => viewQuery(session()));
     const ledger = this.#services.open("fogLedger", (session) => ({
