@@ -41,7 +41,8 @@ const STALL_WINDOW = "5m";
 
 /** Returns each height's lag if it exceeds `limit`, or if the height is behind and not advancing. */
 export function findBehind(heights: Query, limit: number, lag = measureDistance(heights)): Query {
-  const stalledLimits = heights.keepUnchanged(STALL_WINDOW).apply("*", 0);
+  // A new Fog view reports no blocks until ingest has scanned its first one, which is not a stall.
+  const stalledLimits = heights.keepUnchanged(STALL_WINDOW).apply(">", 0).apply("*", 0);
   return lag.apply(">", stalledLimits.or(heights.apply("*", 0).apply("+", limit)));
 }
 
