@@ -60,7 +60,7 @@ export class NetworkStateTracker {
   }
 
   /**
-   * Records the latest block that a peer has just reported in a poll. Unlike a message, which may be old, this can
+   * @internal Records the latest block that a peer has just reported in a poll. Unlike a message, which may be old, this can
    * lower the peer's height, as is necessary after its ledger has been replaced.
    */
   observeHeight(peer: NodeId, blockIndex: bigint): void {
