@@ -2,6 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { sleep } from "@mobilecoin-ts/runtime";
 import {
   type LedgerAccess,
+  type LedgerHeights,
   type NetworkState,
   type ProposeOptions,
   type ProposeOutcome,
@@ -81,6 +82,11 @@ export class OnDemandNetwork implements LedgerAccess {
         if (ledger === (await this.#ledger)) throw error;
       }
     }
+  }
+
+  /** @internal */
+  async readLedgerSizes(offset: bigint, limit: number): Promise<readonly LedgerHeights[]> {
+    return (await this.#ledger).readLedgerSizes(offset, limit);
   }
 
   async provenTxOuts(indices: readonly bigint[]): Promise<readonly ProvenTxOut[]> {

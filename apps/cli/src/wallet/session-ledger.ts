@@ -37,6 +37,7 @@ export function sessionLedger(
     propose: (tx, options) => submit(isApproved(), () => ledger.propose(tx, options)),
     ...(fogResolver && { fogResolver: (...args) => submit(canSubmit, () => fogResolver(...args)) }),
     ...(ledger.heights && { heights: ledger.heights.bind(ledger) }),
+    ...(ledger.readLedgerSizes && { readLedgerSizes: ledger.readLedgerSizes.bind(ledger) }),
     ...(ledger.spentIn && { spentIn: ledger.spentIn.bind(ledger) }),
     ...(ledger.txOutIndex && { txOutIndex: ledger.txOutIndex.bind(ledger) }),
     async [Symbol.asyncDispose]() {

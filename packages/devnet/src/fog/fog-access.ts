@@ -76,7 +76,7 @@ export function openFog(
 
 /**
  * Returns mobile-style wallet access to a local network. Fog finds the wallet's outputs, while `network`
- * accepts transactions and resolves Fog keys.
+ * supplies block headers, accepts transactions and resolves Fog keys.
  */
 export function fogAccessOf(
   services: FogServices,
@@ -89,6 +89,7 @@ export function fogAccessOf(
     revertibleBlockCount: network.revertibleBlockCount,
     consensus: {
       propose: (tx, options) => network.propose(tx, options),
+      readLedgerSizes: async (offset, limit) => network.readLedgerSizes?.(offset, limit),
       async lastBlockInfo() {
         const { blockCount, blockVersion, minimumFees } = await network.networkState();
         return { blockIndex: blockCount - 1n, blockVersion, minimumFees };

@@ -55,6 +55,15 @@ export abstract class StoreAccess implements LedgerAccess {
     };
   }
 
+  /** @internal */
+  async readLedgerSizes(offset: bigint, limit: number): Promise<readonly LedgerHeights[]> {
+    const { blockCount } = await this.heights();
+    return Array.from({ length: Math.min(limit, Number(blockCount - offset)) }, (_, i) => {
+      const { index, cumulativeTxOutCount, rootElement } = this.store.block(offset + BigInt(i));
+      return { blockCount: index + 1n, txOutCount: cumulativeTxOutCount, rootElement };
+    });
+  }
+
   abstract networkState(): Promise<NetworkState>;
 
   async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {

@@ -76,6 +76,32 @@ describe("the check of Fog ledger's output count", () => {
     for (const { calls } of [first, second]) expect(calls).toContain("GetBlocks");
   });
 
+  test("prefers a node outside Fog's domain, unless that node is down", async () => {
+    using _ = vi.spyOn(Math, "random").mockReturnValue(0);
+    const network = networkOf(
+      memory,
+      new Map([
+        [1, first],
+        [2, second],
+      ]),
+    );
+    const rename = (uris: readonly string[], hosts: string[]) =>
+      hosts.map((host, i) => uris[i]!.replace("127.0.0.1", host));
+    await using connection = connectNetwork(
+      {
+        ...network,
+        consensus: rename(network.consensus, ["node.prod.one.example", "node.prod.two.example"]),
+        fogLedger: rename(network.fogLedger, ["fog.one.example"]),
+      },
+      { transport: ({ port }) => createRouterTransport((port === 1 ? first : second).routes) },
+    );
+    await connection.networkState(forRings);
+    expect(first.calls).not.toContain("GetBlocks");
+    second.onCall = failWith(Code.Unavailable);
+    await connection.networkState(forRings);
+    expect(first.calls).toContain("GetBlocks");
+  });
+
   test("is skipped only if the node does not serve headers", async () => {
     await using connection = connect({}, [first]);
     first.onCall = (method) => method === "GetBlocks" && failWith(Code.Unimplemented)();

@@ -16,6 +16,7 @@ import { Closing } from "./closing.ts";
 import { CredentialCache, type Credentials } from "./credentials.ts";
 import { type EnclaveCheck, outcomeOf } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
+import { guessOperatorDomain } from "./operator-domain.ts";
 import { ServerHealth } from "./server-health.ts";
 import { Service } from "./service.ts";
 import { closedError, type ServiceName } from "./service-error.ts";
@@ -111,9 +112,21 @@ export class NetworkServices {
         verify,
         chainId,
       }));
-      return { ...server, health, client };
+      return {
+        ...server,
+        health,
+        client,
+        isFallback: name === "consensus" && this.#sharesOperatorWithFog(uri),
+      };
     });
     return new Service({ name, endpoints, clock: systemClock, random: Math.random, closing: this.closing });
+  }
+
+  /** Returns whether a node seems to belong to Fog ledger's operator, whose proofs its unsigned headers cannot confirm. */
+  #sharesOperatorWithFog({ host }: ServiceUri): boolean {
+    return this.#network.fogLedger.some(
+      (uri) => guessOperatorDomain(new ServiceUri("fogLedger", uri).host) === guessOperatorDomain(host),
+    );
   }
 
   /** Returns a source of Fog keys. Report servers may belong to third parties, so they receive no credentials. */

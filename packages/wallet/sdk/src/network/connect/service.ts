@@ -26,6 +26,8 @@ type Read<Client, T> = (client: Client, endpoint: Endpoint<Client>) => Promise<T
 export interface Endpoint<Client> extends Server {
   readonly client: Client;
   readonly health: ServerHealth;
+  /** Whether to choose this server only if no other one is healthy. */
+  readonly isFallback?: boolean;
 }
 
 export interface ServiceOptions<Client> {
@@ -174,7 +176,9 @@ export class Service<Client> {
 
   #choose(excludedEndpoints: ReadonlySet<Endpoint<Client>>): Endpoint<Client> {
     if (this.#current?.health.isGood === true && !excludedEndpoints.has(this.#current)) return this.#current;
-    const [first, ...others] = this.#endpoints.filter((endpoint) => !excludedEndpoints.has(endpoint));
+    const allowed = this.#endpoints.filter((endpoint) => !excludedEndpoints.has(endpoint));
+    const primary = allowed.filter(({ isFallback, health }) => !isFallback && health.isGood);
+    const [first, ...others] = primary.length > 0 ? primary : allowed;
     if (first === undefined) throw noServer(this.#options.name);
     const best = others.reduce((a, b) => (b.health.expectedMs < a.health.expectedMs ? b : a), first);
     this.#current = best;
