@@ -2,7 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
-import { fakeFogHint } from "@mobilecoin-ts/transaction";
+import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { assert, expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -270,6 +270,65 @@ test("a recovery scan survives a restart and a rescan, and its funds reach balan
     expect(await Array.fromAsync(engine.reads.txos(account_id))).toHaveLength(1);
     expect(await engine.reads.deposits()).toMatchObject([{ subaddressIndex: 3n }]);
   }
+});
+
+/** Returns an output for the account that is in no block. */
+function inventOutput(network: MemoryFogNetwork, { defaultSubaddress: recipient }: AccountKey) {
+  const amount = { value: 5n, tokenId: 0n };
+  return createTxOut({
+    blockVersion: blockVersion(4),
+    amount,
+    recipient,
+    eFogHint: network.hintFor(recipient),
+  }).txOut;
+}
+
+test("a recovery removes stale rows if the service stopped after saving only the wallet's state", async () => {
+  const { network, accountKey, open } = await setUp();
+  const append = network.view.append.bind(network.view);
+  vi.spyOn(network.view, "append").mockImplementationOnce((_, time) =>
+    append([inventOutput(network, accountKey)], time),
+  );
+  network.fund(AccountKey.random().defaultSubaddress, [1n]);
+  const first = await open();
+  const account = await first.importAccount({ accountKey });
+  await synced(first);
+  expect(await Array.fromAsync(first.reads.txos(account.id))).toHaveLength(1);
+
+  assert(account instanceof ManagedAccount);
+  vi.spyOn(account.opened.index, "add").mockReturnValue();
+  vi.spyOn(account.opened, "recover").mockReturnValue();
+  await account.recover();
+  await account.opened.wallet.recover();
+  await first.close();
+
+  await using engine = await open();
+  await expect.poll(() => engine.account(account.id).recovery, PATIENTLY).toBeUndefined();
+  await synced(engine);
+  expect(await Array.fromAsync(engine.reads.txos(account.id))).toEqual([]);
+});
+
+test("a recovery repairs a view-only account", async () => {
+  const { network, accountKey, open } = await setUp();
+  network.fund(AccountKey.random().defaultSubaddress, [1n]);
+  const { client } = network.ledgerService;
+  const blocks = client.blocks.bind(client);
+  const outputs = [inventOutput(network, accountKey)];
+  const altered = vi
+    .spyOn(client, "blocks")
+    .mockImplementation(async (...call) =>
+      (await blocks(...call)).map((block) => (block.index === 1n ? { ...block, outputs } : block)),
+    );
+  await using engine = await open();
+  const account = await engine.importAccount({ viewAccountKey: accountKey.viewAccountKey() });
+  await synced(engine);
+  expect(await Array.fromAsync(engine.reads.txos(account.id))).toHaveLength(1);
+
+  altered.mockRestore();
+  await account.recover();
+  await expect.poll(() => account.recovery, PATIENTLY).toBeUndefined();
+  await synced(engine);
+  expect(await Array.fromAsync(engine.reads.txos(account.id))).toEqual([]);
 });
 
 test("an outage of Fog ledger does not prevent logs from being rebuilt later", async () => {

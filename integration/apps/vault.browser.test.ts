@@ -72,7 +72,7 @@ describe("restoring and protecting the web wallet", () => {
     await expect
       .poll(async () => {
         await navigate(page, "/settings/accounts/scan");
-        await page.getByRole("button", { name: /^(Start scan|Scan again|Resume)$/ }).click();
+        await page.getByRole("button", { name: /^(Start scan|Scan new blocks|Resume)$/ }).click();
         await page.getByText(/Recovery scan (complete|interrupted)/).waitFor();
         await navigate(page, "/");
         await page.waitForTimeout(1_000);

@@ -46,7 +46,7 @@ export interface PaymentStatusProps {
 
 /** Shows a payment's status in the journal, whether funds moved, and the actions that are safe. */
 export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProps) {
-  const { payments, view, isWatched, isLedgerDevice } = useAccount();
+  const { payments, view } = useAccount();
   const attempt = payments.attempts.value.get(payment.id);
   const now = useNow(payment.status.state === "underWay");
   const status = statusOf(payment, attempt, view.value.syncStatus, now);
@@ -65,14 +65,13 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
       : undefined;
   const isProofRejected =
     payment.status.state === "refused" && payment.status.result.includes("MembershipProof");
-  const offersScan = isProofRejected && !isWatched && !isLedgerDevice;
   const hasCancelFailed = payment.cancellation !== undefined && CANCELABLE.includes(status);
   return (
     <div class="payment-status" data-payment-id={payment.id} data-status={status} data-tone={status}>
       <div class="payment-status-text" role="status">
         <StatusTitle status={status} />
         {hasCancelFailed && <p>{messages.cancellationFailed}</p>}
-        {offersScan && <p>{messages.proofRejected}</p>}
+        {isProofRejected && <p>{messages.proofRejected}</p>}
         {isUnderpaid && <p>{messages.feeRose}</p>}
         {reason !== undefined && <p>{payMessages.failures[reason]}</p>}
         <p class="payment-status-detail">
@@ -81,7 +80,7 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
             messages.expiresAt(number(tombstoneBlock - 1n), estimateDuration(blocksLeft, view.value))}
         </p>
       </div>
-      {offersScan && <LinkButton to={SCAN_PATH}>{messages.openScan}</LinkButton>}
+      {isProofRejected && <LinkButton to={SCAN_PATH}>{messages.openScan}</LinkButton>}
       <Actions payment={payment} status={status} isReviewed={isReviewed} />
     </div>
   );

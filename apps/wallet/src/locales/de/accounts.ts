@@ -138,7 +138,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       complete: "Guthabensuche abgeschlossen",
       completeText: (blocks) =>
         `${blocks} ${blocks === "1" ? "Block" : "Blöcke"} durchsucht. Gefundene Beträge sind jetzt in deinem Guthaben enthalten. Wiederhole die Suche, wenn weitere Zahlungen an eine alte Adresse gehen.`,
-      scanAgain: "Erneut suchen",
+      scanAgain: "Neue Blöcke durchsuchen",
+      repair: "Falsches Guthaben korrigieren",
       notNeeded: "Keine Suche nötig",
       notNeededText: "Dieses Konto prüft bereits jeden Block auf Zahlungen.",
     },

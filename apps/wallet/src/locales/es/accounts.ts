@@ -136,7 +136,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       complete: "Búsqueda de fondos completada",
       completeText: (blocks) =>
         `Bloques revisados: ${blocks}. Si se encontraron fondos, ya están en tu saldo. Repite la búsqueda si recibes más en una dirección anterior.`,
-      scanAgain: "Buscar de nuevo",
+      scanAgain: "Buscar en bloques nuevos",
+      repair: "Corregir un saldo incorrecto",
       notNeeded: "No hace falta buscar",
       notNeededText: "Esta cuenta ya revisa todos los bloques en busca de pagos.",
     },

@@ -138,7 +138,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       complete: "Recherche de fonds terminée",
       completeText: (blocks) =>
         `Blocs analysés : ${blocks}. Les éventuels fonds trouvés figurent désormais dans votre solde. Relancez la recherche si vous en recevez d’autres à une ancienne adresse.`,
-      scanAgain: "Relancer la recherche",
+      scanAgain: "Analyser les nouveaux blocs",
+      repair: "Corriger un solde erroné",
       notNeeded: "Aucune recherche nécessaire",
       notNeededText: "Ce compte recherche déjà les paiements dans chaque bloc.",
     },

@@ -130,7 +130,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       complete: "Busca de saldo concluída",
       completeText: (blocks) =>
         `Blocos analisados: ${blocks}. Se algum valor foi encontrado, ele já está no seu saldo. Repita a busca se receber mais pagamentos em um endereço antigo.`,
-      scanAgain: "Buscar novamente",
+      scanAgain: "Buscar nos novos blocos",
+      repair: "Corrigir um saldo incorreto",
       notNeeded: "Não é preciso fazer a busca",
       notNeededText: "Esta conta já procura pagamentos em todos os blocos.",
     },

@@ -133,7 +133,8 @@ export const messages = defineMessages("settings/accounts", {
     complete: "Recovery scan complete",
     completeText: (blocks: string) =>
       `Scanned ${blocks} blocks. Any funds found are now in your balance. Scan again if you receive more at an old address.`,
-    scanAgain: "Scan again",
+    scanAgain: "Scan new blocks",
+    repair: "Correct a wrong balance",
     notNeeded: "No scan needed",
     notNeededText: "This account already checks every block for payments.",
   },

@@ -33,12 +33,8 @@ export function ScanPage() {
           <StartForm before={coverage.firstBlock} onStored={() => go("/")} />
         </>
       )}
-      {(coverage.kind === "fogOnly" || coverage.kind === "recovered") && (
-        <>
-          <Recovery key={id} />
-          <OtherWallets />
-        </>
-      )}
+      <Recovery key={`recovery ${id}`} />
+      {(coverage.kind === "fogOnly" || coverage.kind === "recovered") && <OtherWallets />}
     </Page>
   );
 }
@@ -79,6 +75,12 @@ function Recovery() {
     start(0n);
   };
   const isIdle = status === "idle" || status === "complete";
+  const repair = (
+    <Fold title={text.repair}>
+      <p>{text.cost}</p>
+      <Button onClick={() => start("firstBlock" in coverage ? coverage.firstBlock : 0n)}>{text.start}</Button>
+    </Fold>
+  );
   if (isIdle && coverage.kind === "recovered") {
     return (
       <>
@@ -95,7 +97,7 @@ function Recovery() {
           <Notice
             tone="good"
             title={text.complete}
-            action={<Button onClick={() => start(chosen)}>{text.scanAgain}</Button>}
+            action={<Button onClick={() => start(undefined)}>{text.scanAgain}</Button>}
           >
             {coverage.untrackedSubaddresses.length === 0 &&
               text.completeText(number(coverage.blockCount - coverage.firstBlock))}
@@ -107,9 +109,13 @@ function Recovery() {
             <StartForm before={coverage.firstBlock} onStored={start} />
           </Fold>
         )}
+        {repair}
       </>
     );
   }
+  if (isIdle && coverage.kind !== "fogOnly") return repair;
+  // Passing the first block again would turn a scan of new blocks into a full one.
+  const resume = () => start(coverage.kind === "fogOnly" ? chosen : undefined);
   const isRunning = status === "running";
   return (
     <>
@@ -127,10 +133,7 @@ function Recovery() {
           )}
           {progress === undefined && isRunning && <p class="quiet small">{text.starting}</p>}
           {status === "failed" && <p role="alert">{text.failedText}</p>}
-          <Button
-            kind={isRunning ? "plain" : "main"}
-            onClick={() => (isRunning ? scan.pause() : start(chosen))}
-          >
+          <Button kind={isRunning ? "plain" : "main"} onClick={() => (isRunning ? scan.pause() : resume())}>
             {isRunning ? text.pause : text.resume}
           </Button>
         </div>

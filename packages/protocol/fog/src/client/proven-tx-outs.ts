@@ -97,7 +97,7 @@ function outputsAreMissing(txOutCount: bigint): FogError {
 function proofsAreInvalid(): FogError {
   return new FogError(
     "BadAnswer",
-    "Fog ledger returned membership proofs that are invalid or contradict the consensus node's block header; retry later, or use other servers",
+    "Fog ledger returned membership proofs that are invalid or contradict the consensus node's block header",
   );
 }
 

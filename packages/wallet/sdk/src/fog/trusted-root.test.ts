@@ -105,7 +105,9 @@ test("an altered ledger ends each operation after one request, and makes headers
     () => fetchRings(network.fog, { account, inputs, state: { ...state, txOutCount: 1n } }),
   ]) {
     requests.mockClear();
-    await expect(operation()).rejects.toThrow("contradict the consensus node's block header");
+    await expect(operation()).rejects.toThrow(
+      /contradict the consensus node's block header.*run a recovery scan from block 0/,
+    );
     expect(requests).toHaveBeenCalledOnce();
   }
 

@@ -38,6 +38,10 @@ export function nodeUnavailable(error: unknown, wasSent: boolean, wasReceived = 
   });
 }
 
+/** The advice for every rejected membership proof. It never depends on which ring member caused the rejection. */
+export const RECOVERY_ADVICE =
+  "; if the wallet uses Fog, it may have received wrong data: run a recovery scan from block 0, and use another Fog provider if the error persists";
+
 /** Converts a failed Fog request into an `SdkError`, and returns any other error unchanged. */
 export function fogUnavailable(error: unknown): unknown {
   if (!(error instanceof ConnectError || error instanceof FogError)) return error;

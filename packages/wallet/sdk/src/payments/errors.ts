@@ -1,5 +1,6 @@
 import type { ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
+import { RECOVERY_ADVICE } from "../network/call-failure.ts";
 
 /**
  * The node result codes for transient rejections. The rejection does not recur if the transaction is rebuilt a moment
@@ -12,10 +13,8 @@ const TRANSIENT_REJECTIONS: ReadonlySet<string> = new Set([
   "ContainsExistingOutputPublicKey",
 ]);
 
-/** Returns the advice for a rejected membership proof. It never depends on which ring member caused the rejection. */
 function adviseRecovery(result: string): string {
-  if (!result.includes("MembershipProof")) return "";
-  return "; if the wallet uses Fog, it may have received wrong data: run a recovery scan from block 0, and use another Fog provider if the error persists";
+  return result.includes("MembershipProof") ? RECOVERY_ADVICE : "";
 }
 
 export function rejected(result: string, message = result): SdkError {

@@ -16,9 +16,10 @@ export interface SyncOptions {
 
 export interface RecoverOptions extends SyncOptions {
   /**
-   * The first block to scan, such as the result of `planScan`. Defaults to the start of the previous scan, then to the
-   * wallet's `firstBlock`. An earlier block restarts the scan. A later block skips ahead, unless a scan has completed.
-   * A wallet that already scans blocks to sync ignores this option: reopen it with an earlier `firstBlock` instead.
+   * The first block to scan, such as the result of `planScan`. By default, a scan continues the previous one, or starts at
+   * the wallet's `firstBlock`. The first block of a completed scan repeats that scan, and an earlier block restarts any
+   * scan. A later block skips ahead, unless a scan has completed. A wallet that already scans blocks to sync never starts
+   * before its own `firstBlock`: reopen it with an earlier one instead.
    */
   readonly firstBlock?: BlockIndex | undefined;
 }
@@ -94,6 +95,11 @@ export interface AccountSource {
    * block.
    */
   recover?(options: RecoverOptions): Promise<BlockCount>;
+  /**
+   * @internal Rereads the unverified blocks that `sync` has read, and can run concurrently with it. Returns a function
+   * that replaces the outputs, and which is never called during a `sync`.
+   */
+  prepareRepair?(options: RecoverOptions): Promise<(context: RecoveryContext | undefined) => Promise<void>>;
   /** Returns all outputs in a synced block. The wallet uses them to check that a payment reached its payees. */
   readBlock?(index: BlockIndex): Promise<BlockOutputs>;
   /**

@@ -146,7 +146,7 @@ export class AccountSync {
 
   /**
    * Runs a recovery scan for outputs that Fog cannot find, then syncs and saves. Blocks that an interrupted call has
-   * scanned are skipped. Syncs and payments continue during the scan. If the source already reads all blocks, this
+   * scanned are skipped. Syncs and payments continue during the scan. If the source reads a ledger, this
    * method only syncs.
    *
    * @throws SdkError `FogUnavailable`, or the signal's abort reason. The next call continues from the last scanned
@@ -156,7 +156,14 @@ export class AccountSync {
     const { source } = this;
     return this.#recoveries.run(async () => {
       await this.#options.binding?.check(options.signal);
-      const scan = source.recover?.({ ...options, onProgress: this.#savingProgress(options, true) });
+      const scanOptions = { ...options, onProgress: this.#savingProgress(options, true) };
+      if (source.prepareRepair !== undefined) {
+        const replace = await source.prepareRepair(scanOptions);
+        await this.#syncs.run(() => replace(this.#options.recovery));
+        this.markChanged();
+        return this.save();
+      }
+      const scan = source.recover?.(scanOptions);
       // A new start resets the coverage immediately.
       if (options.firstBlock !== undefined) this.markChanged();
       const scanned = await scan;

@@ -1,16 +1,12 @@
 import type { ViewAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { FogSnapshot, ReceivedTxOut } from "@mobilecoin-ts/fog/client";
-import {
-  type BlockCount,
-  type BlockIndex,
-  ENCRYPTED_FOG_HINT_LENGTH,
-  maskedAmountEquals,
-} from "@mobilecoin-ts/transaction";
+import { type BlockCount, type BlockIndex, ENCRYPTED_FOG_HINT_LENGTH } from "@mobilecoin-ts/transaction";
 import type { RecoveryContext } from "./account-source.ts";
 import type { Coverage } from "./coverage.ts";
 import type { Lock } from "./lock-output.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
+import { isSameOutput, type KnownTxOut, selectReplaceable } from "./recovery-rules.ts";
 import { EMPTY_STATE, type StoredState } from "./stored-state.ts";
 import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts";
 
@@ -19,7 +15,6 @@ import { type FoundTxOut, readTxOut, type WalletTxOut } from "./wallet-tx-out.ts
  * rings use the ledger's copy of the output.
  */
 const NO_HINT = new Uint8Array(ENCRYPTED_FOG_HINT_LENGTH);
-const NO_MEMO = new Uint8Array(0);
 
 /** An account's outputs, as Fog and recovery scans report them. */
 export class FogOutputs extends OwnedOutputs {
@@ -105,36 +100,41 @@ export class FogOutputs extends OwnedOutputs {
   /**
    * Compares this state with a snapshot that lists all of the account's outputs, including spent ones. Returns a function
    * that removes everything that the snapshot contradicts, and which must be followed immediately by `take`.
-   *
-   * Locks, the spends in their blocks and the spends of paid payments are kept, because losing them could cause a second
-   * payment. Throws the store's errors.
+   * That function returns whether it removed an output for its contents, and not only for its spend.
+   * Throws the store's errors.
    */
-  async prepareReplacement(snapshot: FogSnapshot, context: RecoveryContext | undefined): Promise<() => void> {
+  async prepareReplacement(
+    snapshot: FogSnapshot,
+    context: RecoveryContext | undefined,
+  ): Promise<() => boolean> {
     const listed = [...snapshot.txOuts, ...snapshot.unclaimed];
     const byPublicKey = new Map(listed.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
-    const isContradicted = (known: KnownTxOut) => {
-      const found = byPublicKey.get(bytesToHex(known.txOut.publicKey));
-      return found === undefined || !isConfirmedBy(known, found, snapshot.blockCount);
+    const find = ({ txOut }: KnownTxOut) => byPublicKey.get(bytesToHex(txOut.publicKey));
+    const isWrong = (known: KnownTxOut) => {
+      const found = find(known);
+      return !isSameOutput(known, found && foundTxOut(found));
+    };
+    const hasWrongSpend = (known: WalletTxOut) => {
+      const found = find(known);
+      const spentIn = found && "spent" in found ? found.spent?.blockIndex : undefined;
+      return spentIn !== known.spentIn || known.spentIn! >= snapshot.blockCount;
     };
 
     const history = await this.history.readAll();
     const locks = [...history.flatMap((part) => part.locks), ...snapshot.markers];
-    const lockBlocks = new Set(locks.map(({ blockIndex }) => blockIndex));
     const disputed = history
       .flatMap(({ spent }) => spent)
-      .filter((output) => isContradicted(output) && !lockBlocks.has(output.spentIn!));
-    const isPaid = await context?.arePaid(disputed.map(({ keyImage }) => keyImage));
+      .filter((one) => isWrong(one) || hasWrongSpend(one));
+    const replaceable = await selectReplaceable(disputed, locks, context);
     const { outputs, unclaimed } = this.storedOutputs;
-    const removed = [
-      ...disputed.filter((_, i) => !isPaid?.[i]),
-      ...[...outputs, ...unclaimed].filter(isContradicted),
-    ];
+    const removed = [...replaceable, ...[...outputs, ...unclaimed].filter(isWrong)];
 
     await this.load([...listed, ...snapshot.markers].map(({ publicKey }) => publicKey));
     return () => {
       this.remove(new Set(removed.map(({ txOut }) => bytesToHex(txOut.publicKey))), history);
       this.#blockCount = snapshot.blockCount;
       this.revise();
+      return removed.some(isWrong);
     };
   }
 
@@ -165,23 +165,6 @@ export class FogOutputs extends OwnedOutputs {
     this.#recoveredBlockCount = recoveredBlockCount;
     return true;
   }
-}
-
-type KnownTxOut = Omit<FoundTxOut, "sharedSecret"> & Partial<Pick<WalletTxOut, "spentIn">>;
-
-/** Returns whether an output with the same public key has a known output's contents, position and spend, if any. */
-function isConfirmedBy(
-  { txOut, amount, globalIndex, blockIndex, spentIn }: KnownTxOut,
-  found: ReceivedTxOut | FogSnapshot["unclaimed"][number],
-  blockCount: BlockCount,
-): boolean {
-  if (globalIndex !== found.globalIndex || blockIndex !== found.blockIndex) return false;
-  if (amount.value !== found.amount.value || amount.tokenId !== found.amount.tokenId) return false;
-  if (!maskedAmountEquals(txOut.maskedAmount, found.maskedAmount)) return false;
-  if (!equalBytes(txOut.targetKey, found.targetKey)) return false;
-  if (!equalBytes(txOut.eMemo ?? NO_MEMO, found.eMemo ?? NO_MEMO)) return false;
-  if (spentIn === undefined) return true;
-  return spentIn < blockCount && "spent" in found && found.spent?.blockIndex === spentIn;
 }
 
 function foundTxOut(txOut: Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | "spent">): FoundTxOut {

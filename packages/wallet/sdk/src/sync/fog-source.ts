@@ -13,13 +13,21 @@ import type {
   SourceSyncOptions,
 } from "./account-source.ts";
 import { ChangeFinder } from "./change-finder.ts";
+import { limitCoverage } from "./coverage.ts";
 import { type ExternalSubaddresses, omitExternal } from "./external-subaddresses.ts";
 import { FogOutputs } from "./fog-outputs.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { isLockOutput } from "./lock-output.ts";
 import { unusableState } from "./output-record.ts";
 import { type BlockOutputs, readFogBlock } from "./read-block.ts";
-import { findingsOf, recoveryIsBehind, scanFogBlocks, toFogRecord } from "./recovery-scan.ts";
+import {
+  encodeContinuation,
+  FIRST_FILTERED_TOKEN_ID,
+  findFirstScanned,
+  findingsOf,
+  scanFogBlocks,
+  toFogRecord,
+} from "./recovery-scan.ts";
 import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
 import { GAP_LIMIT, rangeOf, SubaddressBook, type Subaddresses } from "./subaddress-book.ts";
 import { WalletState } from "./wallet-state.ts";
@@ -30,9 +38,6 @@ import { WalletState } from "./wallet-state.ts";
  * keys whenever there are new blocks.
  */
 const MAX_SUBADDRESSES = 1000n;
-
-/** The first token id that a scan finds only on tracked subaddresses. A recovery never drops outputs of such tokens. */
-const FIRST_FILTERED_TOKEN_ID = 2n ** 32n;
 
 /**
  * Returns whether Fog delivers payments to a subaddress only if the wallet tracks it. Index 1 is excluded, because early
@@ -74,13 +79,15 @@ export class FogSource implements AccountSource {
   readonly #issuedOverLedger: readonly IndexRange[];
   /**
    * The recovery scan's state. Until the scan completes, the wallet neither uses the outputs it found nor queries Fog
-   * about them. It always has all findings since the first block, because outputs that it lacks are dropped.
+   * about them. It has all findings since its start, because outputs that it lacks in that range are dropped.
    */
   #scan: WalletState | undefined;
   #isScanComplete = false;
   /** See `StoredState.replacesAt`. While it is set, the Fog client has all outputs, and `outputs` does not change. */
   #replacesAt: BlockCount | undefined;
   #recoveryCount: bigint;
+  /** See `StoredState.continuesAt`. */
+  #continuesAt: bigint | undefined;
   /** Undefined after the first sync has used it. */
   #attestLedger: FogSourceServices["attestLedger"];
   /** The attestation and the ledger check that run concurrently with the current sync's first Fog view query. */
@@ -109,6 +116,7 @@ export class FogSource implements AccountSource {
     this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
     this.#replacesAt = known.replacesAt;
     this.#recoveryCount = known.recoveryCount ?? 0n;
+    this.#continuesAt = known.continuesAt;
     // Fog delivers change for untracked subaddresses too. Recognize those that a ledger wallet would find.
     const untracked = new SubaddressBook(this.#view, options.gapLimit);
     const change = new ChangeFinder(this.#view, options.gapLimit);
@@ -136,6 +144,7 @@ export class FogSource implements AccountSource {
       // Releases before 0.8 removed the findings from a completed scan, and continued with the remainder.
       const hasCompleted = known.recoveredBlockCount > 0n || this.#fog.snapshot.recoveredBlockCount > 0n;
       const isRemainder = known.recoveryCount === undefined && hasCompleted;
+      if (isRemainder) this.#continuesAt = this.#findRecoveredEnd();
       this.#scan = this.#openScan(isRemainder ? undefined : joinPieces(known.recovery));
     }
     if (firstBlock !== undefined && firstBlock < this.outputs.firstBlock) this.#restartScan(firstBlock);
@@ -189,23 +198,24 @@ export class FogSource implements AccountSource {
     const { signal, firstBlock = this.outputs.firstBlock } = options;
     if (firstBlock < 0n) throw new RangeError("firstBlock must not be negative");
     this.#isScanComplete = false;
+    if (this.#continuesAt !== undefined && options.firstBlock === this.outputs.firstBlock) {
+      this.#continuesAt = undefined;
+      this.#scan = undefined;
+    }
     let scan = this.#scan ?? this.#openScan();
     const skipsAhead = this.outputs.coverage.kind === "fogOnly" && firstBlock > scan.blockCount;
     if (skipsAhead || firstBlock < this.outputs.firstBlock) scan = this.#restartScan(firstBlock);
+    if (this.#continuesAt !== undefined && scan.blockCount < this.#continuesAt) {
+      const gapLimit = this.#recoveryGapLimit ?? GAP_LIMIT;
+      scan = this.#openScan(await encodeContinuation(this.#view, this.outputs, this.#continuesAt, gapLimit));
+    }
     this.#scan = scan;
     scan.track([...this.#subaddresses.ranges, ...this.#issuedOverLedger]);
     try {
       const required = await this.#currentBlockCount({ signal });
-      if (!(await scanFogBlocks(this.#ledger, scan, required, options))) {
-        // Either block can be the wrong one, so the scan cannot be resumed.
+      await scanFogBlocks(this.#ledger, scan, required, options, () => {
         this.#scan = this.#openScan();
-        throw new SdkError(
-          "FogUnavailable",
-          `Fog ledger's output indexes are not contiguous at block ${scan.blockCount}; call recover again, or use another Fog provider`,
-          { retryable: true },
-        );
-      }
-      if (scan.blockCount < required) throw recoveryIsBehind();
+      });
     } catch (error) {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
@@ -217,6 +227,7 @@ export class FogSource implements AccountSource {
   }
 
   #restartScan(firstBlock: bigint): WalletState {
+    this.#continuesAt = undefined;
     this.#fog.restartRecovery();
     this.outputs.restartRecovery(firstBlock);
     this.#scan = this.#openScan();
@@ -224,7 +235,8 @@ export class FogSource implements AccountSource {
   }
 
   #openScan(stored?: Uint8Array): WalletState {
-    return new WalletState(this.#view, [], this.#recoveryGapLimit, stored, this.outputs.firstBlock);
+    const start = (stored && this.#continuesAt) ?? this.outputs.firstBlock;
+    return new WalletState(this.#view, [], this.#recoveryGapLimit, stored, start);
   }
 
   /**
@@ -239,12 +251,16 @@ export class FogSource implements AccountSource {
     await this.outputs.load(findings.locks.map(({ publicKey }) => publicKey));
     // If the scan has resumed or restarted in the meantime, a later sync adopts its findings.
     if (!this.#isScanComplete || this.#scan !== scan || scan.blockCount !== findings.blockCount) return;
-    const unscanned = spent.filter(
+    const start = findFirstScanned(scan);
+    const owned = [...spent, ...this.outputs.unspent()];
+    const unscanned = [...owned, ...this.outputs.state.unclaimed].filter(
       ({ blockIndex, amount }) =>
-        blockIndex >= findings.blockCount || !this.#isScannable(blockIndex, amount.tokenId),
+        blockIndex < start ||
+        blockIndex >= findings.blockCount ||
+        !this.#isScannable(blockIndex, amount.tokenId),
     );
     // The client may have forgotten the subaddress of a known output, such as that of a retired invoice.
-    const known = [...spent, ...this.outputs.unspent()].map(({ subaddressIndex }) => subaddressIndex);
+    const known = owned.map(({ subaddressIndex }) => subaddressIndex);
     const subaddresses = new Set([...findings.subaddresses, ...known]);
     this.#fog.replace({ ...findings, subaddresses }, unscanned.map(toFogRecord));
     this.#replacesAt = this.outputs.blockCount;
@@ -261,11 +277,18 @@ export class FogSource implements AccountSource {
     const count = await context?.countRecovery(this.#recoveryCount);
     const removeContradicted = await this.outputs.prepareReplacement(snapshot, context);
 
-    removeContradicted();
+    const isDisputed = removeContradicted();
     this.#replacesAt = undefined;
     this.#takeSnapshot();
+    this.#continuesAt = isDisputed ? undefined : this.#findRecoveredEnd();
     this.#recoveryCount = count ?? this.#recoveryCount + 1n;
     if (!this.#isScanComplete) this.#scan = this.#openScan();
+  }
+
+  /** Returns the block count up to which `outputs` has the findings of completed scans. */
+  #findRecoveredEnd(): BlockCount | undefined {
+    const coverage = limitCoverage(this.outputs.coverage, this.outputs.blockCount);
+    return coverage.kind === "recovered" ? coverage.blockCount : undefined;
   }
 
   #isScannable(blockIndex: bigint, tokenId: bigint): boolean {
@@ -356,6 +379,7 @@ export class FogSource implements AccountSource {
       subaddresses: this.#subaddresses.ranges,
       recoveryCount: this.#recoveryCount,
       replacesAt: this.#replacesAt,
+      continuesAt: this.#continuesAt,
       scannedBlockCount: this.#scan?.blockCount ?? 0n,
       firstBlock: this.#scan && this.outputs.firstBlock,
       recovery: this.#scan?.storedPieces() ?? [],

@@ -130,7 +130,7 @@ test("an aborted recovery shows nothing, and continues after a restart", async (
   ]);
 });
 
-test("a later recovery starts again from the first block, and claims earlier outputs that come within the gap limit", async () => {
+test("a later recovery continues the last one, and claims earlier outputs that come within the gap limit", async () => {
   payWithoutHint(150n, 1n);
   {
     await using wallet = await open();
@@ -141,7 +141,7 @@ test("a later recovery starts again from the first block, and claims earlier out
   await using wallet = await open();
   expect((await wallet.sync()).coverage).toMatchObject({ blockCount: 2n });
   expect((await wallet.recover()).balance().total).toBe(3n);
-  expect(reads.mock.calls.map(([ranges]) => ranges)).toEqual([[{ startBlock: 0n, endBlock: 3n }]]);
+  expect(reads.mock.calls.map(([ranges]) => ranges)).toEqual([[{ startBlock: 2n, endBlock: 3n }]]);
 });
 
 test("recovered outputs are not shown until they are known to be unspent, even after a restart", async () => {

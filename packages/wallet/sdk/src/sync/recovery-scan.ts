@@ -5,35 +5,51 @@ import { SdkError } from "../error.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
 import type { SyncOptions } from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
+import type { FogOutputs } from "./fog-outputs.ts";
 import type { Lock } from "./lock-output.ts";
 import { entriesOf } from "./spent-history.ts";
-import { decodeStoredState } from "./stored-state.ts";
+import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "./stored-state.ts";
+import { SubaddressBook } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 import type { FoundTxOut } from "./wallet-tx-out.ts";
+
+/** The first token id that a scan finds only on tracked subaddresses. A recovery never drops outputs of such tokens. */
+export const FIRST_FILTERED_TOKEN_ID = 2n ** 32n;
 
 /**
  * Runs a recovery scan. It downloads the available blocks before index `to` from Fog ledger, and applies them to the
  * view-only state `scan`. The requests do not depend on the results, so they do not reveal which blocks contain the
- * account's outputs. Returns false if a block's output indexes do not follow those of the previous block.
+ * account's outputs.
+ *
+ * @param discard Called if two blocks contradict each other. Either can be wrong, so the scan must not be resumed.
+ * @throws SdkError `FogUnavailable` if Fog lacks blocks or their output indexes are not contiguous.
  */
 export async function scanFogBlocks(
   ledger: Pick<LedgerClient, "blocks">,
   scan: WalletState,
   to: BlockCount,
   { signal, onProgress }: SyncOptions,
-): Promise<boolean> {
+  discard: () => void,
+): Promise<void> {
   const checker = scan.createChecker();
   for await (const blocks of fogBlocks(ledger, scan.blockCount, to, signal)) {
     for await (const batch of checkedBlocks(blocks, checker)) {
       signal?.throwIfAborted();
       for (const { block, checked } of batch) {
-        if (scan.txOutCount > 0n && block.firstTxOutIndex !== scan.txOutCount) return false;
+        if (scan.txOutCount > 0n && block.firstTxOutIndex !== scan.txOutCount) {
+          discard();
+          throw new SdkError(
+            "FogUnavailable",
+            `Fog ledger's output indexes are not contiguous at block ${scan.blockCount}; call recover again, or use another Fog provider`,
+            { retryable: true },
+          );
+        }
         scan.apply(block, checked);
       }
       onProgress?.({ blocks: scan.blockCount, of: to });
     }
   }
-  return true;
+  if (scan.blockCount < to) throw recoveryIsBehind();
 }
 
 export function recoveryIsBehind(): SdkError {
@@ -65,4 +81,37 @@ export function findingsOf(view: ViewAccountKey, scan: WalletState): Findings {
     subaddresses: new Set(state.unverified.map(({ subaddressIndex }) => subaddressIndex)),
     locks: entriesOf(state.history).flatMap(({ locks }) => locks),
   };
+}
+
+/**
+ * Returns the state of a scan that continues at `blockCount`. It has the subaddresses that earlier scans tracked, and
+ * their unclaimed outputs, because later payments can bring those within the gap limit.
+ */
+export async function encodeContinuation(
+  view: ViewAccountKey,
+  outputs: FogOutputs,
+  blockCount: bigint,
+  gapLimit: bigint,
+): Promise<Uint8Array> {
+  const { firstBlock } = outputs;
+  const isScanned = ({ blockIndex }: Pick<FoundTxOut, "blockIndex">) =>
+    firstBlock <= blockIndex && blockIndex < blockCount;
+  const unclaimed = outputs.state.unclaimed.filter(isScanned);
+  const owned = await outputs.filter(isScanned);
+  const subaddresses = new SubaddressBook(view, gapLimit);
+  for (const { subaddressIndex } of owned) subaddresses.noteUse(subaddressIndex);
+  return joinPieces(
+    new StateEncoder(view).piecesOf({
+      ...EMPTY_STATE,
+      firstBlock: blockCount,
+      blockCount,
+      unclaimed,
+      subaddresses: subaddresses.ranges,
+    }),
+  );
+}
+
+/** Returns the first block that a state has scanned. */
+export function findFirstScanned({ coverage }: WalletState): bigint {
+  return coverage.kind === "fromBlock" ? coverage.firstBlock : 0n;
 }

@@ -61,6 +61,11 @@ export interface StoredState extends StoredOutputs {
   readonly recoveryCount?: bigint | undefined;
   /** If a recovery is waiting for its spend check, the block count that the Fog client must reach to complete it. */
   readonly replacesAt?: BlockCount | undefined;
+  /**
+   * The block at which the next recovery continues. Undefined if it starts from the first block: no scan has completed,
+   * the caller has requested a restart, or the last scan contradicted a known output, so that either could be wrong.
+   */
+  readonly continuesAt?: BlockCount | undefined;
   /** A Fog wallet's recovery scan state, encoded as a nested `StoredState`. Empty if no scan has started. */
   readonly recovery: readonly ContentPiece[];
 }
@@ -107,6 +112,7 @@ interface Head
     | "verifiedCount"
     | "recoveryCount"
     | "replacesAt"
+    | "continuesAt"
   > {
   readonly version: number;
   /** The account's identifier: the 16-byte short hash of its default address, computed without Fog information. */
@@ -158,6 +164,7 @@ const headFields: FieldsOf<Head> = {
   logLink: f.message(26, logLinkCodec, { optional: true }),
   recoveryCount: f.uint64(40, { optional: true }),
   replacesAt: f.uint64(41, { optional: true }),
+  continuesAt: f.uint64(42, { optional: true }),
 };
 
 const output = f.message(1, outputCodec);

@@ -49,6 +49,12 @@ export class UnverifiedOutputs {
     return opened;
   }
 
+  /** Removes the outputs with these hex public keys. */
+  remove(publicKeys: Iterable<string>): void {
+    for (const publicKey of publicKeys) this.#found.delete(publicKey);
+    this.#outputs = undefined;
+  }
+
   /**
    * Removes and returns the outputs whose key images are supplied. Key images for other outputs are ignored.
    *

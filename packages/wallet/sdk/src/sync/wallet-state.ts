@@ -13,6 +13,7 @@ import type { ContentPiece } from "../store/content-pieces.ts";
 import { ChangeFinder } from "./change-finder.ts";
 import type { Coverage } from "./coverage.ts";
 import { type ExternalSubaddresses, omitExternal } from "./external-subaddresses.ts";
+import type { Entries } from "./history-chunk.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { KeyImageLog, type Spending, type Spends } from "./key-image-log.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
@@ -63,6 +64,10 @@ export class WalletState extends OwnedOutputs {
    * basis of that log, so the source checks all unspent outputs once, and then resets this value.
    */
   recheckFrom: bigint;
+  /** @internal The progress of recoveries over Fog. `scan` returns the state of an unfinished one. */
+  recovery: Pick<StoredState, "recoveryCount" | "continuesAt"> & {
+    readonly scan?: () => readonly ContentPiece[];
+  };
   readonly #localLedger: LocalLedger | undefined;
   readonly #firstBlock: bigint;
   #blockCount: BlockCount;
@@ -125,6 +130,8 @@ export class WalletState extends OwnedOutputs {
     this.#blockCount = known.blockCount;
     this.#txOutCount = known.txOutCount;
     this.#verifiedCount = known.verifiedCount;
+    const { recoveryCount, continuesAt, recovery } = known;
+    this.recovery = { recoveryCount, continuesAt, scan: () => recovery };
     this.#firstPublicKey = known.firstPublicKey;
     this.#newest = { outputs: [{ publicKey: known.newestPublicKey }] };
     this.#firstBlock = findScanStart(known, start);
@@ -192,6 +199,9 @@ export class WalletState extends OwnedOutputs {
       subaddresses: this.#subaddresses.ranges,
       unverified,
       verifiedCount: this.#verifiedCount,
+      recoveryCount: this.recovery.recoveryCount,
+      continuesAt: this.recovery.continuesAt,
+      recovery: this.recovery.scan?.() ?? [],
       keyImages: blocks,
       logLink: link.start > 0n && this.recheckFrom === 0n ? link : undefined,
       firstUnlogged: this.#firstUnlogged,
@@ -235,7 +245,14 @@ export class WalletState extends OwnedOutputs {
 
   /** @internal Derives the subaddresses that `apply` needs for these outputs, without blocking the event loop. */
   async prepare({ opened }: CheckedOutputs, signal: AbortSignal | undefined): Promise<void> {
-    const keys = opened.map(({ spendPublicKey }) => spendPublicKey);
+    await this.prepareKeys(
+      opened.map(({ spendPublicKey }) => spendPublicKey),
+      signal,
+    );
+  }
+
+  /** @internal Works like `prepare`, given the outputs' spend public keys. */
+  async prepareKeys(keys: readonly Uint8Array[], signal: AbortSignal | undefined): Promise<void> {
     for (const key of keys) await this.#subaddresses.prepare(key, signal);
     const found = await this.#external?.find(
       keys.filter((key) => this.#subaddresses.find(key) === undefined),
@@ -391,11 +408,15 @@ export class WalletState extends OwnedOutputs {
     ]) {
       const globalIndex = firstTxOutIndex + BigInt(position);
       const found = { txOut: block.outputs[position]!, globalIndex, blockIndex, receivedAt, ...secrets };
-      const subaddressIndex =
-        this.#subaddresses.find(spendPublicKey) ?? this.#trackIfChange(found, spendPublicKey);
-      if (subaddressIndex !== undefined) this.#addOutput(found, subaddressIndex);
-      else this.#addUnclaimed({ ...found, spendPublicKey: spendPublicKey.slice() });
+      this.#addFound(found, spendPublicKey);
     }
+  }
+
+  #addFound(found: FoundTxOut, spendPublicKey: Uint8Array): void {
+    const subaddressIndex =
+      this.#subaddresses.find(spendPublicKey) ?? this.#trackIfChange(found, spendPublicKey);
+    if (subaddressIndex !== undefined) this.#addOutput(found, subaddressIndex);
+    else this.#addUnclaimed({ ...found, spendPublicKey: spendPublicKey.slice() });
   }
 
   /** Tracks and returns an output's subaddress, if the output is change whose index can be found. */
@@ -457,6 +478,43 @@ export class WalletState extends OwnedOutputs {
    */
   noteSpent(keyImage: Uint8Array, spending: Spending): void {
     this.#spend(keyImage, spending);
+  }
+
+  /** @internal The keys and subaddresses with which a recovery scan finds the same outputs as this state. */
+  get scanScope(): { readonly view: ViewAccountKey; readonly subaddresses: readonly IndexRange[] } {
+    return { view: this.#view, subaddresses: this.#subaddresses.ranges };
+  }
+
+  /** @internal */
+  override remove(publicKeys: ReadonlySet<string>, history: readonly Entries[]): void {
+    this.#unverified.remove(publicKeys);
+    for (const [key, outputs] of this.#unclaimed) {
+      const kept = outputs.filter(({ txOut }) => !publicKeys.has(bytesToHex(txOut.publicKey)));
+      if (kept.length > 0) this.#unclaimed.set(key, kept);
+      else this.#unclaimed.delete(key);
+    }
+    super.remove(publicKeys, history);
+  }
+
+  /** @internal Moves to a recovery scan's position, and adds the findings that are missing. Load their keys first. */
+  adoptScan(
+    scan: WalletState,
+    result: Pick<Entries, "locks"> & {
+      readonly findings: readonly UnclaimedTxOut[];
+      readonly rechecked: readonly WalletTxOut[];
+      readonly spends: Spends;
+    },
+  ): void {
+    this.#blockCount = scan.#blockCount;
+    if (scan.#blockCount > scan.#firstBlock) {
+      this.#txOutCount = scan.#txOutCount;
+      this.#newest = scan.#newest;
+    }
+    this.#putWithSpends(result.rechecked, result.spends);
+    for (const lock of result.locks) if (!this.has(lock.publicKey)) this.putLock(lock);
+    for (const { spendPublicKey, ...found } of result.findings)
+      if (!this.has(found.txOut.publicKey)) this.#addFound(found, spendPublicKey);
+    this.dropKeyImageLog();
   }
 
   #addOutput(found: FoundTxOut, subaddressIndex: bigint): void {

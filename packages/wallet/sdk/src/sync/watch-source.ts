@@ -5,11 +5,21 @@ import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
-import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account-source.ts";
+import type {
+  AccountSource,
+  RecoverOptions,
+  RecoveryContext,
+  ServiceHeights,
+  SourceSyncOptions,
+} from "./account-source.ts";
 import { fogBlocks } from "./fog-blocks.ts";
+import type { FogSourceServices } from "./fog-source.ts";
 import type { Spending } from "./key-image-log.ts";
 import { type BlockOutputs, readFogBlock } from "./read-block.ts";
-import type { WalletState } from "./wallet-state.ts";
+import { findFirstScanned, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts";
+import { joinPieces } from "./stored-state.ts";
+import { WalletState } from "./wallet-state.ts";
+import { replaceWatchedOutputs } from "./watch-recovery.ts";
 
 /**
  * Syncs a view-only account on a network with Fog. It scans all blocks from Fog ledger, and queries the Fog ledger
@@ -24,9 +34,15 @@ export class WatchSource implements AccountSource {
   readonly awaitsLedgerCheck = true;
   readonly #ledger: Pick<LedgerClient, "blocks" | "checkKeyImages">;
   readonly #keyImages: KeyImagePoller;
+  readonly #currentBlockCount: FogSourceServices["currentBlockCount"];
   #blockCount: BlockCount = 0n;
 
-  constructor(ledger: Pick<LedgerClient, "blocks" | "checkKeyImages">, outputs: WalletState) {
+  constructor(
+    ledger: Pick<LedgerClient, "blocks" | "checkKeyImages">,
+    outputs: WalletState,
+    currentBlockCount: FogSourceServices["currentBlockCount"],
+  ) {
+    this.#currentBlockCount = currentBlockCount;
     this.#ledger = ledger;
     this.#keyImages = new KeyImagePoller(ledger);
     this.outputs = outputs;
@@ -78,6 +94,52 @@ export class WatchSource implements AccountSource {
       signal?.throwIfAborted();
       throw fogUnavailable(error);
     }
+  }
+
+  async prepareRepair(
+    options: RecoverOptions,
+  ): Promise<(context: RecoveryContext | undefined) => Promise<void>> {
+    const { outputs } = this;
+    const { signal } = options;
+    const scan = this.#openScan(options.firstBlock);
+    const fail = (error: unknown) => {
+      signal?.throwIfAborted();
+      throw fogUnavailable(error);
+    };
+    const catchUp = async () =>
+      scanFogBlocks(this.#ledger, scan, await this.#currentBlockCount({ signal }), options, () => {
+        outputs.recovery = { ...outputs.recovery, scan: () => [] };
+      });
+    const querySpends = async (keyImages: readonly Uint8Array[]) => {
+      const poller = new KeyImagePoller(this.#ledger);
+      const { spent } = await collectSpends(poller.query(keyImages, { signal }));
+      // An omitted result or a lagging response does not mean that an output is unspent.
+      if (poller.checkedBlockCount < scan.blockCount) throw recoveryIsBehind();
+      return spent;
+    };
+
+    await catchUp().catch(fail);
+    return async (context) => {
+      // Syncs may have read further blocks during the scan.
+      if (scan.blockCount < outputs.blockCount) await catchUp().catch(fail);
+      await replaceWatchedOutputs(outputs, scan, querySpends, context).catch(fail);
+      this.#keyImages.invalidateFrom(0n);
+    };
+  }
+
+  /** Resumes or starts a recovery scan, which is saved with the wallet's state from now on. */
+  #openScan(requestedBlock: bigint | undefined): WalletState {
+    const { outputs } = this;
+    const firstBlock = findFirstScanned(outputs);
+    const restarts = requestedBlock !== undefined && requestedBlock <= firstBlock;
+    const continuesAt = restarts ? undefined : outputs.recovery.continuesAt;
+    const pieces = outputs.recovery.scan?.() ?? [];
+    const stored = pieces.length > 0 ? joinPieces(pieces) : undefined;
+    const { view, subaddresses } = outputs.scanScope;
+    const scan = new WalletState(view, [], undefined, stored, continuesAt ?? firstBlock);
+    scan.track(subaddresses);
+    outputs.recovery = { ...outputs.recovery, continuesAt, scan: () => scan.storedPieces() };
+    return scan;
   }
 
   async learnSpent(): Promise<void> {

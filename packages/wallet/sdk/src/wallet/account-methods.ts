@@ -147,8 +147,9 @@ export abstract class AccountMethods {
   /**
    * Scans blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
    * phrase. Returns a snapshot in which those funds are spendable. A complete scan also drops the outputs that its blocks
-   * lack, and checks spends again. An interrupted scan resumes, even after a restart, and any other call starts from the
-   * first block. If the wallet reads the ledger itself, this is equivalent to `sync`.
+   * lack, and checks spends again. The next call continues where this one stopped, even after a restart. It starts over
+   * if it is given the first block of a completed scan, or if that scan contradicted a known output.
+   * If the wallet reads the ledger itself, this is equivalent to `sync`.
    *
    * @throws A retryable SdkError `FogUnavailable` if Fog does not have all of the consensus node's blocks yet, or any
    * error from `PaymentAccess.networkState`.

@@ -112,6 +112,8 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     await invoices.load();
     const opened = await AccountWallet.open(walletOwner(record, owner, invoices), context, rescans);
     const account = new ManagedAccount(record, context, assigned, tracked, opened, invoices);
+    // The wallet's state and the rows are saved separately, so a crash may have applied a removal to only one of them.
+    if (record.isRecovering) opened.markRowsStale();
     account.#resumeRecovery();
     return account;
   }
@@ -211,7 +213,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get recovery(): RecoveryProgress | undefined {
-    if (!this.#record.isRecovering) return undefined;
+    if (!this.#record.isRecovering && this.#reopening === undefined) return undefined;
     return (
       this.#opened.recoveryProgress ?? {
         scannedBlockCount: this.firstBlockIndex + 0n,
@@ -223,9 +225,9 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   recover(): Promise<void> {
     return this.#queue.run(async () => {
       const { kind } = this.coverage;
-      if (this.#record.isRecovering || kind === "allBlocks" || kind === "fromBlock") return;
+      if (this.#record.isRecovering || !this.#context.ledger.isOverFog) return;
       // The change of a payment from the recovered funds would be missed.
-      requireVisibleToFog(this);
+      if (kind === "fogOnly" || kind === "recovered") requireVisibleToFog(this);
       await this.#change({ isRecovering: true }).finally(() => this.#resumeRecovery());
     });
   }
@@ -438,8 +440,9 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     const reopen = async () => {
       await opened.close();
       await this.#context.writer.flush();
+      // A restart repeats an interrupted rebuild, and must not repeat the scan.
+      await this.#change({ isRecovering: false }).catch(this.#context.onFailure);
       this.#opened = await AccountWallet.open(walletOwner(this.#record, this, this.invoices), this.#context);
-      await this.#change({ isRecovering: false });
       this.#context.onActivity(this.id);
     };
     this.#reopening = reopen().catch(this.#context.onFailure);

@@ -169,11 +169,7 @@ export class AccountWallet {
     wallet.watch({
       // Clients receive a transaction only through `payments.exportTransaction`.
       isPrivate: true,
-      onRemoval: () => {
-        this.#hasStaleRows = true;
-        // No source has this name, so the rows are rebuilt when the account is next opened.
-        this.#add({ totals: { outputSource: "replaced" } });
-      },
+      onRemoval: () => this.markRowsStale(),
       output: ({ output }) => {
         const txo: OwnTxo = output;
         this.txos.put(txo);
@@ -366,6 +362,13 @@ export class AccountWallet {
   /** Whether a recovery has removed outputs or spends, so that the account must be reopened to rebuild its rows. */
   get hasStaleRows(): boolean {
     return this.#hasStaleRows;
+  }
+
+  /** Causes the account's output rows to be rebuilt when it is next opened. */
+  markRowsStale(): void {
+    this.#hasStaleRows = true;
+    // No source has this name.
+    this.#add({ totals: { outputSource: "replaced" } });
   }
 
   /** The position of the recovery scan, once it has read a block in this process. */

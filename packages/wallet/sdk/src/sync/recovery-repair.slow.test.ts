@@ -64,6 +64,106 @@ function reportSpends(blockIndex: bigint | undefined) {
   });
 }
 
+/** Replaces the account's output in block 1 with one of value 7, until the result is disposed. */
+function alterFundingBlock() {
+  const { client } = network.ledgerService;
+  const blocks = client.blocks.bind(client);
+  const outputs = [createOutput(7n)];
+  return vi
+    .spyOn(client, "blocks")
+    .mockImplementation(async (...call) =>
+      (await blocks(...call)).map((block) => (block.index === 1n ? { ...block, outputs } : block)),
+    );
+}
+
+test.each(["full", "view-only"])(
+  "a %s wallet's repeated recovery rereads blocks only on request",
+  async (kind) => {
+    const keys = kind === "full" ? account : account.viewAccountKey();
+    const findStart = async (firstBlock?: bigint) => {
+      network.append([]);
+      await using wallet = await openWallet({ account: keys, network: network.fog, store });
+      await wallet.sync();
+      using reads = vi.spyOn(network.ledgerService.client, "blocks");
+      const { total, unverified } = (await wallet.recover({ firstBlock })).balance();
+      expect(total + unverified).toBe(MOB);
+      return reads.mock.calls[0]?.[0][0]?.startBlock;
+    };
+    expect([await findStart(), await findStart(), await findStart(0n), await findStart()]).toEqual([
+      0n,
+      3n,
+      0n,
+      5n,
+    ]);
+  },
+);
+
+describe.each(["full", "paged"] as const)("with %s history, a view-only wallet's recovery", (history) => {
+  const open = () => openWallet({ account: account.viewAccountKey(), network: network.fog, store, history });
+
+  async function syncKeyImages(wallet: OpenWallet): Promise<bigint> {
+    await using signer = await openWallet({ account, network });
+    await wallet.sync();
+    await wallet.acceptKeyImages(signer.fulfillSignerRequest((await wallet.keyImageRequest())!));
+    return await syncBalance(wallet);
+  }
+
+  test.each([true, false])("replaces a wrong block (key images known: %s)", async (hasKeyImages) => {
+    {
+      await using wallet = await open();
+      {
+        using _ = alterFundingBlock();
+        await (hasKeyImages ? syncKeyImages(wallet) : wallet.sync());
+      }
+      expect((await wallet.recover()).balance()).toMatchObject({ total: 0n, unverified: MOB });
+    }
+    await using reopened = await open();
+    expect(await syncKeyImages(reopened)).toBe(MOB);
+  });
+
+  test("undoes a false spend without the signer, and another tab does not restore it", async () => {
+    network.append([]);
+    {
+      using _ = reportSpends(2n);
+      await using wallet = await open();
+      expect(await syncKeyImages(wallet)).toBe(0n);
+    }
+    {
+      await using stale = await open();
+      await using wallet = await open();
+      expect((await wallet.recover()).balance().total).toBe(MOB);
+      network.append([]);
+      await stale.sync();
+    }
+    await using reopened = await open();
+    expect(await syncBalance(reopened)).toBe(MOB);
+  });
+
+  test("keeps the spends in a lock's block", async () => {
+    await using device = await openWallet({ account, network });
+    await device.pay({ to: stranger, amount: 1n }, { idempotencyKey: "order" });
+    await using wallet = await open();
+    await syncKeyImages(wallet);
+    using _ = reportSpends(undefined);
+    expect((await wallet.recover()).balance()).toMatchObject({ total: MOB - FEE - 1n, unverified: 0n });
+  });
+
+  test("resumes after a restart", async () => {
+    for (let block = 0; block < 150; block++) network.append([]);
+    {
+      await using wallet = await open();
+      await wallet.sync();
+      const stop = new AbortController();
+      await expect(wallet.recover({ signal: stop.signal, onProgress: () => stop.abort() })).rejects.toThrow();
+    }
+    await using wallet = await open();
+    await wallet.sync();
+    using reads = vi.spyOn(network.ledgerService.client, "blocks");
+    expect((await wallet.recover({ firstBlock: 0n })).balance().unverified).toBe(MOB);
+    expect(reads.mock.calls[0]?.[0][0]?.startBlock).toBeGreaterThan(0n);
+  });
+});
+
 describe.each(["full", "paged"] as const)("with %s history, a recovery", (history) => {
   const open = () => openWallet({ account, network: network.fog, store, history });
 
@@ -109,16 +209,9 @@ describe.each(["full", "paged"] as const)("with %s history, a recovery", (histor
 
   test("undoes a recovery that read wrong blocks", async () => {
     await using wallet = await open();
-    const { client } = network.ledgerService;
-    const blocks = client.blocks.bind(client);
     await wallet.sync();
     {
-      const outputs = [createOutput(7n)];
-      using _ = vi
-        .spyOn(client, "blocks")
-        .mockImplementation(async (...call) =>
-          (await blocks(...call)).map((block) => (block.index === 1n ? { ...block, outputs } : block)),
-        );
+      using _ = alterFundingBlock();
       expect((await wallet.recover()).balance().total).toBe(7n);
     }
     expect((await wallet.recover()).balance().total).toBe(MOB);
@@ -147,7 +240,7 @@ describe.each(["full", "paged"] as const)("with %s history, a recovery", (histor
   });
 });
 
-test("a recovery does not resume the remainder of a scan that an earlier release completed", async () => {
+test("a recovery continues a scan that an earlier release completed, and keeps its outputs", async () => {
   const recover = async (stored: Uint8Array | undefined) => {
     const source = openSource(network.fog, { account, subaddresses: [], gapLimit: undefined, stored });
     await source.recover?.({});
@@ -158,7 +251,9 @@ test("a recovery does not resume the remainder of a scan that an earlier release
   const state = decodeStoredState(view, (await recover(undefined)).store()!);
   const recovery = new StateEncoder(view).piecesOf({ ...EMPTY_STATE, blockCount: 2n, firstBlock: 0n });
   const released = joinPieces(
-    new StateEncoder(view).piecesOf({ ...state, recovery, recoveryCount: undefined }),
+    new StateEncoder(view).piecesOf({ ...state, recovery, recoveryCount: undefined, continuesAt: undefined }),
   );
+  const reads = vi.spyOn(network.ledgerService.client, "blocks");
   expect((await recover(released)).outputs.balances().get(0n)).toBe(MOB);
+  expect(reads).not.toHaveBeenCalled();
 });
