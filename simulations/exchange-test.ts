@@ -20,7 +20,8 @@ every customer balance and every key's limits.
 
 Every form accepts --network and --database. By default the seed selects them, and six consecutive seeds cover all combinations.
 
-  --network KIND   ledger, archive (a local ledger that lags and has no timestamps) or fog
+  --network KIND   ledger, archive (a local ledger that lags and has no timestamps), fog,
+                   or verified (verified blocks, with a Fog that lies)
   --database KIND  sqlite, or postgres on the server that MOBILECOIN_TEST_POSTGRES names
   --customers N    the number of customers, each with an address (default: 10000, or 50 over Fog)
   --deposits N     the number of scheduled deposits (default: 5000)
@@ -125,7 +126,7 @@ function takeSetupOptions() {
   const choice = setupChoice.safeParse(values).data;
   if (choice === undefined)
     return exitWithUsageError(
-      "--network must be ledger, archive or fog, and --database must be sqlite or postgres",
+      "--network must be ledger, archive, fog or verified, and --database must be sqlite or postgres",
     );
   if (POSTGRES_SERVER === undefined) {
     if (choice.database === "postgres")

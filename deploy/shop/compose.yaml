@@ -1,4 +1,4 @@
-# A shop's wallet service over Fog, with its checkout pages behind a TLS proxy.
+# A shop's wallet service without a stored ledger, with its checkout pages behind a TLS proxy.
 # docs/wallet-service/shop.md builds the image, and creates .env and the passphrase file.
 name: mobilecoin-shop
 
@@ -11,6 +11,8 @@ services:
       - wallet-service
       - --network=${NETWORK:?set it in .env}
       - --passphrase-file=/run/secrets/passphrase
+      # Without this flag, Fog's operator could invent a payment.
+      - --verify-blocks
       - --no-mobilecoind
       # Neither a published port nor the proxy can reach the container's loopback address.
       - --listen-host=0.0.0.0
@@ -25,6 +27,8 @@ services:
     environment:
       MC_API_KEY: ${ADMIN_KEY:?set it in .env}
       MC_WALLET_DB: /var/lib/mobilecoin/wallet
+      # If it is empty, blocks come from the network's published archives.
+      MC_TX_SOURCE_URL: ${ARCHIVES:-}
       # If it is empty, checkout pages do not link to a web wallet.
       MC_CHECKOUT_WALLET_URL: ${WEB_WALLET_URL:-}
       # The daily fee budgets are 0.08 MOB and 0.512 eUSD.

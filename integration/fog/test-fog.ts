@@ -153,6 +153,17 @@ export class TestFog implements ScenarioActions, AsyncDisposable {
     for (const name of to) this.#ledgers[name].appendBlock(block);
   }
 
+  /** Adds a block, but makes ingest also store the record of a payment that is not in it. Returns the real chain. */
+  addWithForgery(index: number, account: AccountKey, value: bigint): readonly BlockData[] {
+    this.add(index, "ledger");
+    const real = this.#blocks[index]!.contents;
+    const contents = { ...real, outputs: real.outputs.with(-1, this.#credit(account, value).txOut) };
+    const block = makeChildBlock(this.#blocks[index - 1]!.block, VERSION, contents);
+    const signature = signBlock(block, SIGNER, 1_700_000_000n);
+    this.#ledgers.view.appendBlock({ block, contents, signature, metadata: undefined });
+    return this.#blocks;
+  }
+
   #make(index: number): BlockData {
     const { credits, spends } = BLOCKS[index]!;
     const created = credits.map(([account, value]) => this.#credit(this.#accounts[account]!, value));

@@ -12,7 +12,7 @@ import {
   requestTestFunds,
 } from "@mobilecoin-ts/client";
 import { verifyWebhook } from "@mobilecoin-ts/client/service";
-import { Devnet } from "@mobilecoin-ts/devnet";
+import { Devnet, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { listMissing } from "../../scripts/test-run/requirements.ts";
@@ -96,6 +96,8 @@ test("the shop guide takes orders, refunds, restores, withdraws and recovers fro
   const install = next("mkdir");
   await first.run(install);
   await first.run(next(`save NETWORK ${url}`));
+  // A devnet publishes no archives.
+  await first.run(`save ARCHIVES '${nodeArchiveFolder(devnet.plan.nodes[0]!)}'`);
   const modes = ["", ".env", "passphrase"].map((name) => statSync(join(first.shop, name)).mode & 0o777);
   expect(modes).toEqual([0o700, 0o600, 0o644]);
   await first.run(next("doctor"));

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { exchangeDay } from "./exchange-day.ts";
 import { POSTGRES_SERVER, type Setup } from "./setup.ts";
 
-/** About half of the sample workload, because there are two runs. */
+/** About half of the sample workload, because there are three runs. */
 const WORKLOAD = { customers: 6, deposits: 30, withdrawals: 10, kills: 3 };
 
 /** A run without these events would prove nothing. */
@@ -25,6 +25,15 @@ async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonl
 
 test("an exchange's books agree with the ledger over Fog, on SQLite", () =>
   expectCorrectBooks(1, { network: "fog", database: "sqlite" }, "fogViewLags", "fogLedgerLags"));
+
+test("an exchange's books agree with the ledger over verified blocks, although Fog lies", () =>
+  expectCorrectBooks(
+    1,
+    { network: "verified", database: "sqlite" },
+    "fogInvents",
+    "fogAlters",
+    "fogWithholds",
+  ));
 
 test("an exchange's books agree with the ledger over an archive, on PostgreSQL", ({ skip }) => {
   skip(POSTGRES_SERVER === undefined, "MOBILECOIN_TEST_POSTGRES is not set");

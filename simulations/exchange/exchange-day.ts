@@ -53,7 +53,7 @@ export async function exchangeDay({
   using directory = mkdtempDisposableSync(join(tmpdir(), "exchange-test-"));
   await using resources = new AsyncDisposableStack();
   const storage = resources.adopt(await createStorage(setup.database, directory.path), (one) => one.remove());
-  const fog = setup.network === "fog" ? await MemoryFogNetwork.create() : undefined;
+  const fog = ["fog", "verified"].includes(setup.network) ? await MemoryFogNetwork.create() : undefined;
   const world = new World(seed, directory.path, storage, setup.network, fog);
   const { clock, network, service, records } = world;
   const schedule = new Schedule(world, workload);

@@ -6,7 +6,11 @@ export const POSTGRES_SERVER = process.env.MOBILECOIN_TEST_POSTGRES || undefined
 /** `archive` is the manual's start command: a local ledger that lags, and has no timestamps. */
 const NETWORKS = ["ledger", "archive", "fog"] as const;
 
-const setup = z.object({ network: z.enum(NETWORKS), database: z.enum(["sqlite", "postgres"]) });
+/** `verified` is `--verify-blocks` with a Fog that lies. No seed selects it. */
+const setup = z.object({
+  network: z.enum([...NETWORKS, "verified"]),
+  database: z.enum(["sqlite", "postgres"]),
+});
 
 /** The network and the database on which the wallet service runs. */
 export type Setup = z.output<typeof setup>;

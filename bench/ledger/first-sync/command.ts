@@ -35,7 +35,7 @@ const LEDGER_STEPS = [
   "explorer",
   "validator",
 ] as const;
-const STEPS = [...LEDGER_STEPS, "watcher", "accounts"] as const;
+const STEPS = [...LEDGER_STEPS, "watcher", "verified-blocks", "accounts"] as const;
 const splitList = (text: string) => text.split(",");
 
 const command = new Command("npm run -s bench -- ledger")
@@ -169,6 +169,8 @@ if (onTopOf !== undefined || LEDGER_STEPS.some((step) => steps.includes(step))) 
     (await run(name, extension, syncLedger, onTopOf)).baseline = ours;
   }
 }
+if (steps.includes("verified-blocks"))
+  await run("verified blocks", chain, (setting) => scanViewOnly(setting, true));
 if (steps.includes("watcher")) await run("watcher", chain, watchArchive);
 for (const count of steps.includes("accounts") ? options.accounts : []) {
   const name = `ledger and ${count} ${count === 1 ? "account" : "accounts"}`;

@@ -73,8 +73,8 @@ export function convertToReference({ ledger, directory }: Setting): Promise<Usag
   ]);
 }
 
-/** Runs the wallet service on a complete ledger, until a view-only account has scanned it and found its deposits. */
-export async function scanViewOnly(setting: Setting): Promise<Usage> {
+/** Runs the wallet service on a complete ledger or on verified blocks, until a view-only account has found its deposits. */
+export async function scanViewOnly(setting: Setting, verifiesBlocks = false): Promise<Usage> {
   const { chain, ledger, directory } = setting;
   // This account receives the chain's first deposit.
   const payee = 1;
@@ -83,7 +83,8 @@ export async function scanViewOnly(setting: Setting): Promise<Usage> {
   const passphrase = join(directory, "passphrase");
   writeFileSync(passphrase, crypto.randomUUID(), { mode: 0o600 });
   const command = [
-    ...[...MOBILECOIN, "wallet-service", "--network", writeNetwork(setting), "--ledger-db", ledger],
+    ...[...MOBILECOIN, "wallet-service", "--network", writeNetwork(setting)],
+    ...(verifiesBlocks ? ["--verify-blocks"] : ["--ledger-db", ledger]),
     ...["--wallet-db", join(directory, "accounts"), "--passphrase-file", passphrase],
     ...["--listen-port", `${port}`, "--no-mobilecoind"],
   ];
@@ -234,10 +235,11 @@ function writeNetwork({ servers, directory }: Setting): string {
     consensus: servers.peers,
     quorum: { threshold: QUORUM_SIZE, nodes: servers.peers },
     archives: [servers.archive],
-    fogView: [],
-    fogLedger: [],
+    // A scan never contacts Fog, so a node's address will do.
+    fogView: [servers.peers[0]!.replace("-mc:", "-fog-view:")],
+    fogLedger: [servers.peers[0]!.replace("-mc:", "-fog-ledger:")],
     tokens: [],
-    trust: { consensus: enclaves, fogIngest: enclaves, fogView: [], fogLedger: [] },
+    trust: { consensus: enclaves, fogIngest: enclaves, fogView: enclaves, fogLedger: enclaves },
   });
   writeFileSync(path, network);
   return path;

@@ -140,6 +140,7 @@ export class Operator {
   /** Scans the ledger for the accounts that use Fog view. Until then, a deposit with a change memo is uncertain. */
   async runRecoveryScans(): Promise<void> {
     const world = this.#world;
+    if (world.network.verifiesBlocks) return;
     for (const party of EXCHANGE_ACCOUNTS.filter((one) => world.findFogInfo(one) !== undefined)) {
       const params = { account_id: world.accountIds.get(party) };
       await world.until("a recovery scan", () => world.api.rpc("v2", "recover_account", params, anything));

@@ -1,6 +1,6 @@
 import type { Transport } from "@connectrpc/connect";
 import { type EnclaveCall, LedgerClient, ReportSource } from "@mobilecoin-ts/fog/client";
-import type { Clock, FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
+import type { Clock, LedgerAccess } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 
@@ -13,7 +13,7 @@ export function connectToFog(
   nodes: LedgerAccess,
   call: Step,
   clock: Clock,
-): FogAccess {
+): FogNetwork {
   const { checkKeyImages, getOutputs, transport } = ledgerService.services;
   const toEnclave =
     (enclave: EnclaveCall): EnclaveCall =>

@@ -14,11 +14,13 @@ import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { fakeFogHint, keyImagesOf, type Tx, type TxOut } from "@mobilecoin-ts/transaction";
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import type { LedgerEntry } from "../../../testkit/bookkeeper/read-ledger.ts";
+import { connectVerified } from "../../../testkit/network/verified-blocks.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import type { Setup } from "../setup.ts";
 import { ArchiveLedger } from "./archive-ledger.ts";
 import { connectToFog, type Step } from "./fog.ts";
 import { Ledger } from "./ledger.ts";
+import { corruptFog, corruptLookups } from "./lying-fog.ts";
 import { TOKENS } from "./parties.ts";
 
 const NODES = 3;
@@ -55,6 +57,10 @@ const ODDS = {
   /** Fog ingest restarts, which changes every user's search keys. */
   fogRestarts: 60,
   fogUnreachable: 40,
+  /** Fog lies only to a service that verifies blocks. */
+  fogInvents: 3,
+  fogAlters: 10,
+  fogWithholds: 3,
   /** A wallet service response is lost before it reaches the exchange. */
   apiResponseLost: 6,
   /** A payment request times out, and reaches the wallet service after its withdrawal is closed or after a restore. */
@@ -71,6 +77,7 @@ export class UnreliableNetwork {
   readonly fog: MemoryFogNetwork | undefined;
   /** The wallet service's local ledger, if it syncs one. */
   readonly archive: ArchiveLedger | undefined;
+  readonly verifiesBlocks: boolean;
   readonly faults: Faults = {};
   /** Whether faults are injected. */
   isFaulty = false;
@@ -89,6 +96,8 @@ export class UnreliableNetwork {
     if (this.archive === undefined) this.ledger.chain.readTime = () => BigInt(Date.now()) / 1000n;
     this.fog = fog;
     if (fog !== undefined) fog.isHeldBack = true;
+    this.verifiesBlocks = kind === "verified";
+    if (fog !== undefined && this.verifiesBlocks) corruptFog(fog, (lie) => this.fails(lie));
     this.#clock = clock;
     this.#random = random;
     this.setMinimumFee(LOWEST_MINIMUM_FEE);
@@ -156,7 +165,11 @@ export class UnreliableNetwork {
         if (this.fails("fogUnreachable")) throw new ConnectError("Fog does not respond", Code.Unavailable);
         return request();
       });
-    return this.fog === undefined ? nodes : connectToFog(this.fog, nodes, call, clock);
+    if (this.fog === undefined) return nodes;
+    const fog = connectToFog(this.fog, nodes, call, clock);
+    if (!this.verifiesBlocks) return fog;
+    const lying = corruptLookups(fog, (lie) => this.fails(lie));
+    return connectVerified(this.fog, lying, { clock, call: step });
   }
 
   #connectToNodes(step: Step): LedgerAccess {

@@ -1,13 +1,15 @@
 import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { followLedger, observeLedger, type SyncStall } from "@mobilecoin-ts/ledger-sync";
-import { SYNC_TASK } from "@mobilecoin-ts/ledger-sync/internal";
+import { SYNC_TASK, VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { type Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { connectNetwork, type FogAccess, type LedgerAccess, type Network } from "@mobilecoin-ts/sdk";
 import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
+import { VerifiedAccess } from "@mobilecoin-ts/sdk/internal";
 import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from "@mobilecoin-ts/service";
 import { CliError } from "../core/cli-error.ts";
+import { archiveUrl } from "./archive-url.ts";
 import { archivesOf, openBlockSources, peersOf } from "./block-sources.ts";
 
 export interface NetworkSourceOptions {
@@ -21,6 +23,8 @@ export interface NetworkSourceOptions {
   readonly quorumSet?: string;
   /** Whether to sync a ledger from the network's archives if `txSourceUrl` is empty. */
   readonly syncLedger?: boolean;
+  /** Whether to scan verified blocks from the archives without storing them. */
+  readonly verifyBlocks?: boolean;
   readonly pollInterval: number;
   /** The number of threads that scan outputs. Defaults to the number of cores. */
   readonly numWorkers?: number;
@@ -51,6 +55,7 @@ export function openNetworkSource(
   logger: Logger,
   metrics: MetricsRegistry,
 ): NetworkSource {
+  if (options.verifyBlocks) return openVerifiedBlocks(network, options, logger);
   const { ledgerDb, txSourceUrl, syncLedger = false } = options;
   const archives = syncLedger ? archivesOf(network, txSourceUrl) : txSourceUrl;
   if (archives.length > 0) return followedLedger(network, archives, options, logger, metrics);
@@ -76,6 +81,37 @@ export function ledgerDirectoryOf({ walletDb, ledgerDb }: NetworkSourceOptions):
 
 function threadsOf({ numWorkers }: NetworkSourceOptions) {
   return numWorkers === undefined ? {} : { scanThreads: nodeThreads(numWorkers) };
+}
+
+function openVerifiedBlocks(network: Network, options: NetworkSourceOptions, log: Logger): NetworkSource {
+  if (network.fogLedger.length === 0) {
+    throw new CliError("--verify-blocks needs a Fog ledger server for rings, but the network lists none", {
+      advice: "use --sync-ledger instead",
+      exitCode: 2,
+    });
+  }
+  const archives = archivesOf(network, options.txSourceUrl);
+  const sources = openBlockSources({ ...peersOf(network), archives: [], quorumSet: options.quorumSet });
+  const stop = new AbortController();
+  const chain = new VerifiedChain({
+    network: sources.network,
+    peers: sources.peers,
+    archives: archives.map((location) => archiveUrl(location)),
+    log,
+    signal: stop.signal,
+  });
+  const connection = connectNetwork(network, { fallbackTransport: grpcTransport, compareNodes: true });
+  const scanThreads = nodeThreads(options.numWorkers);
+  return {
+    access: new VerifiedAccess({ chain, nodes: connection, fog: connection, scanThreads }),
+    archives,
+    syncStall: () => chain.stall,
+    async close() {
+      stop.abort();
+      await connection.close();
+      sources[Symbol.dispose]();
+    },
+  };
 }
 
 function followedLedger(

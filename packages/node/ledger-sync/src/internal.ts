@@ -1,2 +1,3 @@
 export { agreedHeaders, findHeaderError } from "./sync/header-agreement.ts";
 export { SYNC_TASK } from "./sync/ledger-sync.ts";
+export { VerifiedChain } from "./sync/verified-chain.ts";

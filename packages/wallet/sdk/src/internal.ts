@@ -3,10 +3,14 @@ export { openStatement, type Statement } from "./history/statement.ts";
 export { formatStatement, type toMovementJson } from "./history/statement-format.ts";
 export type { StatementRange } from "./history/statement-range.ts";
 export type { RequestTotal } from "./messages/request-total.ts";
+export { type BlockRange, findLifetime, findReplacementRange, NO_BLOCKS } from "./network/block-range.ts";
+export { VerifiedAccess } from "./network/verified-access.ts";
 export { requireLock } from "./payments/cancel.ts";
 export { markStopped } from "./payments/errors.ts";
+export { isSameOutput } from "./payments/evidence/attempt-evidence.ts";
 export { listLocks } from "./payments/lock.ts";
 export { isMoveId } from "./payments/merge.ts";
+export { openOutput } from "./payments/outputs.ts";
 export {
   type Conditions,
   computeMaxPayment,

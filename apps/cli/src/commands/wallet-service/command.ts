@@ -46,6 +46,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--ledger-db": "MC_LEDGER_DB",
     "--tx-source-url": "MC_TX_SOURCE_URL",
     "--sync-ledger": "MC_SYNC_LEDGER",
+    "--verify-blocks": "MC_VERIFY_BLOCKS",
     "--peer": "MC_PEER",
     "--quorum-set": "MC_QUORUM_SET",
     "--poll-interval": "MC_POLL_INTERVAL",
@@ -106,6 +107,10 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .option(
       "--sync-ledger",
       "sync a local ledger from the network's published archives, instead of using Fog",
+    )
+    .option(
+      "--verify-blocks",
+      "scan blocks that a quorum of nodes confirms, without storing a ledger or trusting Fog's records",
     )
     .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
     .option(
@@ -203,7 +208,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
         "mobilecoin wallet-service --network testnet --sync-ledger",
         "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
       )}
-Without a ledger the service uses Fog, which finds payments only to accounts with Fog addresses.
+Without a ledger or --verify-blocks, the service trusts Fog, which finds payments only to accounts with Fog addresses.
 MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobilecoin wallet-service new-key --help
 `,
     )

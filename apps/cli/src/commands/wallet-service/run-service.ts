@@ -215,6 +215,15 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
   if (options.validator !== undefined) {
     return "--validator (MC_VALIDATOR) is not supported: sync the ledger with 'mobilecoin ledger-sync', and pass --ledger-db and --peer";
   }
+  const withLedger = Object.entries({
+    "--offline (MC_OFFLINE)": offline,
+    "--sync-ledger (MC_SYNC_LEDGER)": options.syncLedger,
+    "--ledger-db (MC_LEDGER_DB)": options.ledgerDb,
+    "--ledger-db-bootstrap (MC_LEDGER_DB_BOOTSTRAP)": options.ledgerDbBootstrap,
+    "--watcher-db (MC_WATCHER_DB)": watcherDb,
+  }).find(([, value]) => value);
+  if (options.verifyBlocks && withLedger !== undefined)
+    return `--verify-blocks (MC_VERIFY_BLOCKS) stores no ledger, so it cannot be used with ${withLedger[0]}`;
   const online = Object.entries({
     "--peer (MC_PEER)": peer[0],
     "--tx-source-url (MC_TX_SOURCE_URL)": txSourceUrl[0],

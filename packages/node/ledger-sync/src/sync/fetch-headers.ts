@@ -21,6 +21,8 @@ export interface FetchHeadersOptions {
   readonly peers: readonly BlockSource[];
   readonly network: NetworkStateTracker;
   readonly latest: Block | undefined;
+  /** The first index if there is no `latest` block. Defaults to the origin. */
+  readonly start?: bigint;
   readonly limit: number;
   readonly clock: Clock;
   readonly random: () => number;
@@ -36,7 +38,7 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
   const { peers, network, latest, limit, clock, random, log, signal } = options;
   const responses = new Map<string, readonly Block[]>();
   const hashed = new Set<Block>();
-  const from = latest === undefined ? 0n : latest.index + 1n;
+  const from = latest === undefined ? (options.start ?? 0n) : latest.index + 1n;
   await withTimeLimit(
     clock,
     HEADERS_TIME_LIMIT_MS,
@@ -58,10 +60,12 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
             },
           );
           if (headers.length === 0 || requestSignal.aborted) return;
+          // Without a local parent, only the quorum vouches for the first parent id, which the header's own id covers.
+          const parent = latest ?? (from > 0n ? { index: from - 1n, id: headers[0]!.parentId } : undefined);
           const fault =
             headers.length > limit
               ? `too many blocks: ${headers.length}`
-              : findHeaderError(latest, headers, hashed);
+              : findHeaderError(parent, headers, hashed);
           if (fault !== undefined) {
             log.warn(
               { peer: peer.name, code: "InvalidBlockId", fault },

@@ -12,7 +12,7 @@ import type { NetworkStateTracker } from "../network/network-state.ts";
  * peers share is hashed once.
  */
 export function findHeaderError(
-  latest: Block | undefined,
+  latest: Pick<Block, "index" | "id"> | undefined,
   headers: readonly Block[],
   hashed = new Set<Block>(),
 ): string | undefined {

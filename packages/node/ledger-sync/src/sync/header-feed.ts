@@ -35,7 +35,7 @@ export class HeaderFeed implements Disposable {
 
   private constructor(options: FetchHeadersOptions, batch: readonly Block[]) {
     this.#options = options;
-    this.first = (options.latest?.index ?? -1n) + 1n;
+    this.first = options.latest === undefined ? (options.start ?? 0n) : options.latest.index + 1n;
     this.#end = this.first;
     this.#add(batch);
   }

@@ -1,7 +1,7 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
-import type { PaymentAccess } from "../network/ledger-access.ts";
+import type { LedgerAccess, PaymentAccess } from "../network/ledger-access.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { RevertCheck } from "./revert-check.ts";
 
@@ -19,7 +19,7 @@ export interface Landmark {
 
 interface LedgerBindingOptions {
   readonly records: WalletRecords;
-  readonly network: PaymentAccess;
+  readonly network: PaymentAccess | LedgerAccess;
   /** The check for a network that can be reverted. */
   readonly reverts: RevertCheck | undefined;
   /** Whether to replace the stored binding instead of checking it. */
@@ -112,6 +112,11 @@ export class LedgerBinding {
 
   async #publicKeyAt(index: bigint, signal: AbortSignal | undefined): Promise<Uint8Array> {
     const { network } = this.#options;
+    if (index === 0n && "blocks" in network && network.findVerified !== undefined) {
+      // This connection's proofs come from Fog, which must not identify the ledger.
+      for await (const { outputs } of network.blocks(0n, 1n))
+        if (outputs[0] !== undefined) return outputs[0].publicKey;
+    }
     let cause: unknown;
     try {
       const [found] = await abortable(network.provenTxOuts([index], { signal }), signal);

@@ -40,7 +40,8 @@ export class LedgerSource implements AccountSource {
     viewPrivateKey: Scalar,
     logRecords?: WalletRecords,
   ) {
-    this.#logRecords = logRecords;
+    // Without a stored ledger, storage must not grow with the chain, so older blocks are read again instead.
+    this.#logRecords = ledger.findVerified === undefined ? logRecords : undefined;
     this.#ledger = ledger;
     this.outputs = outputs;
     this.#viewPrivateKey = viewPrivateKey;

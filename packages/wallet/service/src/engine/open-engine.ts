@@ -120,6 +120,11 @@ export async function openEngineOn(
   const targetOutputCount = Math.max(MAX_INPUTS, ...Array.from(pool.values(), ({ outputs }) => outputs));
   const chainGuard = network instanceof LedgerConnection ? new ChainGuard(network, records) : undefined;
   const readable = "openAccount" in network ? network : sharedLedger(network, chainGuard);
+  if ("openAccount" in network) {
+    logger.warn(
+      "this service trusts Fog, whose operator can invent deposits and hide payments; run wallet-service with --verify-blocks, or use a local ledger",
+    );
+  }
   return OpenedEngine.open({
     store,
     connection,

@@ -10,7 +10,7 @@ import {
   planScan,
   type Store,
 } from "@mobilecoin-ts/sdk";
-import type { Statement, StatementRange } from "@mobilecoin-ts/sdk/internal";
+import { findReplacementRange, type Statement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type {
@@ -53,6 +53,7 @@ import { indexOlderInvoices } from "./indexing/invoice-index.ts";
 import { TableWriter } from "./indexing/table-writer.ts";
 import { hashTotals } from "./indexing/totals.ts";
 import { StoredInvoices } from "./invoices/stored-invoices.ts";
+import { checkStoredHistory } from "./ledger/adoption.ts";
 import { BalanceChecks } from "./migration/balance-checks.ts";
 import { migrateAccount } from "./migration/migrate-account.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
@@ -143,7 +144,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const horizon = new RestoreHorizon(options, {
       knownBlockCount: () => this.heights.network,
       readBlockCount: () => this.networkState().then(() => this.heights.network),
-      readTimestamp: async (index: bigint) => (await this.ledger.blockOutputs(index)).signedAt,
+      // An archive could shorten the horizon by postdating a block.
+      readTimestamp: async (index: bigint) =>
+        this.ledger.verifiesBlocks ? undefined : (await this.ledger.blockOutputs(index)).signedAt,
     });
     const finality = new FailureFinality(horizon, findAccount, ({ accountId, idempotencyKey }) => {
       this.withdrawals.notify(true);
@@ -257,6 +260,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   static async open(options: OpenedEngineOptions): Promise<OpenedEngine> {
     const { connection, tables } = options;
+    if (options.ledger.verifiesBlocks) await checkStoredHistory(options);
     const recent = await read(connection, tables.deposits.take({}, RECENT_DEPOSITS, "desc"));
     await options.chainGuard?.start(recent.map(({ value }) => value.record));
     const engine = new OpenedEngine(
@@ -383,7 +387,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   mayBeReplaced(publicKeys: readonly Uint8Array[], tombstone: bigint): Promise<boolean> {
     return this.#context.horizon.mayBeReplaced(tombstone, this.heights.local, async () => {
-      for (const key of publicKeys) if ((await this.ledger.blockOfTxOut(key)) !== undefined) return true;
+      const range = findReplacementRange(tombstone);
+      for (const key of publicKeys)
+        if ((await this.ledger.blockOfTxOut(key, undefined, range)) !== undefined) return true;
       return false;
     });
   }
@@ -481,7 +487,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       if (this.#closing.signal.aborted) throw shuttingDown();
       const { connection, tables, network } = this.#options;
       const isNew = origin === "created";
-      const networkFog = "openAccount" in network ? network.addressFog : undefined;
+      const networkFog = network.addressFog;
       // Payers may already have an imported account's addresses, and Fog would miss payments to those without Fog.
       const fog = options.fog ?? (isNew ? networkFog : undefined);
       const value = { ...newRecord(imported, { ...options, ...(fog && { fog }) }, isNew), migratedId };

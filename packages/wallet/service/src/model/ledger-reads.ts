@@ -1,5 +1,6 @@
 import type { Block, BlockData, BlockSignature } from "@mobilecoin-ts/ledger";
 import type { ProvenTxOut } from "@mobilecoin-ts/sdk";
+import type { BlockRange } from "@mobilecoin-ts/sdk/internal";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 
 /**
@@ -54,6 +55,11 @@ export interface LedgerReads {
   /** Whether the service uses Fog instead of a ledger. Every method except `block` works over Fog. */
   readonly isOverFog?: boolean;
   /**
+   * @internal Whether the service verifies blocks without storing them. A lookup then proves absence only within its
+   * `range`, and throws SdkError `FogUnavailable` if it has no range and finds nothing.
+   */
+  readonly verifiesBlocks?: boolean;
+  /**
    * Returns the block at an index, including its key images.
    *
    * @throws WalletServiceError `BlockNotFound`, which is always the result over Fog. Prefer `blockOutputs` and `spentIn`.
@@ -66,13 +72,17 @@ export interface LedgerReads {
    *
    * @param blockCount The number of blocks that the search must cover. See `PaymentAccess.txOutIndex`.
    */
-  blockOfTxOut(publicKey: Uint8Array, blockCount?: bigint): Promise<BlockIndex | undefined>;
+  blockOfTxOut(
+    publicKey: Uint8Array,
+    blockCount?: bigint,
+    range?: BlockRange,
+  ): Promise<BlockIndex | undefined>;
   /**
    * Returns the index of the block in which this 32-byte key image was spent.
    *
    * @param blockCount The number of blocks that the search must cover. See `PaymentAccess.spentIn`.
    */
-  spentIn(keyImage: Uint8Array, blockCount?: bigint): Promise<BlockIndex | undefined>;
+  spentIn(keyImage: Uint8Array, blockCount?: bigint, range?: BlockRange): Promise<BlockIndex | undefined>;
   /** Returns outputs with their membership proofs, in the requested order. @throws WalletServiceError `TxoNotFound` */
   proofs(publicKeys: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]>;
   /** Returns the outputs at these global indices with their membership proofs, in the requested order. */

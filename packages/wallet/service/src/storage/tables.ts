@@ -101,7 +101,7 @@ const indexedLogCodec: Codec<IndexedLog> = message("IndexedLog", {
 /** The sums over the history of an account or a subaddress. The other fields apply only to an account. */
 export interface Totals {
   readonly tokens: readonly { readonly tokenId: bigint; readonly spent: bigint; readonly secreted: bigint }[];
-  /** The source of the account's indexed outputs, `ledger` or `fog`. It is empty until all of them are indexed. */
+  /** The source of the account's indexed outputs, `ledger`, `verified` or `fog`. It is empty until all of them are indexed. */
   readonly outputSource: string;
   /** Whether all of the account's payments have a log. */
   readonly hasLogs: boolean;

@@ -1,5 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { type BlockIndex, maskedAmountEquals, type TxOut } from "@mobilecoin-ts/transaction";
+import { findLifetime, NO_BLOCKS } from "../../network/block-range.ts";
 import { type Attempt, type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
 import type { LedgerView } from "./ledger-reader.ts";
 
@@ -27,12 +28,15 @@ export async function examineAttempt(
   // based on blocks that were not examined.
   const { blockCount } = owned;
   const keyImages = spentKeyImages(built, owned);
-  const spends = await Promise.all(keyImages.map((keyImage) => ledger.spentIn(keyImage)));
+  const lifetime = findLifetime(built.tombstoneBlock);
+  const spends = await Promise.all(keyImages.map((keyImage) => ledger.spentIn(keyImage, lifetime)));
   const spentIn = findEarliest(spends);
   let createdIn: BlockIndex | undefined;
   for (const { publicKey } of txOuts) createdIn ??= owned.blockOf(publicKey);
   if (probes && spentIn === undefined) {
-    for (const { publicKey } of txOuts) createdIn ??= await ledger.locate(publicKey);
+    // An unspent input already proves that the transaction is absent.
+    const range = keyImages.length > 0 ? NO_BLOCKS : lifetime;
+    for (const { publicKey } of txOuts) createdIn ??= await ledger.locate(publicKey, range);
   }
   const blockIndex = spentIn ?? createdIn;
   if (blockIndex === undefined) return blockCount >= built.tombstoneBlock ? "expired" : undefined;

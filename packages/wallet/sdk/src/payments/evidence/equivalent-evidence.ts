@@ -3,6 +3,7 @@
  * payee outputs if they share an idempotency key or transaction private keys, so one can fail although its payees were
  * paid. Payments that the wallet built are recognized by their locks instead (see key-evidence.ts).
  */
+
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { Point } from "@mobilecoin-ts/curve";
 import {
@@ -12,6 +13,7 @@ import {
   type TxOut,
   type TxPrefix,
 } from "@mobilecoin-ts/transaction";
+import { findReplacementRange } from "../../network/block-range.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import { hasPaymentTag } from "../../sync/lock-output.ts";
 import { readMemo } from "../../sync/wallet-tx-out.ts";
@@ -27,7 +29,7 @@ import type { LedgerView } from "./ledger-reader.ts";
 export async function findEquivalentPayment(
   account: AccountKeys,
   ledger: LedgerView,
-  { inputs, outputs }: TxPrefix,
+  { inputs, outputs, tombstoneBlock }: TxPrefix,
 ): Promise<Verdict["paid"]> {
   // Every taker of an offer creates the same outputs for its maker.
   if (inputs.some(({ inputRules }) => inputRules !== undefined)) return undefined;
@@ -39,7 +41,7 @@ export async function findEquivalentPayment(
     .filter((_, i) => roles[i] === (hasPayee ? "payee" : "payeeOrChange"))
     .slice(0, hasPayee || hasChange ? 1 : 2);
   for (const anchor of anchors) {
-    const blockIndex = await ledger.locate(anchor.publicKey);
+    const blockIndex = await ledger.locate(anchor.publicKey, findReplacementRange(tombstoneBlock));
     if (blockIndex === undefined) continue;
     const contents = await ledger.contentsOf(blockIndex);
     const paid: RecordedOutput[] = [];

@@ -316,7 +316,9 @@ export class KeyEvidence {
   async #paidLegs(occupant: Occupant): Promise<readonly RecordedOutput[] | undefined> {
     const { stamp, blockIndex } = occupant;
     const { terms, keyImage } = this.#payment;
-    if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage)) !== blockIndex) return undefined;
+    const block = { from: blockIndex, to: blockIndex + 1n };
+    if (keyImage !== undefined && (await this.#ledger.spentIn(keyImage, block)) !== blockIndex)
+      return undefined;
     if (stamp === undefined) return this.#unstampedLegs(occupant);
     // Some legs have the fee deducted from their amount, so a forged fee could make any amount look correct.
     if (!stamp.hasSameTerms || !(dependsOnKey(terms) || stamp.isAuthentic)) return undefined;

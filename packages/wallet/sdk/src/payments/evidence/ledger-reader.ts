@@ -2,6 +2,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import type { SdkError } from "../../error.ts";
+import { type BlockRange, NO_BLOCKS } from "../../network/block-range.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { FogAccess, PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
@@ -73,11 +74,16 @@ export class LedgerReader {
   /**
    * Returns the index of the block that spent a key image, or undefined if no synced block did. The network is queried
    * only for other accounts' key images.
+   *
+   * @param range See `PaymentAccess.findVerified`.
    */
-  async spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
+  async spentIn(keyImage: Uint8Array, range?: BlockRange): Promise<BlockIndex | undefined> {
     const own = (await this.owned.load([keyImage])).find(keyImage);
     const blockIndex =
-      own === undefined ? await this.lookup.spentIn(keyImage, this.owned.blockCount) : own.spentIn;
+      own === undefined
+        ? await (this.#network.findVerified?.("keyImage", keyImage, range) ??
+            this.lookup.spentIn(keyImage, this.owned.blockCount))
+        : own.spentIn;
     return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
   }
 
@@ -108,10 +114,17 @@ export class LedgerReader {
   /**
    * Finds an output by public key and returns its block index, or undefined if it is not in a synced block. The output
    * may belong to any account. If the wallet uses Fog, the server learns the public key.
+   *
+   * @param range See `PaymentAccess.findVerified`. The default suits locks: syncing finds the account's own, and consensus
+   * rejects a transaction that repeats any other.
    */
-  async locate(publicKey: Uint8Array): Promise<BlockIndex | undefined> {
+  async locate(publicKey: Uint8Array, range = NO_BLOCKS): Promise<BlockIndex | undefined> {
     const known = await this.findOwn(publicKey);
     if (known !== undefined) return known;
+    if (this.#network.findVerified !== undefined) {
+      const blockIndex = await this.#network.findVerified("output", publicKey, range);
+      return blockIndex !== undefined && blockIndex < this.owned.blockCount ? blockIndex : undefined;
+    }
     if (this.#network.findTxOutBlock !== undefined) {
       const blockIndex = await this.#network.findTxOutBlock(publicKey, this.owned.blockCount);
       if (blockIndex === undefined || blockIndex >= this.owned.blockCount) return undefined;

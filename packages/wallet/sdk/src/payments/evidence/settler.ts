@@ -1,4 +1,5 @@
 import { type BlockIndex, MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
+import { findLifetime } from "../../network/block-range.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
 import { type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
@@ -172,7 +173,8 @@ export class Settler {
     for (const { id, built, inputs, failure = failures.get(id) } of attempts) {
       if (failure !== "inputSpent") continue;
       const keyImages = spentKeyImages(built, await this.#ledger.owned.load(inputs));
-      const spends = await Promise.all(keyImages.map((keyImage) => this.#ledger.spentIn(keyImage)));
+      const lifetime = findLifetime(built.tombstoneBlock);
+      const spends = await Promise.all(keyImages.map((keyImage) => this.#ledger.spentIn(keyImage, lifetime)));
       const spentIn = findEarliest(spends);
       if (spentIn !== undefined) blocks.add(spentIn);
     }

@@ -4,6 +4,7 @@ import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
 import { isGift } from "../../gifts/gift.ts";
+import { NO_BLOCKS } from "../../network/block-range.ts";
 import { needsOtherFog } from "../../network/fog-keys.ts";
 import type {
   NetworkState,
@@ -338,7 +339,7 @@ export class Planner {
     const keyImages = inputs.flatMap((input) => ("keyImage" in input ? [input.keyImage] : []));
     if (taken !== undefined) keyImages.push(sciKeyImage(taken.offer));
     for (const keyImage of keyImages) {
-      if ((await this.#options.ledger.spentIn(keyImage)) !== undefined) throw spentByAnother();
+      if ((await this.#options.ledger.spentIn(keyImage, NO_BLOCKS)) !== undefined) throw spentByAnother();
     }
   }
 }

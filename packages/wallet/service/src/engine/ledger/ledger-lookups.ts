@@ -8,7 +8,7 @@ import {
   OutputLookup,
   type ProvenTxOut,
 } from "@mobilecoin-ts/sdk";
-import { stateForRings } from "@mobilecoin-ts/sdk/internal";
+import { type BlockRange, stateForRings } from "@mobilecoin-ts/sdk/internal";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../../model/error.ts";
 import type { BlockOutputs, LedgerBlock, LedgerReads, SignatureSource } from "../../model/ledger-reads.ts";
@@ -51,6 +51,10 @@ export class LedgerLookups implements LedgerReads {
     return !("blocks" in this.#network);
   }
 
+  get verifiesBlocks(): boolean {
+    return this.#network.findVerified !== undefined;
+  }
+
   async block(index: BlockIndex): Promise<LedgerBlock> {
     const network = this.#network;
     if (!("blocks" in network)) throw noBlocksOverFog(index);
@@ -78,9 +82,14 @@ export class LedgerLookups implements LedgerReads {
     return { ...(await network.readBlock(index)), header: undefined };
   }
 
-  async blockOfTxOut(publicKey: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
+  async blockOfTxOut(
+    publicKey: Uint8Array,
+    blockCount?: BlockCount,
+    range?: BlockRange,
+  ): Promise<BlockIndex | undefined> {
     if (publicKey.length !== KEY_LENGTH) return undefined;
     const network = this.#network;
+    if (network.findVerified) return network.findVerified("output", publicKey, range);
     if ("openAccount" in network && network.findTxOutBlock)
       return network.findTxOutBlock(publicKey, blockCount);
     const txOutIndex = await this.#outputs.txOutIndex(publicKey, blockCount);
@@ -113,8 +122,15 @@ export class LedgerLookups implements LedgerReads {
     return range;
   }
 
-  async spentIn(keyImage: Uint8Array, blockCount?: BlockCount): Promise<BlockIndex | undefined> {
-    return keyImage.length === KEY_LENGTH ? this.#outputs.spentIn(keyImage, blockCount) : undefined;
+  async spentIn(
+    keyImage: Uint8Array,
+    blockCount?: BlockCount,
+    range?: BlockRange,
+  ): Promise<BlockIndex | undefined> {
+    if (keyImage.length !== KEY_LENGTH) return undefined;
+    return (
+      this.#network.findVerified?.("keyImage", keyImage, range) ?? this.#outputs.spentIn(keyImage, blockCount)
+    );
   }
 
   async proofs(publicKeys: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]> {

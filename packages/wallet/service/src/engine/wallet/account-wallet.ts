@@ -29,6 +29,7 @@ import { LogIndex } from "../indexing/log-index.ts";
 import { PaymentIndexer } from "../indexing/payment-indexer.ts";
 import { inputKeysOf } from "../indexing/payment-view.ts";
 import { type RebuildContext, rebuildLogs, rebuildOutputs, removeStaleRows } from "../indexing/rebuild.ts";
+import { isAdopted, VERIFIED_SOURCE } from "../ledger/adoption.ts";
 import { otherStore } from "../ledger/chain-guard.ts";
 import { AccountTxos } from "./account-txos.ts";
 import type { FailureFinality } from "./failure-finality.ts";
@@ -192,9 +193,17 @@ export class AccountWallet {
     });
   }
 
-  static async open(owner: WalletOwner, context: AccountContext, rescan = false): Promise<AccountWallet> {
+  static async open(
+    owner: WalletOwner,
+    context: AccountContext,
+    forcesRescan = false,
+  ): Promise<AccountWallet> {
     const { keys, firstBlock, subaddresses } = owner;
-    const outputSource = context.ledger.isOverFog ? "fog" : "ledger";
+    const { isOverFog, verifiesBlocks = false } = context.ledger;
+    const scannedSource = verifiesBlocks ? VERIFIED_SOURCE : "ledger";
+    const outputSource = isOverFog ? "fog" : scannedSource;
+    // A view-only wallet would otherwise continue from the state that it built from Fog's blocks.
+    const rescan = forcesRescan || (verifiesBlocks && !(await isAdopted(context, owner.id)));
     const totals = await removeStaleRows(
       context,
       context.tables.hash("account", owner.id),

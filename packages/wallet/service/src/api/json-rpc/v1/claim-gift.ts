@@ -2,6 +2,7 @@
  * A claim is reported as successful only once its output is in the ledger, because callers credit a customer on success.
  * Until then, anyone else who has the code can take the gift, and a fee change can replace the output.
  */
+
 import {
   addressesEqual,
   DEFAULT_SUBADDRESS,
@@ -13,6 +14,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { CodedError, pause, systemClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { NO_BLOCKS } from "@mobilecoin-ts/sdk/internal";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { keyImageOfGift, keyOfClaim } from "../../../engine/indexing/payment-ids.ts";
 import { toUnknownOutcome } from "../../../engine/payments/error-outcome.ts";
@@ -139,7 +141,8 @@ async function confirm(claim: Claim, accountId: string): Promise<Txo> {
     return log?.status === "succeeded" ? log.outputs[0] && findReceived(engine, log.outputs[0]) : undefined;
   });
   if (outcome !== "failed") return outcome;
-  if ((await engine.ledger.spentIn(keyImageOfGift(code))) !== undefined) throw unavailable("claimed");
+  if ((await engine.ledger.spentIn(keyImageOfGift(code), undefined, NO_BLOCKS)) !== undefined)
+    throw unavailable("claimed");
   throw new WalletServiceError("TransactionFailed", "the claim paid nothing; repeat it", { retryable: true });
 }
 
@@ -196,9 +199,10 @@ async function sweep(
     memoBuilder: memoBuilderOf({ kind: "history" }, account),
   };
   const payment = paymentOf(await buildProposal(engine, order, [input]));
+  const sinceSubmission = { from: engine.heights.local };
   await submitTransaction(engine, payment);
   const { outputs } = await waitFor(claim, async () => {
-    const spentIn = await engine.ledger.spentIn(input.keyImage);
+    const spentIn = await engine.ledger.spentIn(input.keyImage, undefined, sinceSubmission);
     return spentIn === undefined ? undefined : engine.ledger.blockOutputs(spentIn);
   });
   // The order has exactly one outlay.

@@ -6,6 +6,7 @@ import {
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { NO_BLOCKS } from "@mobilecoin-ts/sdk/internal";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import type { LedgerReads } from "../../../model/ledger-reads.ts";
 import { openUnspentTxOut, type UnspentTxOut } from "../../shared/proposals/unspent-tx-out.ts";
@@ -44,10 +45,11 @@ export function openGift(payload: TransferPayload, outputs: readonly TxOut[]): U
 
 /** Looks up a gift in the ledger. Throws the same errors as `openGift`. */
 export async function statusOfGift(ledger: LedgerReads, payload: TransferPayload): Promise<GiftCodeStatus> {
-  const blockIndex = await ledger.blockOfTxOut(payload.txOutPublicKey);
+  // A withheld gift stays pending, which is not a final state.
+  const blockIndex = await ledger.blockOfTxOut(payload.txOutPublicKey, undefined, NO_BLOCKS);
   if (blockIndex === undefined) return { state: "GiftCodeSubmittedPending", output: undefined };
   const output = openGift(payload, (await ledger.blockOutputs(blockIndex)).outputs);
-  const spentIn = await ledger.spentIn(output.keyImage);
+  const spentIn = await ledger.spentIn(output.keyImage, undefined, { from: blockIndex });
   return { state: spentIn === undefined ? "GiftCodeAvailable" : "GiftCodeClaimed", output };
 }
 

@@ -1,6 +1,7 @@
 import { ConnectError, type HandlerContext } from "@connectrpc/connect";
 import { addressesEqual } from "@mobilecoin-ts/account";
 import { Point } from "@mobilecoin-ts/curve";
+import { NO_BLOCKS } from "@mobilecoin-ts/sdk/internal";
 import type { SendPaymentRequest } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { toUnknownOutcome } from "../../../engine/payments/error-outcome.ts";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
@@ -192,7 +193,7 @@ async function payOnce(
     const { publicKey } = proposal.tx.prefix.outputs[txOutIndex]!;
     const isPending = (await open.engine.reads.findTxo({ publicKey }))?.status === "pending";
     // Consensus also rejects duplicate outputs, so this check does not wait for a lagging Fog ledger.
-    if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey, 0n)) !== undefined)
+    if (isPending || (await open.engine.ledger.blockOfTxOut(publicKey, 0n, NO_BLOCKS)) !== undefined)
       throw outlayExists();
   }
   signal.throwIfAborted();

@@ -1,4 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { findLifetime } from "@mobilecoin-ts/sdk/internal";
 import { txOutHash, validateConfirmationNumber } from "@mobilecoin-ts/transaction";
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { findOutcome } from "../../../engine/payments/removed-payments.ts";
@@ -99,12 +100,13 @@ async function readSenderStatus(
   { ledger, heights }: WalletEngine,
   { publicKeys, keyImages, tombstone }: SenderReceipt,
 ): Promise<TxStatus> {
+  const range = findLifetime(tombstone);
   // Look up the key images first. Otherwise, a transaction that lands between the lookups would appear to have failed.
   const spends: (bigint | undefined)[] = [];
-  for (const keyImage of keyImages) spends.push(await ledger.spentIn(keyImage));
+  for (const keyImage of keyImages) spends.push(await ledger.spentIn(keyImage, undefined, range));
   const blocks = new Set<bigint>();
   for (const publicKey of publicKeys) {
-    const block = await ledger.blockOfTxOut(publicKey);
+    const block = await ledger.blockOfTxOut(publicKey, undefined, range);
     if (block !== undefined) blocks.add(block);
   }
   const [block] = blocks;
@@ -115,7 +117,7 @@ async function readSenderStatus(
   if (blocks.size > 1) return TxStatus.PublicKeysInDifferentBlocks;
   let found = 0;
   for (const [i, keyImage] of keyImages.entries())
-    if ((spends[i] ?? (await ledger.spentIn(keyImage, block + 1n))) === block) found++;
+    if ((spends[i] ?? (await ledger.spentIn(keyImage, block + 1n, range))) === block) found++;
   if (found === keyImages.length) return TxStatus.Verified;
   if (found > 0) return TxStatus.TransactionFailureKeyImageBlockMismatch;
   return heights.local >= tombstone ? TxStatus.TombstoneBlockExceeded : TxStatus.Unknown;
@@ -129,7 +131,7 @@ async function readReceiverStatus(
 ): Promise<TxStatus> {
   // Read the height first, so that an expiry is based only on blocks that the lookup covers.
   const hasExpired = heights.local >= tombstone;
-  const block = await ledger.blockOfTxOut(publicKey);
+  const block = await ledger.blockOfTxOut(publicKey, undefined, findLifetime(tombstone));
   const outputs = block === undefined ? [] : (await ledger.blockOutputs(block)).outputs;
   if (outputs.some((txOut) => equalBytes(txOut.publicKey, publicKey) && equalBytes(txOutHash(txOut), hash)))
     return TxStatus.Verified;

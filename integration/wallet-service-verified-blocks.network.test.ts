@@ -1,0 +1,187 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey, decodePrintable, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import { createServiceClient } from "@mobilecoin-ts/client/service";
+import { networkOfPeers } from "@mobilecoin-ts/ledger-sync";
+import { VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
+import type { FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
+import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
+import { VerifiedAccess } from "@mobilecoin-ts/sdk/internal";
+import { blockVersion, createTxOut } from "@mobilecoin-ts/transaction";
+import { startWalletService } from "@mobilecoin-ts/wallet-service";
+import { expect, onTestFinished, test } from "vitest";
+import { fakeArchive, fakePeer } from "../packages/node/ledger-sync/src/testing/fake-sources.ts";
+import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { connectVerified } from "../testkit/network/verified-blocks.ts";
+import { TestFog } from "./fog/test-fog.ts";
+
+const MOB = 10n ** 12n;
+const PATIENTLY = { interval: 20, timeout: 60_000 };
+const apiKey = "the shop's admin key";
+
+/** Returns a function that starts a service on one new store. */
+function createStore() {
+  const folder = mkdtempSync(join(tmpdir(), "verified-blocks-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return async (network: FogAccess | LedgerAccess) => {
+    const service = await startWalletService({
+      folder,
+      network,
+      apiKey,
+      passphrase: "test",
+      scryptCostLog2: 4,
+      port: 0,
+      pollInterval: 20,
+    });
+    const { engine, url } = service;
+    const listDeposits = async () => {
+      await engine.networkState();
+      await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+      return (await engine.reads.deposits()).map(({ amount }) => amount.value);
+    };
+    return { ...service, listDeposits, api: createServiceClient({ url, apiKey }) };
+  };
+}
+
+async function setUp() {
+  const network = await MemoryFogNetwork.create();
+  network.validates = true;
+  const stranger = AccountKey.random().defaultSubaddress;
+  network.fund(stranger, Array<bigint>(40).fill(1n));
+  const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  /** Adds a block whose output Fog view records as 500 MOB for the recipient. A real payment keeps its public key. */
+  const forge = (recipient: PublicAddress, realValue?: bigint) => {
+    const txPrivateKey = accountKey.viewPrivateKey;
+    const create = (value: bigint, to: PublicAddress) =>
+      createTxOut({
+        blockVersion: blockVersion(4),
+        amount: { value, tokenId: 0n },
+        recipient: to,
+        eFogHint: network.hintFor(to),
+        txPrivateKey,
+      }).txOut;
+    const { view } = network;
+    const append = view.append.bind(view);
+    view.append = (_, time) => append([create(500n * MOB, recipient)], time);
+    network.append([realValue === undefined ? create(1n, stranger) : create(realValue, recipient)]);
+    view.append = append;
+  };
+  return {
+    network,
+    stranger,
+    accountKey,
+    forge,
+    verified: connectVerified(network, network.fog),
+    start: createStore(),
+  };
+}
+
+test.for([
+  ["verified blocks", "open"],
+  ["Fog", "paid"],
+])("over %s, an invoice with an invented payment is %s", async ([source, expected]) => {
+  const { network, accountKey, forge, verified, start } = await setUp();
+  await using service = await start(source === "Fog" ? network.fog : verified);
+  const { id: account_id } = await service.engine.importAccount({ accountKey });
+  await service.listDeposits();
+  const { invoices } = service.api;
+  const order = async (idempotency_key: string) => {
+    const { id, address } = await invoices.create({
+      account_id,
+      idempotency_key,
+      amount: "500 MOB",
+      expires_in: 900,
+    });
+    const decoded = decodePrintable(address);
+    if (!("address" in decoded)) throw new Error("the invoice has no address");
+    return { address: decoded.address, readState: async () => (await invoices.get(id)).state };
+  };
+  const unpaid = await order("order-1");
+  const paid = await order("order-2");
+  forge(unpaid.address);
+  network.fund(paid.address, [500n * MOB]);
+  await expect.poll(paid.readState, PATIENTLY).toBe("paid");
+  await expect.poll(unpaid.readState, PATIENTLY).toBe(expected);
+});
+
+test("a store with a true history adopts verified blocks, repeats nothing, and pays with Fog's rings", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+  const to = encodePrintable({ kind: "publicAddress", address: stranger });
+  for (const [i, access] of [network.fog, verified, verified].entries()) {
+    await using service = await start(access);
+    const { id } = service.engine.accounts[0] ?? (await service.engine.importAccount({ accountKey }));
+    expect(await service.listDeposits()).toEqual([10n * MOB]);
+    for (const idempotency_key of ["refund-0", `refund-${i}`])
+      await service.api.withdrawals.settle({
+        account_id: id,
+        idempotency_key,
+        recipient_public_address: to,
+        amount: "1 MOB",
+      });
+    expect((await network.networkState()).blockCount).toBe(BigInt(3 + i));
+  }
+});
+
+test.for([
+  ["an invented deposit", undefined],
+  ["a false amount for a real key", MOB],
+] as const)("a store is rejected after a run over Fog that added %s", async ([, realValue]) => {
+  const { network, accountKey, forge, verified, start } = await setUp();
+  {
+    await using service = await start(verified);
+    await service.engine.importAccount({ accountKey });
+  }
+  forge(accountKey.defaultSubaddress, realValue);
+  {
+    await using service = await start(network.fog);
+    expect(await service.listDeposits()).toEqual([500n * MOB]);
+  }
+  await verified.networkState();
+  for (let attempt = 0; attempt < 2; attempt++)
+    await expect(start(verified)).rejects.toThrow("contradict 1 of");
+});
+
+test("a lookup is found, absent in its range, or unknown, whatever Fog responds", async () => {
+  const { network, stranger, verified } = await setUp();
+  network.fund(stranger, [1n]);
+  const { publicKey } = network.newest;
+  network.fund(stranger, [1n]);
+  expect(await verified.txOutIndex(publicKey)).toBe(40n);
+  for (const hint of [undefined, 2n, 99n]) {
+    network.fog.findTxOutBlock = async () => hint;
+    expect(await verified.findVerified("output", publicKey, { from: 0n })).toBe(1n);
+    expect(await verified.findVerified("output", publicKey, { from: 2n })).toBeUndefined();
+    await expect(verified.txOutIndex(publicKey)).rejects.toThrow("does not prove its absence");
+  }
+});
+
+test("a forged record in a real Fog database is a deposit only without verified blocks", async () => {
+  const { network, accountKey } = await setUp();
+  await using servers = await TestFog.start(Array.from({ length: 5 }, () => AccountKey.random()));
+  const blocks = servers.addWithForgery(1, accountKey, 500n * MOB);
+  await using connection = servers.connect();
+  const nodes = {
+    lastBlockInfo: async () => ({ blockIndex: 1n, blockVersion: 2, minimumFees: network.minimumFees }),
+    propose: network.propose.bind(network),
+  };
+  const fog = new FogNetwork({
+    ...connection,
+    consensus: nodes,
+    reports: { resolverFor: network.fogResolver.bind(network) },
+  });
+  const chain = new VerifiedChain({
+    network: networkOfPeers(["node:1"]),
+    peers: [fakePeer("node:1", blocks)],
+    archives: [fakeArchive("archive", blocks)],
+    signal: new AbortController().signal,
+  });
+  const listDeposits = async (access: FogAccess | LedgerAccess) => {
+    await using service = await createStore()(access);
+    await service.engine.importAccount({ accountKey });
+    return await service.listDeposits();
+  };
+  expect(await listDeposits(fog)).toEqual([500n * MOB]);
+  expect(await listDeposits(new VerifiedAccess({ chain, nodes, fog }))).toEqual([]);
+});

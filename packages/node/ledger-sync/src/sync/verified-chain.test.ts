@@ -1,0 +1,67 @@
+import { type BlockData, signBlock } from "@mobilecoin-ts/ledger";
+import { expect, test } from "vitest";
+import { networkOfPeers } from "../network/quorum-set-json.ts";
+import { FakeClock } from "../testing/fake-clock.ts";
+import { fakeArchive, fakePeer, never } from "../testing/fake-sources.ts";
+import { sampleChain } from "../testing/sample-chain.ts";
+import { VerifiedChain } from "./verified-chain.ts";
+
+const real = sampleChain(6);
+const fork = sampleChain(8, { seed: 9 });
+
+function open(nodes: readonly BlockData[][], archives: readonly BlockData[][]) {
+  const clock = new FakeClock();
+  const peers = nodes.map((blocks, i) => fakePeer(`node:${i}`, blocks));
+  const chain = new VerifiedChain({
+    network: networkOfPeers(peers.map(({ name }) => name)),
+    peers,
+    archives: archives.map((blocks, i) => fakeArchive(`archive ${i}`, blocks)),
+    clock,
+    signal: new AbortController().signal,
+  });
+  const read = (from: bigint, to: bigint) => Array.fromAsync(chain.blocks(from, to));
+  return { chain, peers, read, readHeights: () => chain.readHeights() };
+}
+
+test("a range in the middle is the quorum's, despite a false node and a false archive", async () => {
+  const { read, readHeights } = open([fork, real, real], [fork, real]);
+  expect(await readHeights()).toEqual({ blockCount: 6n, txOutCount: 6n });
+  expect(await read(3n, 5n)).toMatchObject(
+    [3, 4].map((i) => ({ firstTxOutIndex: BigInt(i), outputs: real[i]!.contents.outputs })),
+  );
+});
+
+test("a node cannot attach the agreed id to a false first header", async () => {
+  const altered = real.map((data) => ({ ...data, block: { ...data.block, cumulativeTxOutCount: 99n } }));
+  expect(await open([altered, real, real], [real]).read(3n, 4n)).toMatchObject([{ firstTxOutIndex: 3n }]);
+  await expect(open([altered, real, fork], [real]).read(3n, 4n)).rejects.toThrow("too few peers");
+});
+
+test("a missing block fails the read, and is reported until it arrives", async () => {
+  const archive = real.slice(0, 4);
+  const { chain, read } = open([real], [archive]);
+  await expect(read(2n, 6n)).rejects.toThrow("no archive has the contents of block 4");
+  expect(chain.stall?.cause).toBe("archivesUnreadable");
+  archive.push(...real.slice(4));
+  expect(await read(4n, 6n)).toHaveLength(2);
+  expect(chain.stall).toBeUndefined();
+});
+
+test("an earlier poll does not confirm the height", async () => {
+  const { chain, peers, readHeights } = open([real, real, real], [real]);
+  await readHeights();
+  for (const peer of peers.slice(1)) peer.lastBlockInfo = never;
+  await expect(readHeights()).rejects.toThrow("node:1 does not respond");
+  expect(chain.stall?.cause).toBe("noQuorum");
+});
+
+test("only a timestamp in the future is replaced", async () => {
+  const times = [1_700_000_000n, 2n ** 40n];
+  const dated = times.map((time, i) => ({
+    ...real[i]!,
+    signature: signBlock(real[i]!.block, new Uint8Array(32), time),
+  }));
+  const [past, future] = await open([real], [dated]).read(0n, 2n);
+  expect(past?.signedAt).toBe(times[0]);
+  expect(future?.signedAt).toBeLessThanOrEqual(Date.now() / 1000);
+});

@@ -1,0 +1,203 @@
+/**
+ * Reads a network's blocks without storing them. Every block matches a header on which a quorum of nodes agrees, as in
+ * `LedgerSync`. Each read has its own quorum, so it can start at any block. Timestamps are not verified.
+ */
+import { setImmediate } from "node:timers/promises";
+import { blockSignatureCodec } from "@mobilecoin-ts/ledger";
+import {
+  blockRowsCodec,
+  type PreparedBlock,
+  prepareDownloads,
+  prepareFiles,
+} from "@mobilecoin-ts/ledger-store/internal";
+import { abortable, type Clock, pause, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { type Logger, silentLogger } from "@mobilecoin-ts/service";
+import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
+import { LedgerSyncError } from "../error.ts";
+import type { PolledBlockSource } from "../sources/block-source.ts";
+import { type ArchiveSourceOptions, archiveSource } from "../sources/contents-source.ts";
+import { SourceRotation, withContents } from "./download-contents.ts";
+import type { FollowLedgerOptions } from "./follow-ledger.ts";
+import { HeaderFeed } from "./header-feed.ts";
+import type { SyncStall } from "./sync-stall.ts";
+
+/** The time within which a quorum must report the same height. */
+const POLL_TIME_LIMIT_MS = 5_000;
+const REPOLL_MS = 250;
+/** The size of the smallest merged archive file. */
+const MIN_MERGED_BLOCKS = 100n;
+/** How long a failed read is reported. A scan repeats its read sooner, but a single lookup does not. */
+const READ_STALL_MS = 60_000;
+
+const PREPARER = { runsAhead: 2, prepare: async (files: readonly Uint8Array[]) => prepareFiles(files) };
+
+type Options = Pick<FollowLedgerOptions, "network" | "peers" | "archives" | "clock" | "log" | "signal">;
+
+interface Heights {
+  readonly blockCount: bigint;
+  readonly txOutCount: bigint;
+}
+
+interface VerifiedBlock {
+  readonly index: bigint;
+  readonly firstTxOutIndex: bigint;
+  readonly outputs: readonly TxOut[];
+  readonly keyImages: readonly Uint8Array[];
+  /** The archive's timestamp in Unix seconds, or the local time if that is earlier. */
+  readonly signedAt: bigint | undefined;
+}
+
+export class VerifiedChain {
+  readonly #options: Options & { readonly clock: Clock; readonly log: Logger };
+  /** The sources of short reads. Each long read has its own, because a source streams one merged file at a time. */
+  readonly #singleFiles: SourceRotation;
+  #heights: Heights | undefined;
+  #pollStall: SyncStall | undefined;
+  #failedRead: { readonly index: bigint; readonly at: number; readonly stall: SyncStall } | undefined;
+
+  constructor(options: Options) {
+    this.#options = { clock: systemClock, log: silentLogger, ...options };
+    this.#singleFiles = this.#openSources({ mergeBuckets: [] });
+  }
+
+  /** The reason why blocks are unavailable, if there is one. */
+  get stall(): SyncStall | undefined {
+    const failed = this.#failedRead;
+    const isRecent = failed !== undefined && this.#options.clock.now() - failed.at < READ_STALL_MS;
+    return this.#pollStall ?? (isRecent ? failed.stall : undefined);
+  }
+
+  /** Polls the nodes, and returns the size of the chain. @throws LedgerSyncError `NoSafeBlocks` */
+  async readHeights(): Promise<Heights> {
+    try {
+      const index = await this.#pollNewestIndex();
+      if (this.#heights?.blockCount !== index + 1n) {
+        using headers = await this.#openHeaders(index, index + 1n, this.#options.signal);
+        this.#heights = { blockCount: index + 1n, txOutCount: headers.at(index).cumulativeTxOutCount };
+      }
+      this.#pollStall = undefined;
+      return this.#heights;
+    } catch (error) {
+      this.#pollStall = { cause: "noQuorum", reason: reasonOf(error) };
+      throw error;
+    }
+  }
+
+  /** Yields all blocks from `from` to `to - 1`. @throws LedgerSyncError `NoSafeBlocks`, `NoTransactionData` */
+  async *blocks(from: bigint, to: bigint): AsyncGenerator<VerifiedBlock> {
+    const sources = to - from < MIN_MERGED_BLOCKS ? this.#singleFiles : this.#openSources({});
+    const finished = new AbortController();
+    const signal = AbortSignal.any([this.#options.signal, finished.signal]);
+    let index = from;
+    try {
+      while (index < to) {
+        using headers = await this.#openHeaders(index, to, signal);
+        for await (const run of this.#download(headers, sources, signal)) {
+          for (const prepared of run) {
+            if (this.#failedRead?.index === index) this.#failedRead = undefined;
+            yield this.#decode(prepared, headers.take(index++).cumulativeTxOutCount);
+          }
+          // Blocks from a merged file arrive without any I/O, so let timers and requests run.
+          if (run.length > 1) await setImmediate();
+        }
+        if (index > headers.first) continue;
+        const text = `no archive has the contents of block ${index} (${sources.reasons()})`;
+        throw new LedgerSyncError("sync", "NoTransactionData", text, { data: { blockIndex: index } });
+      }
+    } catch (error) {
+      const lacksHeaders = error instanceof LedgerSyncError && error.code === "NoSafeBlocks";
+      const cause = lacksHeaders ? "noAgreement" : "archivesUnreadable";
+      this.#failedRead = { index, at: this.#options.clock.now(), stall: { cause, reason: reasonOf(error) } };
+      throw error;
+    } finally {
+      finished.abort();
+    }
+  }
+
+  /** Returns a block index that one quorum has reached and another has not passed. Earlier polls do not count. */
+  async #pollNewestIndex(): Promise<bigint> {
+    const { peers, network, clock, signal } = this.#options;
+    const reported = new Map<string, bigint>();
+    const isQuorum = (test: (index: bigint) => boolean) =>
+      network.isBlockingAndQuorum([...reported].flatMap(([name, index]) => (test(index) ? [name] : [])));
+    const isNewest = (index: bigint) => isQuorum((one) => one >= index) && isQuorum((one) => one <= index);
+    let newest: bigint | undefined;
+    const poll = async (peer: PolledBlockSource, limited: AbortSignal): Promise<bigint> => {
+      while (newest === undefined) {
+        limited.throwIfAborted();
+        // The error below lists the nodes that do not respond.
+        const info = await abortable(peer.lastBlockInfo(limited), limited).catch(() => undefined);
+        if (info !== undefined) {
+          reported.set(peer.name, info.index);
+          network.observeHeight({ responderId: peer.name, publicKey: new Uint8Array(0) }, info.index);
+          newest ??= [...new Set(reported.values())].find(isNewest);
+        }
+        if (newest === undefined) await pause(clock, REPOLL_MS, limited);
+      }
+      return newest;
+    };
+
+    const polls = peers.map((peer) =>
+      withTimeLimit(clock, POLL_TIME_LIMIT_MS, signal, "the poll timed out", (limited) =>
+        poll(peer, limited),
+      ),
+    );
+    return Promise.any(polls).catch(() => {
+      const states = peers.map(({ name }) =>
+        reported.has(name) ? `${name} is at block ${reported.get(name)}` : `${name} does not respond`,
+      );
+      const text = `too few peers agree on the newest block to form a quorum: ${states.join(", ")}`;
+      throw new LedgerSyncError("sync", "NoSafeBlocks", text);
+    });
+  }
+
+  #openSources(options: ArchiveSourceOptions): SourceRotation {
+    const sources = this.#options.archives.map((archive) =>
+      typeof archive === "string" ? archiveSource(archive, { ...options, attempts: 1 }) : archive,
+    );
+    return new SourceRotation(sources, this.#options.clock);
+  }
+
+  #openHeaders(start: bigint, end: bigint, signal: AbortSignal): Promise<HeaderFeed> {
+    const limit = Number(end - start);
+    return HeaderFeed.open({
+      ...this.#options,
+      latest: undefined,
+      start,
+      limit,
+      random: Math.random,
+      signal,
+    });
+  }
+
+  /** Returns the contents of the headers, up to the first unavailable block. The download waits for the reader. */
+  #download(headers: HeaderFeed, sources: SourceRotation, signal: AbortSignal) {
+    const { readable, writable } = new TransformStream<readonly PreparedBlock[], readonly PreparedBlock[]>();
+    const writer = writable.getWriter();
+    void withContents(
+      { ...this.#options, headers, sources, needsMetadata: false, signal },
+      async (supply, limited) => {
+        for await (const run of prepareDownloads(supply, PREPARER, headers.first, limited))
+          await writer.write(run);
+      },
+    )
+      .then(() => writer.close())
+      .catch((error: unknown) => writer.abort(error))
+      // Aborting fails only if the reader has already left.
+      .catch(() => {});
+    return readable;
+  }
+
+  #decode({ index, rows, signature }: PreparedBlock, cumulativeTxOutCount: bigint): VerifiedBlock {
+    const { outputs, keyImages } = blockRowsCodec.decode(rows);
+    const claimed = signature && blockSignatureCodec.decode(signature).signedAt;
+    const now = BigInt(Date.now()) / 1000n;
+    return {
+      index,
+      firstTxOutIndex: cumulativeTxOutCount - BigInt(outputs.length),
+      outputs: outputs.map((bytes) => txOutCodec.decode(bytes)),
+      keyImages,
+      signedAt: claimed !== undefined && claimed > now ? now : claimed,
+    };
+  }
+}

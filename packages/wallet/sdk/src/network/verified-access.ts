@@ -1,0 +1,183 @@
+/**
+ * A ledger that is not stored. Outputs, spends and the height come only from verified blocks. Fog supplies rings and
+ * reports, and can name the block of a key, but its "not found" proves nothing. See docs/internals/adr/0024.
+ */
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { type Clock, LruMap, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { BlockRange } from "./block-range.ts";
+import { missingBlock } from "./call-failure.ts";
+import type { ConsensusConnection } from "./consensus-connection.ts";
+import type { FogAccess, KeyKind, LedgerAccess, NetworkState, NetworkStateOptions } from "./ledger-access.ts";
+import type { LedgerHeights, ScannedBlock } from "./scanned-block.ts";
+
+/** How long scans share one poll of the nodes, in milliseconds. */
+const HEIGHTS_LIFETIME_MS = 1_000;
+
+/** The longest search, and the number of blocks whose fingerprints are cached. It exceeds two transaction lifetimes. */
+const MAX_SEARCHED_BLOCKS = 50_000;
+
+interface VerifiedAccessOptions extends Pick<LedgerAccess, "scanThreads"> {
+  /** The source of verified blocks. It must throw instead of omitting a block. */
+  readonly chain: Pick<LedgerAccess, "blocks"> & { readHeights(): Promise<LedgerHeights> };
+  /** The source of the fees and the block version. */
+  readonly nodes: Pick<ConsensusConnection, "lastBlockInfo">;
+  readonly fog: FogAccess & Required<Pick<FogAccess, "fogResolver" | "spentIn" | "findTxOutBlock">>;
+  readonly clock?: Clock;
+}
+
+export class VerifiedAccess implements LedgerAccess {
+  readonly tokens: FogAccess["tokens"];
+  readonly addressFog: FogAccess["addressFog"];
+  readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
+  readonly scanThreads: LedgerAccess["scanThreads"];
+  readonly provenTxOuts: FogAccess["provenTxOuts"];
+  readonly propose: FogAccess["propose"];
+  readonly fogResolver: NonNullable<FogAccess["fogResolver"]>;
+  readonly #options: VerifiedAccessOptions;
+  readonly #clock: Clock;
+  /** The fingerprints of the keys in recently read blocks, so that a repeated search downloads nothing. */
+  readonly #fingerprints = new LruMap<readonly number[]>(MAX_SEARCHED_BLOCKS);
+  #polled: { readonly heights: LedgerHeights; readonly at: number } | undefined;
+  #polling: Promise<LedgerHeights> | undefined;
+  #searches: Promise<unknown> = Promise.resolve();
+
+  constructor(options: VerifiedAccessOptions) {
+    const { fog } = options;
+    this.#options = options;
+    this.#clock = options.clock ?? systemClock;
+    this.scanThreads = options.scanThreads;
+    this.tokens = fog.tokens;
+    this.addressFog = fog.addressFog;
+    this.revertibleBlockCount = fog.revertibleBlockCount;
+    this.provenTxOuts = fog.provenTxOuts.bind(fog);
+    this.propose = fog.propose.bind(fog);
+    this.fogResolver = fog.fogResolver.bind(fog);
+  }
+
+  readonly findQuorumBlockCount = (): BlockCount | undefined => this.#polled?.heights.blockCount;
+
+  async heights(): Promise<LedgerHeights> {
+    const polled = this.#polled;
+    const isFresh = polled !== undefined && this.#clock.now() - polled.at < HEIGHTS_LIFETIME_MS;
+    return isFresh ? polled.heights : this.#poll();
+  }
+
+  /** Returns the nodes' state. Fog is contacted only if the state is for rings, whose members it must have. */
+  async networkState(options: NetworkStateOptions = {}): Promise<NetworkState> {
+    const { nodes, fog } = this.#options;
+    const [{ blockCount, txOutCount }, { blockVersion, minimumFees }, forRings] = await Promise.all([
+      this.#poll(),
+      nodes.lastBlockInfo({ signal: options.signal }),
+      options.minTxOutCount ? fog.networkState(options) : undefined,
+    ]);
+    return { txOutCount, ...forRings, blockCount, blockVersion, minimumFees };
+  }
+
+  async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
+    try {
+      for await (const block of this.#options.chain.blocks(from, to)) {
+        const keys = [...listKeys(block, "output"), ...block.keyImages];
+        this.#fingerprints.set(String(block.index), keys.map(computeFingerprint));
+        yield block;
+      }
+    } catch (error) {
+      throwUnavailable(error);
+    }
+  }
+
+  spentIn(keyImage: Uint8Array): Promise<BlockIndex | undefined> {
+    return this.findVerified("keyImage", keyImage);
+  }
+
+  async txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
+    const index = await this.findVerified("output", publicKey);
+    if (index === undefined) return undefined;
+    const block = await this.#readBlock(index);
+    return block.firstTxOutIndex + BigInt(findPosition(block, "output", publicKey));
+  }
+
+  /** See `PaymentAccess.findVerified`. */
+  async findVerified(kind: KeyKind, key: Uint8Array, range?: BlockRange): Promise<BlockIndex | undefined> {
+    const { fog } = this.#options;
+    // Any Fog ledger height is accepted, because the response is only a hint.
+    const hint = await (kind === "output" ? fog.findTxOutBlock(key, 0n) : fog.spentIn(key, 0n));
+    const { blockCount } = await (hint === undefined ? this.heights() : this.#poll());
+    if (hint !== undefined && hint < blockCount) {
+      if (findPosition(await this.#readBlock(hint), kind, key) >= 0) return hint;
+    }
+
+    if (range === undefined) throw unknownAbsence(kind);
+    const { from, to } = range;
+    const end = to !== undefined && to < blockCount ? to : blockCount;
+    if (end <= from) return undefined;
+    if (end - from > MAX_SEARCHED_BLOCKS) throw unknownAbsence(kind);
+    // Searches run in sequence, so that a transaction's key images share one download.
+    const search = this.#searches.then(() => this.#search(kind, key, from, end));
+    this.#searches = Promise.allSettled([search]);
+    return search;
+  }
+
+  async #search(kind: KeyKind, key: Uint8Array, from: bigint, to: bigint): Promise<BlockIndex | undefined> {
+    const fingerprint = computeFingerprint(key);
+    const mayContain = (index: bigint) =>
+      this.#fingerprints.get(String(index))?.includes(fingerprint) ?? true;
+    for (let next = from; next < to; next++) {
+      const start = next;
+      while (next < to && mayContain(next)) next++;
+      if (next === start) continue;
+      for await (const block of this.blocks(start, next))
+        if (findPosition(block, kind, key) >= 0) return block.index;
+    }
+    return undefined;
+  }
+
+  async #readBlock(index: BlockIndex): Promise<ScannedBlock> {
+    for await (const block of this.blocks(index, index + 1n)) return block;
+    throw missingBlock("NodeUnavailable", index);
+  }
+
+  #poll(): Promise<LedgerHeights> {
+    this.#polling ??= this.#options.chain
+      .readHeights()
+      .then((current) => {
+        // A search must cover every block that a wallet has scanned, even if a later quorum lags.
+        const known = this.revertibleBlockCount === undefined ? this.#polled?.heights : undefined;
+        const heights = known !== undefined && known.blockCount > current.blockCount ? known : current;
+        this.#polled = { heights, at: this.#clock.now() };
+        return heights;
+      }, throwUnavailable)
+      .finally(() => {
+        this.#polling = undefined;
+      });
+    return this.#polling;
+  }
+}
+
+function listKeys(block: ScannedBlock, kind: KeyKind): readonly Uint8Array[] {
+  return kind === "output" ? block.outputs.map(({ publicKey }) => publicKey) : block.keyImages;
+}
+
+function findPosition(block: ScannedBlock, kind: KeyKind, key: Uint8Array): number {
+  return listKeys(block, kind).findIndex((other) => equalBytes(other, key));
+}
+
+/** Returns the first six bytes of a key as a number. A collision only causes another download. */
+function computeFingerprint(key: Uint8Array): number {
+  return key.subarray(0, 6).reduce((sum, byte) => sum * 256 + byte, 0);
+}
+
+function throwUnavailable(cause: unknown): never {
+  const message = `verified blocks are unavailable: ${reasonOf(cause)}`;
+  throw new SdkError("NodeUnavailable", message, { retryable: true, cause });
+}
+
+function unknownAbsence(kind: KeyKind): SdkError {
+  return new SdkError(
+    "FogUnavailable",
+    `cannot determine whether the ledger has this ${kind === "output" ? "output" : "key image"}: ` +
+      "Fog named no block that contains it, which does not prove its absence; retry if it is new, or use a local ledger",
+    { retryable: true },
+  );
+}
