@@ -83,6 +83,7 @@ export const SECTIONS: readonly Section[] = [
         entries: [
           "docs/operators/wallet-service.md",
           "docs/wallet-service/backup.md",
+          "docs/wallet-service/verified-blocks.md",
           "docs/wallet-service/standby.md",
         ],
       },

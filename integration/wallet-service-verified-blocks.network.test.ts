@@ -185,3 +185,34 @@ test("a forged record in a real Fog database is a deposit only without verified 
   expect(await listDeposits(fog)).toEqual([500n * MOB]);
   expect(await listDeposits(new VerifiedAccess({ chain, nodes, fog }))).toEqual([]);
 });
+
+test("an import that skips a cancellation's input reports an unknown outcome, not a conflict", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+  await using first = await start(verified);
+  const { id: account_id } = await first.engine.importAccount({ accountKey });
+  const recipient_public_address = encodePrintable({ kind: "publicAddress", address: stranger });
+  const request = {
+    account_id,
+    idempotency_key: "refund",
+    recipient_public_address,
+    amount: "1 MOB",
+  } as const;
+  await first.listDeposits();
+  await first.api.withdrawals.settle(request, { cancel: true });
+
+  await using second = await createStore()(verified);
+  await second.engine.importAccount({ accountKey }, { firstBlockIndex: 2n });
+  await second.listDeposits();
+  const stop = new AbortController();
+  let message = "";
+  const settling = second.api.withdrawals.settle(request, {
+    signal: stop.signal,
+    onRetry(error) {
+      message = error.message;
+      stop.abort();
+    },
+  });
+  await expect(settling).rejects.toThrow();
+  expect(message).toContain("lower first_block_index");
+});

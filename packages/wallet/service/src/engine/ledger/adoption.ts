@@ -45,11 +45,11 @@ export async function checkStoredHistory(context: Context): Promise<void> {
         mapEntries(({ value }) => value),
       ),
     );
-  const accounts = new Map<string, AccountKeys>();
+  const accounts = new Map<string, { readonly keys: AccountKeys; readonly firstBlock: bigint }>();
   let isChecked = true;
   for await (const record of list(tables.accounts)) {
     const id = record.migratedId ?? accountIdOf(record.mainAddress);
-    accounts.set(id, keysOf(record));
+    accounts.set(id, { keys: keysOf(record), firstBlock: record.firstBlockIndex });
     isChecked &&= await isAdopted(context, id);
   }
   if (isChecked && accounts.size > 0) return;
@@ -59,7 +59,14 @@ export async function checkStoredHistory(context: Context): Promise<void> {
   for await (const { record } of list(tables.deposits)) {
     const { accountId, txoId } = record;
     progress.add(1);
-    if (await isGenuineDeposit(ledger, record, accounts.get(accountId))) continue;
+    const account = accounts.get(accountId);
+    if (account !== undefined && record.blockIndex < account.firstBlock) {
+      logger.warn(
+        { accountId, txoId },
+        "the balance omits a deposit before the account's first block; import the account again with a lower first_block_index",
+      );
+    }
+    if (await isGenuineDeposit(ledger, record, account?.keys)) continue;
     logger.error({ accountId, txoId }, "a stored deposit does not match its block");
     falseCount++;
   }

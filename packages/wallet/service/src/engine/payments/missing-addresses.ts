@@ -24,13 +24,15 @@ const ADVICE =
   "assign the missing addresses and repeat the requests of missing invoices, or else call recover_account " +
   "(an imported account must start at block 0); then repeat this request";
 
+const IMPORT_ADVICE = "import the account again with a lower first_block_index; then repeat this request";
+
 /**
  * Runs a task that is safe to repeat, and lets it report a conflict over its key only if missing addresses cannot be the cause.
  *
  * @throws SdkError `OutcomeUnknown` instead of such a conflict, and any other error of `task`.
  */
 export async function deferUncertainConflict<T>(
-  { horizon }: LogsContext,
+  { horizon, ledger }: LogsContext,
   account: Account,
   idempotencyKey: string,
   task: () => Promise<T>,
@@ -43,12 +45,19 @@ export async function deferUncertainConflict<T>(
     } catch (error) {
       const { wallet } = account.opened;
       const isConflict = isKeyError(error) && readKeyRejection(error) !== "cancelled";
-      if (!isConflict || !OVER_FOG.includes(wallet.coverage.kind)) throw error;
+      const skipsBlocks =
+        ledger.verifiesBlocks && account.record.isImported && wallet.coverage.kind === "fromBlock";
+      if (!isConflict || !(skipsBlocks || OVER_FOG.includes(wallet.coverage.kind))) throw error;
       if ((await wallet.payment(idempotencyKey))?.outcome === "paid") throw error;
       const blockIndex = await wallet.findUnfundedLock(idempotencyKey);
       if (blockIndex !== undefined && mayLackOutputs(account, blockIndex)) {
         const unknown = new SdkError("OutcomeUnknown", PROBLEM);
-        throw toUnknownOutcome(unknown, { idempotencyKey }, "unrecorded", ADVICE);
+        throw toUnknownOutcome(
+          unknown,
+          { idempotencyKey },
+          "unrecorded",
+          skipsBlocks ? IMPORT_ADVICE : ADVICE,
+        );
       }
       if (isRepeat) throw error;
     }

@@ -1,3 +1,4 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import {
   type Amount,
   type SignedContingentInput,
@@ -63,6 +64,12 @@ async function check(ledger: LedgerReads, proof: SignedContingentInput): Promise
 const noProof = (error: string): ProofCheck => ({ status: "not_proof_of_reserve_sci", error });
 
 async function findOutput(ledger: LedgerReads, publicKey: Uint8Array): Promise<TxOut | undefined> {
+  if (ledger.verifiesBlocks) {
+    // Fog's proof does not authenticate an output in the newest block.
+    const index = await ledger.blockOfTxOut(publicKey);
+    const outputs = index === undefined ? [] : (await ledger.blockOutputs(index)).outputs;
+    return outputs.find((txOut) => equalBytes(txOut.publicKey, publicKey));
+  }
   try {
     const [found] = await ledger.proofs([publicKey]);
     return found?.txOut;
