@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Devnet } from "@mobilecoin-ts/devnet";
+import { Devnet, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
 import { describe, expect, type TestContext, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -137,6 +137,8 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
     const state = await runOldStep("invoice.state");
     expect(await shop.run("docker compose exec -T wallet mobilecoin --version")).toContain(version);
 
+    // A devnet publishes no archives.
+    await shop.run(`save ARCHIVES '${nodeArchiveFolder(devnet.plan.nodes[0]!)}'`);
     await shop.run(`cd '${root}'\n${findShopStep(root, "shop-before")}`);
     expect(await shop.run(findShopStep(root, "--force-recreate"))).toContain(VERSION);
     expect(await runOldStep("invoice.state")).toBe(state);

@@ -32,7 +32,6 @@ function createStore() {
       passphrase: "test",
       scryptCostLog2: 4,
       port: 0,
-      pollInterval: 20,
     });
     const { engine, url } = service;
     const listDeposits = async () => {

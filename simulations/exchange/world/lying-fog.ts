@@ -1,4 +1,5 @@
 import { checkKeyImagesResponseCodec, getOutputsResponseCodec, KEY_IMAGE_CODES } from "@mobilecoin-ts/fog";
+import type { EnclaveCall } from "@mobilecoin-ts/fog/client";
 import type { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import { fakeFogHint } from "@mobilecoin-ts/transaction";
 import type { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -16,7 +17,7 @@ export function corruptFog({ view, ledgerService }: MemoryFogNetwork, lies: (lie
     return append(recorded, time);
   };
 
-  const { services } = ledgerService;
+  const services: Record<"checkKeyImages" | "getOutputs", EnclaveCall> = ledgerService.services;
   const { checkKeyImages, getOutputs } = services;
   services.checkKeyImages = async (...request) => {
     const response = checkKeyImagesResponseCodec.decode(await checkKeyImages(...request));
