@@ -27,6 +27,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/consensus/src/node/start/connect-peers.ts": 1,
   "packages/node/ledger-sync/src/publish/destination.ts": 1,
   "packages/node/ledger-sync/src/sync/ledger-sync.ts": 1,
+  "packages/node/ledger-sync/src/sync/verified-chain.ts": 1,
   "packages/wallet/sdk/src/files/directory-lock.ts": 1,
   "packages/wallet/sdk/src/network/connect/network-services.ts": 1,
 };

@@ -29,10 +29,11 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
     run(context, { accountId }) {
       const account = settled(context.engine, accountId);
       // Some clients of full-service, which always has a ledger, reject additional members.
-      const { isOverFog } = context.engine.ledger;
-      const coverage = isOverFog ? account : undefined;
+      const { isOverFog, verifiesBlocks } = context.engine.ledger;
+      const hasNoLedger = isOverFog || verifiesBlocks;
+      const coverage = hasNoLedger ? account : undefined;
       const { backupOnlyFunds } = account;
-      const backupOnlyPerToken = isOverFog || backupOnlyFunds?.size ? backupOnlyFunds : undefined;
+      const backupOnlyPerToken = hasNoLedger || backupOnlyFunds?.size ? backupOnlyFunds : undefined;
       return {
         account,
         ...blockHeights(context),
