@@ -137,10 +137,13 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
     const state = await runOldStep("invoice.state");
     expect(await shop.run("docker compose exec -T wallet mobilecoin --version")).toContain(version);
 
-    // A devnet publishes no archives.
-    await shop.run(`save ARCHIVES '${nodeArchiveFolder(devnet.plan.nodes[0]!)}'`);
     await shop.run(`cd '${root}'\n${findShopStep(root, "shop-before")}`);
     expect(await shop.run(findShopStep(root, "--force-recreate"))).toContain(VERSION);
+    expect(await runOldStep("invoice.state")).toBe(state);
+
+    // A devnet publishes no archives.
+    await shop.run(`save VERIFY_BLOCKS true\nsave ARCHIVES '${nodeArchiveFolder(devnet.plan.nodes[0]!)}'`);
+    await shop.run(findShopStep(root, "--force-recreate"));
     expect(await runOldStep("invoice.state")).toBe(state);
     expect(await shop.run("ls ~/shop-before-*/backups")).toMatch(/\.backup$/);
   });

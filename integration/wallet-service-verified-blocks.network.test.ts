@@ -5,12 +5,12 @@ import { AccountKey, decodePrintable, encodePrintable, type PublicAddress } from
 import { createServiceClient } from "@mobilecoin-ts/client/service";
 import { networkOfPeers } from "@mobilecoin-ts/ledger-sync";
 import { VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
-import type { FogAccess, LedgerAccess } from "@mobilecoin-ts/sdk";
+import { type FogAccess, type LedgerAccess, memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import { VerifiedAccess } from "@mobilecoin-ts/sdk/internal";
-import { blockVersion, createTxOut } from "@mobilecoin-ts/transaction";
+import { blockVersion, createTxOut, fakeFogHint, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import { startWalletService } from "@mobilecoin-ts/wallet-service";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { fakeArchive, fakePeer } from "../packages/node/ledger-sync/src/testing/fake-sources.ts";
 import { MemoryFogNetwork } from "../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { connectVerified } from "../testkit/network/verified-blocks.ts";
@@ -76,6 +76,21 @@ async function setUp() {
   };
 }
 
+function withholdRecords({ view }: MemoryFogNetwork): void {
+  const append = view.append.bind(view);
+  view.append = (outputs, time) =>
+    append(
+      outputs.map((txOut) => ({ ...txOut, eFogHint: fakeFogHint() })),
+      time,
+    );
+}
+
+/** Returns the request for a withdrawal of 1 MOB. */
+function describeWithdrawal(account_id: string, address: PublicAddress, idempotency_key = "refund") {
+  const recipient_public_address = encodePrintable({ kind: "publicAddress", address });
+  return { account_id, idempotency_key, recipient_public_address, amount: "1 MOB" } as const;
+}
+
 test.for([
   ["verified blocks", "open"],
   ["Fog", "paid"],
@@ -107,18 +122,12 @@ test.for([
 test("a store with a true history adopts verified blocks, repeats nothing, and pays with Fog's rings", async () => {
   const { network, stranger, accountKey, verified, start } = await setUp();
   network.fund(accountKey.defaultSubaddress, [10n * MOB]);
-  const to = encodePrintable({ kind: "publicAddress", address: stranger });
   for (const [i, access] of [network.fog, verified, verified].entries()) {
     await using service = await start(access);
     const { id } = service.engine.accounts[0] ?? (await service.engine.importAccount({ accountKey }));
     expect(await service.listDeposits()).toEqual([10n * MOB]);
     for (const idempotency_key of ["refund-0", `refund-${i}`])
-      await service.api.withdrawals.settle({
-        account_id: id,
-        idempotency_key,
-        recipient_public_address: to,
-        amount: "1 MOB",
-      });
+      await service.api.withdrawals.settle(describeWithdrawal(id, stranger, idempotency_key));
     expect((await network.networkState()).blockCount).toBe(BigInt(3 + i));
   }
 });
@@ -154,6 +163,8 @@ test("a lookup is found, absent in its range, or unknown, whatever Fog responds"
     expect(await verified.findVerified("output", publicKey, { from: 2n })).toBeUndefined();
     await expect(verified.txOutIndex(publicKey)).rejects.toThrow("does not prove its absence");
   }
+  network.fog.findTxOutBlock = () => Promise.reject(new Error("Fog is down"));
+  expect(await verified.findVerified("output", publicKey, { from: 0n })).toBe(1n);
 });
 
 test("a forged record in a real Fog database is a deposit only without verified blocks", async () => {
@@ -185,18 +196,13 @@ test("a forged record in a real Fog database is a deposit only without verified 
   expect(await listDeposits(new VerifiedAccess({ chain, nodes, fog }))).toEqual([]);
 });
 
-test("an import that skips a cancellation's input reports an unknown outcome, not a conflict", async () => {
+test("an import whose Fog withholds a cancellation's input reports an unknown outcome, not a conflict", async () => {
   const { network, stranger, accountKey, verified, start } = await setUp();
+  withholdRecords(network);
   network.fund(accountKey.defaultSubaddress, [10n * MOB]);
   await using first = await start(verified);
   const { id: account_id } = await first.engine.importAccount({ accountKey });
-  const recipient_public_address = encodePrintable({ kind: "publicAddress", address: stranger });
-  const request = {
-    account_id,
-    idempotency_key: "refund",
-    recipient_public_address,
-    amount: "1 MOB",
-  } as const;
+  const request = describeWithdrawal(account_id, stranger);
   await first.listDeposits();
   await first.api.withdrawals.settle(request, { cancel: true });
 
@@ -214,4 +220,144 @@ test("an import that skips a cancellation's input reports an unknown outcome, no
   });
   await expect(settling).rejects.toThrow();
   expect(message).toContain("lower first_block_index");
+});
+
+test.for([
+  ["an invented record", undefined, [10n * MOB]],
+  ["a false amount for a real key", 2n * MOB, [10n * MOB, 2n * MOB]],
+] as const)(
+  "an import's earlier history comes from the named blocks, despite %s",
+  async ([, realValue, deposits]) => {
+    const { network, stranger, accountKey, forge, verified, start } = await setUp();
+    network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+    await using first = await start(verified);
+    const original = await first.engine.importAccount({ accountKey });
+    await first.listDeposits();
+    await first.api.withdrawals.settle(describeWithdrawal(original.id, stranger));
+    forge(accountKey.defaultSubaddress, realValue);
+    for (let i = 0; i < 40; i++) network.fund(stranger, [1n]);
+    const { blockCount } = await network.networkState();
+    await first.listDeposits();
+
+    network.fog.findTxOutBlock = async () => undefined;
+    const readContents = vi.spyOn(network, "readContents");
+    const startSecond = createStore();
+    for (const isRestart of [false, true]) {
+      await using second = await startSecond(connectVerified(network, network.fog));
+      if (!isRestart) await second.engine.importAccount({ accountKey }, { firstBlockIndex: blockCount + 0n });
+      expect(await second.listDeposits()).toEqual(deposits);
+      const [balance, expected] = [second.engine.account(original.id), original].map((one) =>
+        one.balances().get(0n),
+      );
+      expect(balance?.unspent).toBe(expected?.unspent);
+      await second.api.withdrawals.settle(describeWithdrawal(original.id, stranger));
+    }
+    expect((await network.networkState()).blockCount).toBe(blockCount);
+    expect(readContents).toHaveBeenCalledWith(3n);
+    expect(readContents).not.toHaveBeenCalledWith(4n);
+  },
+);
+
+test("an import without a first block proves no absence until it is recovered", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  withholdRecords(network);
+  network.fund(accountKey.defaultSubaddress, [MOB / 2n]);
+  network.fund(stranger, [1n]);
+  await using service = await start(verified);
+  await service.listDeposits();
+  // Only the choice of the starting block sees a long chain, which would take minutes to build.
+  const heights = vi
+    .spyOn(verified, "heights")
+    .mockResolvedValue({ blockCount: MAX_TOMBSTONE_BLOCKS + 2n, txOutCount: 42n });
+  const importing = service.engine.importAccount({ accountKey });
+  while (heights.mock.calls.length === 0) await Promise.resolve();
+  heights.mockRestore();
+  const account = await importing;
+  const terms = {
+    account_id: account.id,
+    idempotency_key: "order",
+    amount: "1 MOB",
+    expires_in: 900,
+  } as const;
+
+  expect(await service.listDeposits()).toEqual([]);
+  expect(account.coverage).toEqual({ kind: "fromBlock", firstBlock: 2n });
+  expect(await account.mayLand("refund")).toBe(true);
+  await expect(service.api.invoices.create(terms)).rejects.toThrow("may have been paid from block 0");
+
+  await account.recover();
+  expect(await service.listDeposits()).toEqual([MOB / 2n]);
+  expect(await account.mayLand("refund")).toBe(false);
+  expect(await service.api.invoices.create(terms)).toMatchObject({ state: "open" });
+});
+
+test("an adoption waits for the archive, and scans the deposits before the account's first block", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+  network.fund(stranger, [1n]);
+  {
+    await using service = await start(network.fog);
+    await service.engine.importAccount({ accountKey }, { firstBlockIndex: 2n });
+    expect(await service.listDeposits()).toEqual([10n * MOB]);
+  }
+  vi.spyOn(verified, "heights").mockResolvedValueOnce({ blockCount: 1n, txOutCount: 40n });
+  await using service = await start(verified);
+  expect(await service.listDeposits()).toEqual([10n * MOB]);
+  const [account] = service.engine.accounts;
+  expect(account?.coverage).toEqual({ kind: "fromBlock", firstBlock: 1n });
+  expect(account?.balances().get(0n)?.unspent).toBe(10n * MOB);
+});
+
+test("an archive that lacks the newest block delays only that block", async () => {
+  const { network, accountKey, verified, start } = await setUp();
+  for (const value of [MOB, 2n * MOB]) network.fund(accountKey.defaultSubaddress, [value]);
+  await verified.networkState();
+  const read = network.readContents.bind(network);
+  const lagging = vi
+    .spyOn(network, "readContents")
+    .mockImplementation((index) => read(index < 2n ? index : 0n));
+  await using service = await start(verified);
+  await service.engine.importAccount({ accountKey });
+  await expect.poll(() => service.engine.reads.deposits(), PATIENTLY).toHaveLength(1);
+  expect(service.engine.syncStatus.state).toBe("ledgerBehind");
+  lagging.mockRestore();
+  expect(await service.listDeposits()).toEqual([MOB, 2n * MOB]);
+});
+
+test("an output on an unknown subaddress does not make the store grow with the chain", async () => {
+  const { network, stranger, accountKey, verified } = await setUp();
+  network.fund(accountKey.subaddress(50_000n), [MOB]);
+  const stored = memoryStore();
+  const sizes = new Map<string, number>();
+  const store: Store = {
+    ...stored,
+    update: (key, change) =>
+      stored.update(key, (old) => {
+        const value = change(old);
+        sizes.set(key, value?.length ?? 0);
+        return value;
+      }),
+  };
+  await using wallet = await openWallet({ account: accountKey, network: verified, store });
+  const keyImageBytes = 20 * 500 * 32;
+  for (let block = 0; block < 20; block++) {
+    const amount = { value: 1n, tokenId: 0n };
+    const { txOut } = createTxOut({
+      blockVersion: blockVersion(4),
+      amount,
+      recipient: stranger,
+      eFogHint: fakeFogHint(),
+      txPrivateKey: AccountKey.random().viewPrivateKey,
+    });
+    network.append(
+      [txOut],
+      Array.from({ length: 500 }, () => crypto.getRandomValues(new Uint8Array(32))),
+    );
+  }
+  await verified.networkState();
+  expect((await wallet.sync()).blockCount).toBe(22n);
+  await wallet.save();
+  const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
+  expect(size).toBeGreaterThan(0);
+  expect(size).toBeLessThan(keyImageBytes / 3);
 });

@@ -11,8 +11,6 @@ services:
       - wallet-service
       - --network=${NETWORK:?set it in .env}
       - --passphrase-file=/run/secrets/passphrase
-      # Without this flag, Fog's operator could invent a payment.
-      - --verify-blocks
       - --no-mobilecoind
       # Neither a published port nor the proxy can reach the container's loopback address.
       - --listen-host=0.0.0.0
@@ -27,6 +25,8 @@ services:
     environment:
       MC_API_KEY: ${ADMIN_KEY:?set it in .env}
       MC_WALLET_DB: /var/lib/mobilecoin/wallet
+      # Unless it is true, Fog's operator can invent a payment.
+      MC_VERIFY_BLOCKS: ${VERIFY_BLOCKS:-false}
       # If it is empty, blocks come from the network's published archives.
       MC_TX_SOURCE_URL: ${ARCHIVES:-}
       # If it is empty, checkout pages do not link to a web wallet.

@@ -3,7 +3,7 @@
  * reports, and can name the block of a key, but its "not found" proves nothing. See docs/internals/adr/0024.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { type Clock, LruMap, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
+import { type Clock, LruMap, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { BlockRange } from "./block-range.ts";
@@ -17,6 +17,12 @@ const HEIGHTS_LIFETIME_MS = 1_000;
 
 /** The longest search, and the number of blocks whose fingerprints are cached. It exceeds two transaction lifetimes. */
 const MAX_SEARCHED_BLOCKS = 50_000;
+
+/** The number of blocks by which the archives may lag behind the nodes, and the number of newest blocks in memory. */
+const RECENT_BLOCKS = 32n;
+
+/** How long `heights` waits for a block that the nodes have, in milliseconds. The download continues afterward. */
+const ARCHIVE_WAIT_MS = 500;
 
 interface VerifiedAccessOptions extends Pick<LedgerAccess, "scanThreads"> {
   /** The source of verified blocks. It must throw instead of omitting a block. */
@@ -35,10 +41,15 @@ export class VerifiedAccess implements LedgerAccess {
   readonly provenTxOuts: FogAccess["provenTxOuts"];
   readonly propose: FogAccess["propose"];
   readonly fogResolver: NonNullable<FogAccess["fogResolver"]>;
+  readonly openFogAccount: FogAccess["openAccount"];
   readonly #options: VerifiedAccessOptions;
   readonly #clock: Clock;
   /** The fingerprints of the keys in recently read blocks, so that a repeated search downloads nothing. */
   readonly #fingerprints = new LruMap<readonly number[]>(MAX_SEARCHED_BLOCKS);
+  readonly #recent = new LruMap<ScannedBlock>(Number(RECENT_BLOCKS));
+  /** The part of the chain that the archives have published. */
+  #published: LedgerHeights | undefined;
+  #following: Promise<void> | undefined;
   #polled: { readonly heights: LedgerHeights; readonly at: number } | undefined;
   #polling: Promise<LedgerHeights> | undefined;
   #searches: Promise<unknown> = Promise.resolve();
@@ -54,14 +65,33 @@ export class VerifiedAccess implements LedgerAccess {
     this.provenTxOuts = fog.provenTxOuts.bind(fog);
     this.propose = fog.propose.bind(fog);
     this.fogResolver = fog.fogResolver.bind(fog);
+    this.openFogAccount = fog.openAccount.bind(fog);
   }
 
   readonly findQuorumBlockCount = (): BlockCount | undefined => this.#polled?.heights.blockCount;
 
+  /** Returns the size of the chain that can be read. Like a local ledger, it can be behind `networkState`. */
   async heights(): Promise<LedgerHeights> {
     const polled = this.#polled;
     const isFresh = polled !== undefined && this.#clock.now() - polled.at < HEIGHTS_LIFETIME_MS;
-    return isFresh ? polled.heights : this.#poll();
+    const { blockCount } = isFresh ? polled.heights : await this.#poll();
+    // Only a devnet's chain can become shorter.
+    if (this.#published !== undefined && this.#published.blockCount > blockCount) this.#published = undefined;
+    if (this.#published?.blockCount === blockCount) return this.#published;
+
+    this.#following ??= this.#followArchives(blockCount).finally(() => {
+      this.#following = undefined;
+    });
+    const following = this.#following;
+    const timer = new AbortController();
+    try {
+      do await Promise.race([following, pause(this.#clock, ARCHIVE_WAIT_MS, timer.signal)]);
+      while (this.#published === undefined && this.#following === following);
+    } finally {
+      timer.abort();
+    }
+    if (this.#published === undefined) throw missingBlock("NodeUnavailable", blockCount - 1n);
+    return this.#published;
   }
 
   /** Returns the nodes' state. Fog is contacted only if the state is for rings, whose members it must have. */
@@ -76,6 +106,27 @@ export class VerifiedAccess implements LedgerAccess {
   }
 
   async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
+    const recent = to === from + 1n ? this.#recent.get(String(from)) : undefined;
+    if (recent === undefined) yield* this.#download(from, to);
+    else yield recent;
+  }
+
+  async #followArchives(blockCount: BlockCount): Promise<void> {
+    const known = this.#published?.blockCount ?? 0n;
+    const from = blockCount - known > RECENT_BLOCKS ? blockCount - RECENT_BLOCKS : known;
+    try {
+      for await (const block of this.#download(from, blockCount)) {
+        this.#recent.set(String(block.index), block);
+        const txOutCount = block.firstTxOutIndex + BigInt(block.outputs.length);
+        this.#published = { blockCount: block.index + 1n, txOutCount };
+      }
+    } catch (error) {
+      // The earlier blocks are still readable, and the chain reports the stall.
+      if (this.#published === undefined) throw error;
+    }
+  }
+
+  async *#download(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
     try {
       for await (const block of this.#options.chain.blocks(from, to)) {
         const keys = [...listKeys(block, "output"), ...block.keyImages];
@@ -102,8 +153,11 @@ export class VerifiedAccess implements LedgerAccess {
   async findVerified(kind: KeyKind, key: Uint8Array, range?: BlockRange): Promise<BlockIndex | undefined> {
     const { fog } = this.#options;
     // Any Fog ledger height is accepted, because the response is only a hint.
-    const hint = await (kind === "output" ? fog.findTxOutBlock(key, 0n) : fog.spentIn(key, 0n));
-    const { blockCount } = await (hint === undefined ? this.heights() : this.#poll());
+    const request = kind === "output" ? fog.findTxOutBlock(key, 0n) : fog.spentIn(key, 0n);
+    // A failure is equivalent to a withheld hint, so Fog cannot prevent a result that the range decides.
+    const hint = await (range === undefined ? request : request.catch(() => undefined));
+    if (hint !== undefined) await this.#poll();
+    const { blockCount } = await this.heights();
     if (hint !== undefined && hint < blockCount) {
       if (findPosition(await this.#readBlock(hint), kind, key) >= 0) return hint;
     }

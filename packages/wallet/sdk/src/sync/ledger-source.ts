@@ -11,6 +11,7 @@ import { ThreadChecker } from "../scan/thread-checker.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account-source.ts";
+import { applyEarlierHistory } from "./earlier-history.ts";
 import type { Spending, Spends } from "./key-image-log.ts";
 import { otherLedger } from "./ledger-binding.ts";
 import type { BlockOutputs } from "./read-block.ts";
@@ -33,18 +34,28 @@ export class LedgerSource implements AccountSource {
   #blockCount = 0n;
   #storedBlockCount: bigint | undefined;
   #isLedgerChecked = false;
+  /** The source that names the account's blocks before its first one. It is released once they have been applied. */
+  #fog: AccountSource | undefined;
 
   constructor(
     ledger: LedgerAccess,
     outputs: WalletState,
     viewPrivateKey: Scalar,
     logRecords?: WalletRecords,
+    openFog?: () => AccountSource | undefined,
   ) {
     // Without a stored ledger, storage must not grow with the chain, so older blocks are read again instead.
     this.#logRecords = ledger.findVerified === undefined ? logRecords : undefined;
     this.#ledger = ledger;
     this.outputs = outputs;
     this.#viewPrivateKey = viewPrivateKey;
+    if (openFog !== undefined && outputs.txOutCount === 0n) outputs.moveTo(0n);
+    if (outputs.blockCount < this.#firstBlock) this.#fog = openFog?.();
+  }
+
+  get #firstBlock(): bigint {
+    const { coverage } = this.outputs;
+    return coverage.kind === "fromBlock" ? coverage.firstBlock : 0n;
   }
 
   get heights(): ServiceHeights {
@@ -63,6 +74,12 @@ export class LedgerSource implements AccountSource {
     this.#blockCount = blockCount;
     this.#storedBlockCount = heights.storedBlockCount;
     if (blockCount < outputs.blockCount) return;
+    if (this.#fog !== undefined) {
+      const hasStarted = blockCount >= this.#firstBlock;
+      const end = hasStarted ? this.#firstBlock : blockCount;
+      await applyEarlierHistory(outputs, end, { fog: this.#fog, ledger: this.#ledger }, options);
+      this.#fog = undefined;
+    }
     if (outputs.recheckFrom > 0n) await this.#recheckUnspent(signal);
     // The state may have a log from an older release or from another source.
     if (this.#ledger.localLedger !== undefined) outputs.dropKeyImageLog();
@@ -167,13 +184,13 @@ export class LedgerSource implements AccountSource {
    * and `spentIn` would show it the key images.
    */
   async #rereadSpends(keyImages: readonly Uint8Array[], signal: AbortSignal | undefined): Promise<Spends> {
-    const { blockCount, coverage } = this.outputs;
+    const { blockCount } = this.outputs;
     const heights = await (this.#ledger.heights?.() ?? this.#ledger.networkState());
     if (heights.blockCount < blockCount) throw missingBlock("NodeUnavailable", heights.blockCount);
     await this.#requireSameLedger(heights);
     const wanted = new Set(keyImages.map((keyImage) => bytesToHex(keyImage)));
     const spends = new Map<string, Spending>();
-    let next = coverage.kind === "fromBlock" ? coverage.firstBlock : 0n;
+    let next = this.#firstBlock;
     for await (const block of this.#ledger.blocks(next, blockCount)) {
       signal?.throwIfAborted();
       if (block.index !== next) break;

@@ -11,6 +11,8 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
   readonly account: AccountKeys;
   /** The records to which the key image log is paged out. Without them, its older part is dropped. */
   readonly logRecords?: WalletRecords | undefined;
+  /** See `OpenWalletOptions.earlierSubaddresses`. */
+  readonly earlierSubaddresses?: SourceOptions["subaddresses"] | undefined;
 }
 
 /**
@@ -34,7 +36,14 @@ export function openSource(network: LedgerAccess | FogAccess, options: SourceOpt
     isFog ? undefined : network,
   );
   if (issued !== undefined) outputs.track([...issued.overFog, ...issued.overLedger]);
-  if (!isFog) return new LedgerSource(network, outputs, account.viewPrivateKey, options.logRecords);
+  if (!isFog) {
+    const { earlierSubaddresses: earlier, logRecords } = options;
+    const openFog =
+      earlier !== undefined && account instanceof AccountKey
+        ? () => network.openFogAccount?.({ account, subaddresses: earlier, gapLimit, stored: undefined })
+        : undefined;
+    return new LedgerSource(network, outputs, account.viewPrivateKey, logRecords, openFog);
+  }
   outputs.isWatchedOverFog = true;
   if (network.watchAccount !== undefined) return network.watchAccount(outputs);
   throw new SdkError(

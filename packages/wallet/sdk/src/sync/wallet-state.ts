@@ -281,6 +281,12 @@ export class WalletState extends OwnedOutputs {
     this.#txOutCount = block.firstTxOutIndex + BigInt(known.count);
   }
 
+  /** @internal Sets the next block to apply, which must not precede an applied block. `coverage` does not change. */
+  moveTo(index: bigint): void {
+    this.#blockCount = index;
+    this.#newest = { outputs: [] };
+  }
+
   /** @internal Returns a checker that prepares blocks for `apply` on the calling thread. */
   createChecker(): InlineChecker {
     return new InlineChecker({ viewPrivateKey: this.#view.viewPrivateKey, highestTokenId: undefined });

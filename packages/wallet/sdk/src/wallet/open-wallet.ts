@@ -37,6 +37,8 @@ export interface OpenWalletOptions {
   readonly subaddresses?: Iterable<Subaddresses>;
   /** @internal The subaddresses that the caller stores instead of the wallet. */
   readonly external?: ExternalSubaddresses;
+  /** @internal With verified blocks, the subaddresses for which Fog names the account's blocks before `firstBlock`. */
+  readonly earlierSubaddresses?: Iterable<Subaddresses> | undefined;
   readonly gapLimit?: bigint;
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
@@ -154,6 +156,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
     firstBlock: options.firstBlock ?? firstBlockOf(options.account),
     external: options.external,
+    earlierSubaddresses: options.earlierSubaddresses,
     logRecords: isMemoryStore(store) ? undefined : records,
     rescan: options.rescan ?? options.readsAnew,
     access: connection ?? (network as FogAccess | LedgerAccess),

@@ -53,7 +53,8 @@ import { indexOlderInvoices } from "./indexing/invoice-index.ts";
 import { TableWriter } from "./indexing/table-writer.ts";
 import { hashTotals } from "./indexing/totals.ts";
 import { StoredInvoices } from "./invoices/stored-invoices.ts";
-import { checkStoredHistory } from "./ledger/adoption.ts";
+import { adoptVerifiedBlocks } from "./ledger/adoption.ts";
+import { chooseStartingBlock } from "./ledger/starting-block.ts";
 import { BalanceChecks } from "./migration/balance-checks.ts";
 import { migrateAccount } from "./migration/migrate-account.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
@@ -260,7 +261,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   static async open(options: OpenedEngineOptions): Promise<OpenedEngine> {
     const { connection, tables } = options;
-    if (options.ledger.verifiesBlocks) await checkStoredHistory(options);
+    if (options.ledger.verifiesBlocks) await adoptVerifiedBlocks(options);
     const recent = await read(connection, tables.deposits.take({}, RECENT_DEPOSITS, "desc"));
     await options.chainGuard?.start(recent.map(({ value }) => value.record));
     const engine = new OpenedEngine(
@@ -500,7 +501,14 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       if (networkFog && origin === "imported" && "mnemonic" in imported)
         requireVisibleToFog(owner, networkFog);
       const last = (options.subaddressIndexLimit ?? options.nextSubaddressIndex ?? FIRST_ASSIGNED) - 1n;
-      new TrackedSubaddresses(owner, this.ledger, 0n, []).add({ first: 0n, last });
+      const tracked = new TrackedSubaddresses(owner, this.ledger, 0n, []);
+      tracked.add({ first: 0n, last });
+      if (this.ledger.verifiesBlocks) {
+        const maySkip = options.firstBlockIndex === undefined && tracked.limitToFog().isComplete;
+        value.startingBlock = maySkip
+          ? chooseStartingBlock(value, (await this.#follower.readHeights()).blockCount)
+          : value.firstBlockIndex;
+      }
       // An interrupted removal of this account may have left rows behind.
       if (!isNew) await this.#erase(owner.id);
       // Persist the record before opening the account, because a new account's keys exist nowhere else.

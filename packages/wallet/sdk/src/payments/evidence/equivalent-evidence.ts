@@ -3,7 +3,6 @@
  * payee outputs if they share an idempotency key or transaction private keys, so one can fail although its payees were
  * paid. Payments that the wallet built are recognized by their locks instead (see key-evidence.ts).
  */
-
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { Point } from "@mobilecoin-ts/curve";
 import {

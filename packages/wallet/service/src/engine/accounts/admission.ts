@@ -23,7 +23,7 @@ export function requireVisibleToFog(owner: AddressOwner, networkFog?: FogInfo): 
   if (!isInvisibleToFog(owner)) return;
   throw new WalletServiceError(
     "InvalidArgument",
-    "this service has no ledger and finds payments through Fog, so it would never see payments to an account without Fog: " +
+    "this service has no ledger and relies on Fog to find payments, so it cannot use an account without Fog: " +
       "pass `fog_info` with the network's Fog report URL and authority key, or start the service with `--ledger-db`" +
       (networkFog
         ? `. An account that was created over this network's Fog has \`fog_info\` ${formatFogInfo(networkFog)}`

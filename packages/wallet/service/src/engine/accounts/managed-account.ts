@@ -25,6 +25,7 @@ import {
   FIRST_NAMED_INDEX,
   indexRequired,
 } from "../indexing/assigned-addresses.ts";
+import { findScanStart, hasFogHistory } from "../ledger/starting-block.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { AccountWallet } from "../wallet/account-wallet.ts";
 import { AccountInvoices } from "./account-invoices.ts";
@@ -110,7 +111,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     );
     const invoices = new AccountInvoices(context, owner.keys, tracked);
     await invoices.load();
-    const opened = await AccountWallet.open(walletOwner(record, owner, invoices), context, rescans);
+    const opened = await AccountWallet.open(walletOwner(record, owner, invoices, context), context, rescans);
     const account = new ManagedAccount(record, context, assigned, tracked, opened, invoices);
     // The wallet's state and the rows are saved separately, so a crash may have applied a removal to only one of them.
     if (record.isRecovering) opened.markRowsStale();
@@ -153,6 +154,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   get firstBlockIndex(): BlockIndex {
     return this.#record.firstBlockIndex;
+  }
+
+  /** The block from which every block is scanned. It differs from `firstBlockIndex` only with verified blocks. */
+  get scanStart(): BlockIndex {
+    return findScanStart(this.#record, this.#context.ledger);
   }
 
   get nextBlockIndex(): BlockIndex {
@@ -224,6 +230,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   recover(): Promise<void> {
     return this.#queue.run(async () => {
+      if (this.opened.skipsBlocks) return this.#rescan({ startingBlock: this.firstBlockIndex });
       const { kind } = this.coverage;
       if (this.#record.isRecovering || !this.#context.ledger.isOverFog) return;
       // The change of a payment from the recovered funds would be missed.
@@ -296,18 +303,21 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   /** Returns whether the service finds the payments to one of this account's invoices, or did until it was retired. */
   findsPaymentsTo({ subaddressIndex, address, firstBlockIndex, isRetired }: InvoiceRecord): boolean {
     // The account was imported again, and skipped blocks in which the invoice could be paid.
-    if (this.firstBlockIndex > firstBlockIndex) return false;
+    if (this.scanStart > firstBlockIndex) return false;
     return (
       (isRetired === true || this.invoices.isWatched(subaddressIndex)) && this.#tracked.isVisible(address)
     );
   }
 
-  async lookAt(subaddresses: Subaddresses, firstBlockIndex = this.firstBlockIndex): Promise<void> {
+  async lookAt(subaddresses: Subaddresses, firstBlock = this.scanStart): Promise<void> {
     const range = rangeOf(subaddresses);
     await this.#queue.run(async () => {
       this.#tracked.add(range);
       const lookedAt = withRange(this.#record.lookedAt, range);
-      if (firstBlockIndex < this.firstBlockIndex) return this.#rescan({ lookedAt, firstBlockIndex });
+      if (firstBlock < this.scanStart) {
+        const earlier = firstBlock < this.firstBlockIndex && { firstBlockIndex: firstBlock };
+        return this.#rescan({ ...earlier, lookedAt, startingBlock: firstBlock });
+      }
       for (const part of this.#tracked.split([range])) this.#opened.lookAt(part);
       if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
       await this.#context.writer.flush();
@@ -420,7 +430,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     // A rescan discards the outputs that a recovery scan found, so the recovery scan must run again.
     const isRecovering = this.#record.isRecovering || this.coverage.kind === "recovered";
     await this.#change({ ...changes, isRecovering, isResyncing: true, isInStep: false });
-    const owner = walletOwner(this.#record, this, this.invoices);
+    const owner = walletOwner(this.#record, this, this.invoices, this.#context);
     this.#opened = await AccountWallet.open(owner, this.#context, true);
     this.#resumeRecovery();
   }
@@ -442,7 +452,8 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       await this.#context.writer.flush();
       // A restart repeats an interrupted rebuild, and must not repeat the scan.
       await this.#change({ isRecovering: false }).catch(this.#context.onFailure);
-      this.#opened = await AccountWallet.open(walletOwner(this.#record, this, this.invoices), this.#context);
+      const owner = walletOwner(this.#record, this, this.invoices, this.#context);
+      this.#opened = await AccountWallet.open(owner, this.#context);
       this.#context.onActivity(this.id);
     };
     this.#reopening = reopen().catch(this.#context.onFailure);
@@ -458,14 +469,24 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 }
 
 function walletOwner(
-  { firstBlockIndex, isImported, isManagedByHardwareWallet, deviceAccountIndex = 0 }: AccountRecord,
+  record: AccountRecord,
   { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
   invoices: AccountInvoices,
+  { ledger }: ManagedAccountContext,
 ) {
+  const { firstBlockIndex, isImported, isManagedByHardwareWallet, deviceAccountIndex = 0 } = record;
+  const firstBlock = findScanStart(record, ledger);
+  const usesFogHistory = ledger.verifiesBlocks && firstBlock > 0n && hasFogHistory(record);
   return {
-    ...{ id, keys, mainAddress, isManagedByHardwareWallet, firstBlock: firstBlockIndex },
+    id,
+    keys,
+    mainAddress,
+    isManagedByHardwareWallet,
     deviceAccountIndex,
-    hasUnscannedPast: isImported && firstBlockIndex > 0n,
+    firstBlock,
+    hasUnscannedPast: isImported && firstBlock > 0n,
+    skipsBlocks: firstBlock > firstBlockIndex,
+    earlierSubaddresses: usesFogHistory ? invoices.tracked.limitToFog().split() : undefined,
     subaddresses: invoices.tracked.split(),
     external: invoices,
     onOpen: (opened: AccountWallet) => invoices.completeHistory(opened),

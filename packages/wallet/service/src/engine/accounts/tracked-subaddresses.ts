@@ -83,6 +83,18 @@ export class TrackedSubaddresses {
     return !this.#hasOmissions && !this.#omitsInvoices && !(this.#isOverFog && isInvisibleToFog(this.#owner));
   }
 
+  /** Returns those of the subaddresses that Fog view can be queried for. */
+  limitToFog(): TrackedSubaddresses {
+    const assigned = this.#ranges.find(({ first }) => first === 0n)?.last ?? 0n;
+    return new TrackedSubaddresses(
+      this.#owner,
+      { isOverFog: true },
+      assigned + 1n,
+      this.#ranges,
+      this.#named,
+    );
+  }
+
   /** Returns ranges in the SDK's form, each within its size limit. Defaults to all tracked ranges. */
   split(
     ranges: readonly Range[] = [...this.#ranges, ...joinIndices(this.#named)],

@@ -15,7 +15,7 @@ export function findFirstBlock(
   terms: InvoiceTerms,
   height: bigint | undefined,
 ): bigint {
-  const { firstBlockIndex: start } = account;
+  const { scanStart: start } = account;
   const { firstBlockIndex: requested = 0n } = terms;
   const invalid = (message: string) => new WalletServiceError("InvalidArgument", message);
   if (height !== undefined && start > height) {

@@ -2,15 +2,20 @@
  * A store that ran without verified blocks may contain deposits and outcomes that Fog invented. They are compared with
  * their blocks before any account is opened. Opening an account records its source, so an interrupted check starts again.
  */
+import { Readable } from "node:stream";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
-import { isSameOutput, openOutput } from "@mobilecoin-ts/sdk/internal";
+import type { Clock } from "@mobilecoin-ts/runtime";
+import { fixedDelays, retry } from "@mobilecoin-ts/runtime";
+import { type FogAccess, type LedgerAccess, SdkError } from "@mobilecoin-ts/sdk";
+import { findLifetime, isSameOutput, openOutput } from "@mobilecoin-ts/sdk/internal";
 import { recoverSubaddressSpendKey, type TxOut } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../../model/error.ts";
 import type { LedgerReads } from "../../model/ledger-reads.ts";
 import { Progress } from "../../model/progress.ts";
-import { type AccountKeys, keysOf } from "../../model/records/account-record.ts";
+import { type AccountKeys, type AccountRecord, keysOf } from "../../model/records/account-record.ts";
 import type { DepositRecord } from "../../model/records/deposit-record.ts";
+import { hashInvoiceOwner } from "../../model/records/invoice-record.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import { accountIdOf } from "../../model/txo-id.ts";
 import { read, stream } from "../../storage/database/program.ts";
@@ -18,65 +23,128 @@ import { mapEntries, type Table } from "../../storage/database/table.ts";
 import { LogIndex } from "../indexing/log-index.ts";
 import type { RebuildContext } from "../indexing/rebuild.ts";
 import { readTotals } from "../indexing/totals.ts";
+import { nodeIsBehind } from "./shared-ledger.ts";
+import { chooseStartingBlock } from "./starting-block.ts";
 
-type Context = Pick<RebuildContext, "connection" | "tables" | "ledger" | "logger">;
+interface Context extends Pick<RebuildContext, "connection" | "tables" | "ledger" | "logger"> {
+  readonly network: FogAccess | LedgerAccess;
+  readonly clock: Clock;
+  readonly shutdown?: AbortSignal | undefined;
+}
+
+interface Account {
+  readonly record: AccountRecord;
+  readonly keys: AccountKeys;
+  /** The oldest block of the account's stored deposits. */
+  firstDeposit?: bigint;
+}
+
+const CONCURRENT_CHECKS = 16;
+const RETRY_POLICY = { delays: fixedDelays(2_000), maxAttempts: Number.POSITIVE_INFINITY };
 
 /** The `Totals.outputSource` of an account whose outputs come from verified blocks. */
 export const VERIFIED_SOURCE = "verified";
 
 /** Returns whether an account's stored outputs come from verified blocks. */
-export async function isAdopted({ connection, tables }: Context, accountId: string): Promise<boolean> {
+export async function isAdopted(
+  { connection, tables }: Pick<Context, "connection" | "tables">,
+  accountId: string,
+): Promise<boolean> {
   const totals = await read(connection, readTotals(tables, tables.hash("account", accountId)));
   return totals.outputSource === VERIFIED_SOURCE;
 }
 
 /**
- * Checks the stored deposits and successful payments, unless all accounts already use verified blocks.
+ * Checks the stored history, and stores the starting blocks, unless all accounts already use verified blocks. It waits while
+ * blocks are unavailable.
  *
- * @throws WalletServiceError `StoreDamaged` if the blocks contradict the store; SdkError `NodeUnavailable`
+ * @throws WalletServiceError `StoreDamaged` if the blocks contradict the store.
  */
-export async function checkStoredHistory(context: Context): Promise<void> {
-  const { connection, tables, ledger, logger } = context;
-  const list = <T>(table: Table<T>) =>
-    stream(
-      connection,
-      table.list(
-        {},
-        mapEntries(({ value }) => value),
-      ),
-    );
-  const accounts = new Map<string, { readonly keys: AccountKeys; readonly firstBlock: bigint }>();
-  let isChecked = true;
-  for await (const record of list(tables.accounts)) {
+export async function adoptVerifiedBlocks(context: Context): Promise<void> {
+  const { connection, tables, network, ledger } = context;
+  const accounts = new Map<string, Account>();
+  const adopting = new Map<string, Account>();
+  for await (const record of list(context, tables.accounts)) {
     const id = record.migratedId ?? accountIdOf(record.mainAddress);
-    accounts.set(id, { keys: keysOf(record), firstBlock: record.firstBlockIndex });
-    isChecked &&= await isAdopted(context, id);
+    const account = { record, keys: keysOf(record) };
+    accounts.set(id, account);
+    if (!(await isAdopted(context, id))) adopting.set(id, account);
   }
-  if (isChecked && accounts.size > 0) return;
+  // The deposits of removed accounts stay in the feed.
+  const hasOnlyDeposits =
+    accounts.size === 0 && (await read(connection, tables.deposits.take({}, 1, "desc"))).length > 0;
+  if (adopting.size === 0 && !hasOnlyDeposits) return;
 
+  // A real deposit would appear false until the archives have published its block.
+  const { blockCount } = await waitFor(context, () => network.networkState());
+  await waitFor(context, async () => {
+    if ((await readOutputs(ledger, blockCount - 1n)) === undefined) throw nodeIsBehind();
+  });
+  await checkStoredHistory(context, accounts);
+
+  for (const [id, account] of adopting) {
+    const value = {
+      ...account.record,
+      startingBlock: await findStartingBlock(context, id, account, blockCount),
+    };
+    await connection.transact(function* () {
+      const rows = yield* tables.accounts.find({ key: tables.hash("account", id) });
+      yield* tables.accounts.put(rows.map(({ key, seq }) => ({ key, seq, value })));
+    });
+  }
+}
+
+/** Returns a block that precedes an account's stored deposits, invoices and payments, whose states the scan must decide. */
+async function findStartingBlock(context: Context, id: string, account: Account, blockCount: bigint) {
+  const { connection, tables } = context;
+  const { record, keys, firstDeposit } = account;
+  let start = blockCount;
+  const include = (index = start) => {
+    if (index < start) start = index;
+  };
+  include(record.startingBlock ?? chooseStartingBlock(record, blockCount));
+  include(firstDeposit);
+  for await (const invoice of list(context, tables.invoices, hashInvoiceOwner(tables, keys)))
+    include(invoice.firstBlockIndex);
+  // No payment precedes the account's first block.
+  if (start <= record.firstBlockIndex) return start;
+  for await (const { tombstoneBlockIndex } of stream(connection, new LogIndex(tables).listByStatus(id)))
+    if (tombstoneBlockIndex !== undefined) include(findLifetime(tombstoneBlockIndex).from);
+  return start;
+}
+
+/** Compares the stored deposits and successful payments with their blocks, and sets each account's `firstDeposit`. */
+async function checkStoredHistory(context: Context, accounts: ReadonlyMap<string, Account>): Promise<void> {
+  const { connection, tables, ledger, logger } = context;
   const progress = new Progress(logger, "comparing the stored history with verified blocks");
   let falseCount = 0;
-  for await (const { record } of list(tables.deposits)) {
-    const { accountId, txoId } = record;
-    progress.add(1);
+  const checkAll = <T>(entries: AsyncIterable<T>, check: (entry: T) => Promise<void>) =>
+    Readable.from(entries).forEach(
+      async (entry: T) => {
+        await waitFor(context, () => check(entry));
+        progress.add(1);
+      },
+      { concurrency: CONCURRENT_CHECKS },
+    );
+
+  await checkAll(list(context, tables.deposits), async ({ record }) => {
+    const { accountId, txoId, blockIndex } = record;
     const account = accounts.get(accountId);
-    if (account !== undefined && record.blockIndex < account.firstBlock) {
-      logger.warn(
-        { accountId, txoId },
-        "the balance omits a deposit before the account's first block; import the account again with a lower first_block_index",
-      );
-    }
-    if (await isGenuineDeposit(ledger, record, account?.keys)) continue;
+    if (account !== undefined && blockIndex <= (account.firstDeposit ?? blockIndex))
+      account.firstDeposit = blockIndex;
+    if (await isGenuineDeposit(ledger, record, account?.keys)) return;
     logger.error({ accountId, txoId }, "a stored deposit does not match its block");
     falseCount++;
-  }
-  for (const id of accounts.keys()) {
-    for await (const log of stream(connection, new LogIndex(tables).listByStatus(id, "succeeded"))) {
-      progress.add(1);
-      if (await isGenuinePayment(ledger, log)) continue;
-      logger.error({ accountId: id, logId: log.id }, "a stored payment does not match its block");
-      falseCount++;
-    }
+  });
+  for (const accountId of accounts.keys()) {
+    await checkAll(
+      stream(connection, new LogIndex(tables).listByStatus(accountId, "succeeded")),
+      async (log) => {
+        if (await isGenuinePayment(ledger, log)) return;
+        logger.error({ accountId, logId: log.id }, "a stored payment does not match its block");
+        falseCount++;
+      },
+    );
   }
   if (falseCount === 0) return;
   throw new WalletServiceError(
@@ -110,10 +178,41 @@ async function isGenuinePayment(ledger: LedgerReads, log: LogRecord): Promise<bo
 }
 
 async function findOutput(ledger: LedgerReads, index: bigint, key: Uint8Array): Promise<TxOut | undefined> {
+  return (await readOutputs(ledger, index))?.find(({ publicKey }) => equalBytes(publicKey, key));
+}
+
+async function readOutputs(ledger: LedgerReads, index: bigint): Promise<readonly TxOut[] | undefined> {
   try {
-    return (await ledger.blockOutputs(index)).outputs.find(({ publicKey }) => equalBytes(publicKey, key));
+    return (await ledger.blockOutputs(index)).outputs;
   } catch (error) {
     if (error instanceof WalletServiceError && error.code === "BlockNotFound") return undefined;
     throw error;
   }
+}
+
+function list<T>({ connection }: Context, table: Table<T>, account?: string): AsyncIterable<T> {
+  const where = account === undefined ? {} : { account };
+  return stream(
+    connection,
+    table.list(
+      where,
+      mapEntries(({ value }) => value),
+    ),
+  );
+}
+
+/** Repeats a request until blocks are available, or the service shuts down. */
+function waitFor<T>({ clock, logger, shutdown }: Context, request: () => Promise<T>): Promise<T> {
+  let isLogged = false;
+  return retry(request, RETRY_POLICY, {
+    ...(shutdown && { signal: shutdown }),
+    sleep: (...wait) => clock.sleep(...wait),
+    isRetryable(err) {
+      if (!(err instanceof SdkError && err.retryable)) return false;
+      if (!isLogged)
+        logger.warn({ err }, "cannot check the stored history until blocks are available; retrying");
+      isLogged = true;
+      return true;
+    },
+  });
 }

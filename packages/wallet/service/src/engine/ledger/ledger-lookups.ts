@@ -138,12 +138,13 @@ export class LedgerLookups implements LedgerReads {
   }
 
   async proofsAt(indices: readonly bigint[]): Promise<readonly ProvenTxOut[]> {
+    const usesFog = this.isOverFog || this.verifiesBlocks;
     // A request of the maximum size has no room for the output that checks the root.
-    if (this.isOverFog && indices.length < MAX_FOG_PROOFS) {
+    if (usesFog && indices.length < MAX_FOG_PROOFS) {
       const { txOutCount, trustedRoot } = await stateForRings(this.#network, 0n);
       return this.#network.provenTxOuts(indices, { minTxOutCount: txOutCount, trustedRoot });
     }
-    if (!this.isOverFog || indices.length <= MAX_FOG_PROOFS) return this.#network.provenTxOuts(indices);
+    if (!usesFog || indices.length <= MAX_FOG_PROOFS) return this.#network.provenTxOuts(indices);
     throw new WalletServiceError(
       "InvalidArgument",
       `Fog returns at most ${MAX_FOG_PROOFS} membership proofs per request, got ${indices.length} outputs: request fewer`,
@@ -154,7 +155,9 @@ export class LedgerLookups implements LedgerReads {
     const taken = await Promise.all(excluded.map((publicKey) => this.#positionOf(publicKey)));
     // The excluded outputs are the caller's inputs. If there are none, any output could be an input.
     const minTxOutCount = taken.length === 0 ? ALL_OUTPUTS : outputsNeeded(count, taken);
-    const { txOutCount } = await this.#heights({ minTxOutCount });
+    const { txOutCount } = await (this.verifiesBlocks
+      ? this.#network.networkState({ minTxOutCount })
+      : this.#heights({ minTxOutCount }));
     return this.proofsAt(chooseOutputs(count, txOutCount, taken));
   }
 

@@ -24,7 +24,8 @@ const ADVICE =
   "assign the missing addresses and repeat the requests of missing invoices, or else call recover_account " +
   "(an imported account must start at block 0); then repeat this request";
 
-const IMPORT_ADVICE = "import the account again with a lower first_block_index; then repeat this request";
+const IMPORT_ADVICE =
+  "call recover_account, or import the account again with a lower first_block_index; then repeat this request";
 
 /**
  * Runs a task that is safe to repeat, and lets it report a conflict over its key only if missing addresses cannot be the cause.

@@ -26,6 +26,9 @@ export interface Call {
   readonly isCancellation?: boolean;
 }
 
+const SCAN_ADVICE =
+  "retry only with the same idempotency_key, cancel it with final set, or call recover_account to scan the blocks before the account's import";
+
 const PAID = { outcome: "paid", status: { state: "paid", blockIndex: 0n }, isCancelled: false } as const;
 
 const UNCERTAINTIES: Readonly<Record<UnknownReason, Uncertainty>> = {
@@ -142,7 +145,9 @@ export class SpendingCalls {
     if (isUnsent(uncertainty) && !(error instanceof CodedError)) return error;
     if (uncertainty === undefined) return toUnpaidOutcome(error, failed);
     const advice = `check ${log ? `transaction log ${log.id}` : "the account's statement"}, or repeat the original request`;
-    return toUnknownOutcome(error, failed, uncertainty, rejection === "otherTerms" ? advice : undefined);
+    if (rejection === "otherTerms") return toUnknownOutcome(error, failed, uncertainty, advice);
+    const needsScan = uncertainty === "elsewhere" && this.#account.opened.skipsBlocks;
+    return toUnknownOutcome(error, failed, uncertainty, needsScan ? SCAN_ADVICE : undefined);
   }
 }
 

@@ -52,7 +52,7 @@ export interface AccountContext extends RebuildContext {
       OpenWalletOptions,
       "account" | "firstBlock" | "knownBlockCount" | "rescan" | "signer" | "subaddresses" | "throttle"
     > &
-      Pick<WalletOwner, "external">,
+      Pick<WalletOwner, "earlierSubaddresses" | "external">,
   ) => Promise<OpenWallet>;
   readonly records: EngineRecords;
   readonly finality: FailureFinality;
@@ -80,7 +80,10 @@ export interface WalletOwner {
   readonly firstBlock: bigint;
   /** Whether the account may have received funds before `firstBlock`. */
   readonly hasUnscannedPast: boolean;
+  /** Whether `firstBlock` is after the account's first block, so that Fog could hide a payment with any key. */
+  readonly skipsBlocks: boolean;
   readonly subaddresses: readonly Subaddresses[];
+  readonly earlierSubaddresses: OpenWalletOptions["earlierSubaddresses"];
   readonly external: ExternalSubaddresses;
   /** Called as the last step of opening the wallet. */
   readonly onOpen: (opened: AccountWallet) => Promise<void>;
@@ -97,6 +100,8 @@ export interface OpenedAccount extends AddressOwner {
 /** An account's SDK wallet. It passes every change that the wallet reports on to the unspent outputs and the tables. */
 export class AccountWallet {
   readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock">;
+  /** See `WalletOwner.skipsBlocks`. */
+  readonly skipsBlocks: boolean;
   readonly wallet: OpenWallet;
   readonly txos: AccountTxos;
   readonly index: AccountIndex;
@@ -135,6 +140,7 @@ export class AccountWallet {
 
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet, totals: Totals) {
     this.owner = owner;
+    this.skipsBlocks = owner.skipsBlocks;
     this.wallet = wallet;
     this.txos = new AccountTxos(!(owner.keys instanceof AccountKey));
     this.#context = context;
@@ -202,8 +208,8 @@ export class AccountWallet {
     const { isOverFog, verifiesBlocks = false } = context.ledger;
     const scannedSource = verifiesBlocks ? VERIFIED_SOURCE : "ledger";
     const outputSource = isOverFog ? "fog" : scannedSource;
-    // A view-only wallet would otherwise continue from the state that it built from Fog's blocks.
-    const rescan = forcesRescan || (verifiesBlocks && !(await isAdopted(context, owner.id)));
+    // A state that was built with another setting may depend on Fog's blocks, or lack a spend that Fog withheld.
+    const rescan = forcesRescan || verifiesBlocks !== (await isAdopted(context, owner.id));
     const totals = await removeStaleRows(
       context,
       context.tables.hash("account", owner.id),
@@ -214,6 +220,7 @@ export class AccountWallet {
       account: walletAccountOf(keys, owner.mainAddress),
       firstBlock,
       subaddresses,
+      earlierSubaddresses: owner.earlierSubaddresses,
       external: owner.external,
       rescan,
       throttle: () => context.throttle(owner.id),

@@ -7,6 +7,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { PaymentHold, TransactionLog } from "../../model/engine.ts";
 import { type LogRecord, transactionLogOf } from "../../model/records/log-record.ts";
+import { isGeneratedKey, isKeyOfCancellation, isReservedKey } from "../indexing/payment-ids.ts";
 import type { PaymentIndexer } from "../indexing/payment-indexer.ts";
 import type { RestoreHorizon } from "./restore-horizon.ts";
 
@@ -18,11 +19,16 @@ interface Account {
   readonly hasCaughtUp: boolean;
   /** Whether the logs have been checked against those blocks, and `settledCount` is defined. */
   readonly hasSettled: boolean;
+  /** Whether the account relies on Fog for some of the blocks since its first one. */
+  readonly skipsBlocks: boolean;
   readonly payments: PaymentIndexer;
 }
 
 /** The stored facts about a payment. A payment without a log has only a key. */
-type KnownPayment = Pick<LogRecord, "idempotencyKey" | "restoresWhenGenerated" | "isCancelled"> & {
+type KnownPayment = Pick<
+  LogRecord,
+  "idempotencyKey" | "restoresWhenGenerated" | "isCancelled" | "isMerge"
+> & {
   readonly status?: string;
 };
 
@@ -77,6 +83,7 @@ export class FailureFinality {
     // No other store can have used a key that this one generated.
     const isOwnKey = payment.restoresWhenGenerated === this.#horizon.restoreCount;
     if (!isOwnKey && !account.hasCaughtUp) return true;
+    if (account.skipsBlocks && hasCallersKey(payment)) return true;
     return this.#findDoubtEnd(account, payment) !== undefined;
   }
 
@@ -85,7 +92,7 @@ export class FailureFinality {
     const payments = [...this.#holds];
     for (const accountId of accountIds) {
       const account = this.#findAccount(accountId);
-      if (account?.settledCount === undefined || !account.hasSettled) return undefined;
+      if (account?.settledCount === undefined || !account.hasSettled || account.skipsBlocks) return undefined;
       if (this.#horizon.findEnd(account.settledCount) !== undefined) return undefined;
       const open = this.#horizon.keys.filter((idempotencyKey) =>
         this.mayHaveLostTransaction(account, { idempotencyKey }),
@@ -130,6 +137,11 @@ export class FailureFinality {
   #findDoubtEnd({ settledCount, blockCount }: Account, payment: KnownPayment): bigint | undefined {
     return this.#horizon.findEnd(settledCount ?? blockCount, payment);
   }
+}
+
+/** Returns whether a caller chose a payment's key, and so may have used it long before the account was imported. */
+function hasCallersKey({ idempotencyKey: key, isMerge }: KnownPayment): boolean {
+  return !isMerge && !isGeneratedKey(key) && !isReservedKey(key) && !isKeyOfCancellation(key);
 }
 
 function covers(hold: PaymentHold, { accountId, idempotencyKey, outputs }: LogRecord): boolean {

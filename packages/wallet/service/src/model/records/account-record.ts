@@ -29,6 +29,8 @@ export interface AccountRecord {
   readonly rootEntropy: Uint8Array | undefined;
   readonly mainAddress: PublicAddress;
   readonly firstBlockIndex: bigint;
+  /** The block from which the service scans verified blocks. Defaults to `firstBlockIndex`. */
+  readonly startingBlock?: bigint | undefined;
   readonly requiresSpendSubaddress: boolean;
   /** The subaddress ranges that are tracked in addition to the assigned addresses. Both bounds are inclusive. */
   readonly lookedAt: readonly { readonly first: bigint; readonly last: bigint }[];
@@ -69,6 +71,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   migratedId: f.string(15, { optional: true }),
   deviceAccountIndex: f.uint32(16, { optional: true }),
   subaddressIndexLimit: f.uint64(17, { optional: true }),
+  startingBlock: f.uint64(18, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

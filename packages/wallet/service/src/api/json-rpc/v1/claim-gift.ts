@@ -2,7 +2,6 @@
  * A claim is reported as successful only once its output is in the ledger, because callers credit a customer on success.
  * Until then, anyone else who has the code can take the gift, and a fee change can replace the output.
  */
-
 import {
   addressesEqual,
   DEFAULT_SUBADDRESS,
