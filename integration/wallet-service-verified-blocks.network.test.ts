@@ -255,6 +255,10 @@ test.for([
     expect((await network.networkState()).blockCount).toBe(blockCount);
     expect(readContents).toHaveBeenCalledWith(3n);
     expect(readContents).not.toHaveBeenCalledWith(4n);
+
+    await using recovered = await startSecond(verified);
+    await recovered.engine.account(original.id).recover();
+    expect(recovered.engine.account(original.id).coverage).toEqual({ kind: "fromBlock", firstBlock: 1n });
   },
 );
 

@@ -24,7 +24,7 @@ export function requireVisibleToFog(owner: AddressOwner, networkFog?: FogInfo): 
   throw new WalletServiceError(
     "InvalidArgument",
     "this service has no ledger and relies on Fog to find payments, so it cannot use an account without Fog: " +
-      "pass `fog_info` with the network's Fog report URL and authority key, or start the service with `--ledger-db`" +
+      "pass `fog_info` with the network's Fog report URL and authority key, or use a ledger (`--ledger-db`) instead" +
       (networkFog
         ? `. An account that was created over this network's Fog has \`fog_info\` ${formatFogInfo(networkFog)}`
         : ""),

@@ -18,6 +18,7 @@ import { WalletServiceError } from "../../model/error.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../../model/records/account-record.ts";
 import { findEndTime } from "../../model/records/invoice-record.ts";
 import { accountIdOf } from "../../model/txo-id.ts";
+import { read } from "../../storage/database/program.ts";
 import { MigratedRows } from "../../storage/migrated-rows.ts";
 import {
   AssignedAddresses,
@@ -230,7 +231,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   recover(): Promise<void> {
     return this.#queue.run(async () => {
-      if (this.opened.skipsBlocks) return this.#rescan({ startingBlock: this.firstBlockIndex });
+      if (this.#context.ledger.verifiesBlocks) return this.#scanEarlierBlocks();
       const { kind } = this.coverage;
       if (this.#record.isRecovering || !this.#context.ledger.isOverFog) return;
       // The change of a payment from the recovered funds would be missed.
@@ -433,6 +434,19 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     const owner = walletOwner(this.#record, this, this.invoices, this.#context);
     this.#opened = await AccountWallet.open(owner, this.#context, true);
     this.#resumeRecovery();
+  }
+
+  /** Replaces the history that Fog named with a scan from the account's first block, or from an even earlier output. */
+  async #scanEarlierBlocks(): Promise<void> {
+    const { connection, tables } = this.#context;
+    const [oldest] = await read(
+      connection,
+      tables.outputs.take({ account: this.#opened.index.key }, 1, "asc"),
+    );
+    let startingBlock = this.firstBlockIndex;
+    if (oldest !== undefined && oldest.value.blockIndex < startingBlock)
+      startingBlock = oldest.value.blockIndex;
+    if (startingBlock < this.scanStart) await this.#rescan({ startingBlock });
   }
 
   #resumeRecovery(): void {

@@ -30,8 +30,11 @@ export function findFirstBlock(
   }
   if (requested >= start) return requested;
   if (account.record.isImported) {
+    const fix = account.opened.skipsBlocks
+      ? "call recover_account"
+      : `remove the account and import it from block ${requested}`;
     throw invalid(
-      `the account was imported from block ${start}, but this invoice may have been paid from block ${requested}: to recover an invoice, remove the account and import it from block ${requested}; for a new order only, set \`first_block_index\` to ${start} in the request`,
+      `the account was imported from block ${start}, but this invoice may have been paid from block ${requested}: to recover an invoice, ${fix}; for a new order only, set \`first_block_index\` to ${start} in the request`,
     );
   }
   return start;
