@@ -74,6 +74,10 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
       measure: async () => (await import("./call-figures.ts")).callFigures(isQuick ? 1000 : 4000),
     },
     {
+      name: "waiting.",
+      measure: async () => (await import("./waiting-figures.ts")).waitingFigures(isQuick ? 500 : 10_000),
+    },
+    {
       name: "poll.",
       isComparable: true,
       measure: async () => (await import("./poll-figures.ts")).pollFigures(isQuick ? 500 : 5000),

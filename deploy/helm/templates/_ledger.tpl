@@ -64,6 +64,7 @@ s3://{{ $archive.bucket }}/{{ .name }}?region={{ $archive.region }}&endpoint={{ 
   args: [watcher, serve]
   env:
     - { name: MC_WATCHER_DB, value: /blocks/watcher }
+    - { name: MC_WATCHER_LEDGER_DB, value: /blocks/ledger }
     - { name: MC_SOURCES_PATH, value: /config/watcher.toml }
     - { name: MC_CLIENT_LISTEN_URI, value: "insecure-watcher://0.0.0.0:3227/" }
   {{- include "mobilecoin.sidecarAdmin" (list "watcher" "MC_WATCHER_ADMIN_LISTEN_URI") | nindent 2 }}

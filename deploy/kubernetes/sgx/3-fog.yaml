@@ -972,6 +972,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -1760,6 +1762,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -2113,6 +2117,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -2473,6 +2479,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -2686,6 +2694,20 @@ spec:
     - host: fog.example.com
       http:
         paths:
+          - path: ///gw/block_wait.FogLedgerWaitAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/block_wait.FogViewWaitAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
           - path: ///gw/fog_ledger.FogBlockAPI
             pathType: ImplementationSpecific
             backend:
@@ -2742,6 +2764,20 @@ spec:
                 name: fog-report
                 port:
                   name: client
+          - path: /block_wait.FogLedgerWaitAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: /block_wait.FogViewWaitAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
           - path: /fog_ledger.FogBlockAPI
             pathType: Prefix
             backend:
@@ -2785,6 +2821,20 @@ spec:
                 port:
                   name: client
           - path: /fog_view.FogViewRouterAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: /gw/block_wait.FogLedgerWaitAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: /gw/block_wait.FogViewWaitAPI
             pathType: Prefix
             backend:
               service:

@@ -971,6 +971,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -1701,6 +1703,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -2034,6 +2038,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -2374,6 +2380,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI
@@ -2549,6 +2557,20 @@ spec:
     - host: fog.example.com
       http:
         paths:
+          - path: ///gw/block_wait.FogLedgerWaitAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: ///gw/block_wait.FogViewWaitAPI
+            pathType: ImplementationSpecific
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
           - path: ///gw/fog_ledger.FogBlockAPI
             pathType: ImplementationSpecific
             backend:
@@ -2605,6 +2627,20 @@ spec:
                 name: fog-report
                 port:
                   name: client
+          - path: /block_wait.FogLedgerWaitAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: /block_wait.FogViewWaitAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
           - path: /fog_ledger.FogBlockAPI
             pathType: Prefix
             backend:
@@ -2648,6 +2684,20 @@ spec:
                 port:
                   name: client
           - path: /fog_view.FogViewRouterAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-view
+                port:
+                  name: client
+          - path: /gw/block_wait.FogLedgerWaitAPI
+            pathType: Prefix
+            backend:
+              service:
+                name: fog-ledger
+                port:
+                  name: client
+          - path: /gw/block_wait.FogViewWaitAPI
             pathType: Prefix
             backend:
               service:

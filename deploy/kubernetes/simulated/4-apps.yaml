@@ -335,6 +335,8 @@ spec:
           env:
             - name: MC_WATCHER_DB
               value: /blocks/watcher
+            - name: MC_WATCHER_LEDGER_DB
+              value: /blocks/ledger
             - name: MC_SOURCES_PATH
               value: /config/watcher.toml
             - name: MC_CLIENT_LISTEN_URI

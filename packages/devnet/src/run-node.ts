@@ -14,6 +14,7 @@ import { EnclaveError } from "@mobilecoin-ts/enclave";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type CorsPolicy, createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { blockEvents } from "./block-events.ts";
 import { authorityFolder, sealFolder } from "./data-directory.ts";
 import { DEVNET_CHAIN_ID } from "./network-file.ts";
 import {
@@ -67,6 +68,10 @@ export async function runNode(
       logger.error({ err: error }, "blocks could not be published"),
     ),
   );
+  const onBlock = (): void => {
+    publishing.publish();
+    blockEvents.emit("block");
+  };
   const file = networkFile(node);
   const network = parseNetworkConfig(readTextFile(file), networkFileFormat(file));
   const { MC_SCP_DEBUG_DUMP: scpLogs } = process.env;
@@ -109,7 +114,7 @@ export async function runNode(
     behindGraceMs: BEHIND_GRACE_MS,
     ...(scpLogs === undefined ? {} : { scpLogFolder: join(scpLogs, node.name) }),
     ...access,
-    onBlock: () => publishing.publish(),
+    onBlock,
     onFatal,
   };
   const validator = await startValidator(options).catch((error: unknown) => {
@@ -121,7 +126,7 @@ export async function runNode(
     return startValidator(options);
   });
   parts.use(validator);
-  publishing.publish();
+  onBlock();
 
   const running = parts.move();
   const stop = (): Promise<void> => running.disposeAsync();

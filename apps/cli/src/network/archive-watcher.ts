@@ -19,6 +19,7 @@ export function watchArchives(
     ...{ db, sources: db.urls.map((url) => archiveSource(url)), ...observed },
     ...(ledger && {
       ledgerBlockCount: () => ledger.blockCount(),
+      followedBlockCount: () => ledger.blockCount(),
       deferredBlockCount: () => ledger.deferred.count(),
     }),
   });

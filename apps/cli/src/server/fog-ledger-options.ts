@@ -30,7 +30,7 @@ export function addMapOptions(command: Command): Command {
     .addOption(
       new Option("--poll_interval_ms <ms>", "milliseconds between checks for new blocks")
         .env("MC_POLL_INTERVAL_MS")
-        .default(250)
+        .default(50)
         .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     );
 }

@@ -38,7 +38,7 @@ export function addRecordOptions(command: Command): Command {
         "--db-polling-interval-ms <ms>",
         "milliseconds between database polls",
         "MC_DB_POLLING_INTERVAL_MS",
-        250,
+        100,
       ),
     );
 }

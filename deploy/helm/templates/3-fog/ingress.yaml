@@ -3,6 +3,8 @@
 {{- $routes := dict }}
 {{- range $prefix := list "" "/gw" "///gw" }}
   {{- $_ := set $routes (print $prefix "/report.ReportAPI") "fog-report" }}
+  {{- $_ := set $routes (print $prefix "/block_wait.FogViewWaitAPI") "fog-view" }}
+  {{- $_ := set $routes (print $prefix "/block_wait.FogLedgerWaitAPI") "fog-ledger" }}
   {{- range list "FogViewAPI" "FogViewRouterAPI" }}
     {{- $_ := set $routes (print $prefix "/fog_view." .) "fog-view" }}
   {{- end }}

@@ -5,7 +5,7 @@ import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { IngestError, type IngestServer } from "@mobilecoin-ts/fog-ingest";
 import { IngestSlots } from "@mobilecoin-ts/fog-site/internal/keys";
 import type { IngressKeyRecord, RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { type Logger, type MetricsRegistry, sleep } from "@mobilecoin-ts/service";
+import { type Logger, type MetricsRegistry, type Sleep, sleep } from "@mobilecoin-ts/service";
 
 export interface IngestClusterOptions {
   /** The directory that holds one state file per server. */
@@ -19,6 +19,7 @@ export interface IngestClusterOptions {
   /** The registry shared by all servers. */
   readonly metrics: MetricsRegistry;
   readonly pollIntervalMs: number;
+  readonly pollSleep?: Sleep;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -67,7 +68,17 @@ export class IngestCluster {
   }
 
   #startServer(number: number): Promise<IngestServer> {
-    const { site, port, blocks, database, logger, metrics, pollIntervalMs, onFailure } = this.#options;
+    const {
+      site,
+      port,
+      blocks,
+      database,
+      logger,
+      metrics,
+      pollIntervalMs,
+      pollSleep = sleep,
+      onFailure,
+    } = this.#options;
     const options = {
       localNodeId: `localhost:${8090 + number}`,
       blocks,
@@ -76,6 +87,7 @@ export class IngestCluster {
       discardsUnusableKey: true,
       userCapacity: USER_CAPACITY,
       pollIntervalMs,
+      pollSleep,
       logger,
       metrics,
       onFatal: onFailure,

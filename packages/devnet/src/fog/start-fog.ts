@@ -38,7 +38,7 @@ export async function startFog(
   plan: NetworkPlan,
   ledger: NetworkAccess,
   database: RecoveryDatabase,
-  { onNodeFailure, fogTokenSecret }: DevnetOptions,
+  { onNodeFailure, fogTokenSecret, processes }: DevnetOptions,
 ): Promise<DevnetFog> {
   const { dataDir, services } = plan;
   if (services === undefined) throw new Error("the network plan has no URLs for the Fog services");
@@ -55,6 +55,7 @@ export async function startFog(
       ledger: () => ledger.store,
       onFailure: (service, error) => onNodeFailure?.(service, error),
       database,
+      sleepsWhenIdle: processes !== true,
       tokenSecret: fogTokenSecret === undefined ? undefined : hexToBytes(fogTokenSecret),
     });
   } catch (cause) {

@@ -1,1 +1,1 @@
-export { LedgerHeight } from "./ledger-height.ts";
+export { BLOCK_POLL_INTERVAL_MS, LedgerHeight } from "./ledger-height.ts";

@@ -2,6 +2,9 @@ import type { Logger } from "@mobilecoin-ts/service";
 import { DependencyWatch } from "@mobilecoin-ts/service/internal";
 import type { BlockProvider } from "./block-provider.ts";
 
+/** The default interval at which a server checks its own operator's ledger for a block that wallets are waiting for. */
+export const BLOCK_POLL_INTERVAL_MS = 50;
+
 const POLL_INTERVAL_MS = 1_000;
 
 /**
@@ -16,11 +19,15 @@ export class LedgerHeight implements Disposable {
   #blockCount = 0n;
   #sourceBlocks: bigint | undefined;
   #isPolling = false;
+  /** A failing provider is polled only once a second, because every failure is logged. */
+  readonly #pollsPerRetry: number;
+  #pollsToSkip = 0;
 
-  constructor(provider: BlockProvider, log: Logger) {
+  constructor(provider: BlockProvider, log: Logger, intervalMs: number = POLL_INTERVAL_MS) {
+    this.#pollsPerRetry = Math.ceil(POLL_INTERVAL_MS / intervalMs);
     this.#provider = provider;
     this.#log = log;
-    this.#timer = setInterval(() => void this.#poll(), POLL_INTERVAL_MS).unref();
+    this.#timer = setInterval(() => void this.#poll(), intervalMs).unref();
     void this.#poll();
   }
 
@@ -45,6 +52,7 @@ export class LedgerHeight implements Disposable {
 
   async #poll(): Promise<void> {
     if (this.#isPolling) return;
+    if (this.#pollsToSkip-- > 0) return;
     this.#isPolling = true;
     const provider = this.#provider;
     try {
@@ -54,6 +62,7 @@ export class LedgerHeight implements Disposable {
       this.#blockCount = visible;
       this.#sourceBlocks = visible + pending;
     } catch (error) {
+      this.#pollsToSkip = this.#pollsPerRetry - 1;
       this.#log.error({ err: error }, "Unexpected error when checking for block data");
     } finally {
       this.#isPolling = false;

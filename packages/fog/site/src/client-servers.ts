@@ -3,7 +3,7 @@ import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import type { ReportServerOptions } from "@mobilecoin-ts/fog-report";
 import type { ShardServer, ShardServerOptions } from "@mobilecoin-ts/fog-shards";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import type { RunningServer } from "@mobilecoin-ts/service";
+import type { RunningServer, Sleep } from "@mobilecoin-ts/service";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 
 /** A server's options with a port instead of a URI. By default, the system assigns the port. */
@@ -14,6 +14,7 @@ interface MapServerOptions extends OnLoopback<ShardServerOptions> {
   readonly mapCapacity: number;
   readonly partitions?: number;
   readonly pollIntervalMs?: number;
+  readonly pollSleep?: Sleep;
 }
 
 export async function startView(

@@ -8,3 +8,4 @@ export {
 export { DependencyWatch } from "./chain/dependency-watch.ts";
 export { parseBasicAuthorization } from "./checks/basic-authorization.ts";
 export { CHILD_SIGNAL_FLAGS } from "./run/child-signals.ts";
+export { HeldRequests, isHeldService } from "./server/held-requests.ts";

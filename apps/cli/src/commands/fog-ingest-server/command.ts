@@ -142,7 +142,7 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
         "--poll_interval_ms <ms>",
         "milliseconds between checks for a new block",
         "MC_POLL_INTERVAL_MS",
-        250,
+        50,
       ),
     )
     .addOption(

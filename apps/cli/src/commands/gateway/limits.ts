@@ -29,9 +29,19 @@ export const DEFAULT_LIMITS: LimitOptions = {
   serverMaxCalls: 128,
 };
 
+/** The number of held requests from one client. Each open wallet has two, and many wallets can share an address. */
+const CLIENT_MAX_HELD_REQUESTS = 256;
+
 /** The limit that a request exceeded. */
 export interface Rejection {
-  readonly limit: "client_rate" | "rate" | "client_handshakes" | "client_calls" | "server_calls" | "calls";
+  readonly limit:
+    | "client_rate"
+    | "rate"
+    | "client_handshakes"
+    | "client_calls"
+    | "server_calls"
+    | "calls"
+    | "client_held";
   readonly retryAfterSeconds: number;
 }
 
@@ -68,6 +78,11 @@ export class Limits {
   run(client: string, call: Call): Promise<Rejection | undefined> {
     const { clientMaxCalls, maxCalls } = this.#options;
     return this.#run("client_calls", client, clientMaxCalls, () => this.#run("calls", "", maxCalls, call));
+  }
+
+  /** Runs a held request and waits for it to finish, unless the client has too many of them. */
+  runHeld(client: string, call: Call): Promise<Rejection | undefined> {
+    return this.#run("client_held", client, CLIENT_MAX_HELD_REQUESTS, call);
   }
 
   /** Runs the upstream part of a call and waits for it to finish, unless the server has too many calls in progress. */

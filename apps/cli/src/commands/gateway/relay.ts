@@ -63,15 +63,17 @@ export class Relay {
       try {
         const upstream = await this.#send(route, body, response.req, signal);
         await this.#stream(route, upstream, response, signal);
+        // Held requests are optional, so their outcome does not show whether a server is healthy.
+        if (route.isHeld) return;
         this.#calls.inc({ server, status: response.statusCode });
         if (response.statusCode >= 500) this.#logFailure(server, "5xx", `HTTP status ${response.statusCode}`);
         else if (this.#failing.delete(server)) logger.info({ server }, "an upstream server has recovered");
       } catch (error) {
         const isTimeout = signal.aborted && signal.reason !== disconnected.signal.reason;
         const status = isTimeout ? "timeout" : signal.aborted ? "canceled" : "failed";
-        this.#calls.inc({ server, status });
+        if (!route.isHeld) this.#calls.inc({ server, status });
         if (status === "canceled") return;
-        this.#logFailure(server, status, reasonOf(isTimeout ? signal.reason : error));
+        if (!route.isHeld) this.#logFailure(server, status, reasonOf(isTimeout ? signal.reason : error));
         if (response.headersSent) return;
         const statusCode = isTimeout ? 504 : 502;
         setCookies(route, response, statusCode);
@@ -147,11 +149,12 @@ export class Relay {
 
 /** Passes on a server's cookies. After a server error, deletes them instead, because their replica may be gone. */
 function setCookies(
-  { cookiePrefix }: Route,
+  { cookiePrefix, isHeld }: Route,
   response: ServerResponse,
   status: number,
   received: readonly string[] = [],
 ): void {
+  if (isHeld) return;
   const { socket, headers } = response.req;
   const isSecure = socket instanceof TLSSocket;
   // Status 501 rejects only one method, and the attested session continues.

@@ -1,7 +1,9 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { type TlsClientOptions, tlsClientOptions } from "@mobilecoin-ts/service";
+import { isHeldService } from "@mobilecoin-ts/service/internal";
 import { basicAuthorization, relayPath, ServiceUri } from "@mobilecoin-ts/wire";
 import { AttestedApi } from "@mobilecoin-ts/wire/gen/attest_pb";
+import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import {
@@ -21,7 +23,7 @@ const METHODS = {
     BlockchainAPI.method.getBlocks,
     ConsensusClientAPI.method.clientTxPropose,
   ],
-  fogView: [FogViewAPI.method.auth, FogViewAPI.method.query],
+  fogView: [FogViewAPI.method.auth, FogViewAPI.method.query, FogViewWaitAPI.method.waitForBlock],
   fogLedger: [
     FogKeyImageAPI.method.auth,
     FogKeyImageAPI.method.checkKeyImages,
@@ -29,6 +31,7 @@ const METHODS = {
     FogMerkleProofAPI.method.getOutputs,
     FogBlockAPI.method.getBlocks,
     FogUntrustedTxOutApi.method.getTxOuts,
+    FogLedgerWaitAPI.method.waitForBlock,
   ],
   fogReport: [ReportAPI.method.getReports],
 } as const;
@@ -45,6 +48,8 @@ export interface Route {
   readonly cookiePrefix: string;
   /** Whether the method starts a session with a consensus node. Public nodes limit these calls per IP address. */
   readonly isNodeHandshake: boolean;
+  /** Whether the server holds the request until the next block. It follows a session's cookies, but never changes them. */
+  readonly isHeld: boolean;
   /** Whether the server may see a user's Fog credentials. Nodes and report servers can belong to other operators. */
   readonly takesFogCredentials: boolean;
 }
@@ -77,8 +82,9 @@ export function routesOf(network: Network, reportServers: readonly string[]): Re
           headers,
           // A wallet calls Fog ledger's services concurrently, in separate sessions. If they shared a cookie, the last
           // response would move the other sessions to a replica that does not know them.
-          cookiePrefix: kind === "fogLedger" ? `mc-relay-${method.parent.name}.` : "mc-relay.",
+          cookiePrefix: kind === "fogLedger" ? `mc-relay-${findSessionName(method.parent)}.` : "mc-relay.",
           isNodeHandshake: method === AttestedApi.method.auth,
+          isHeld: isHeldService(method.parent),
           takesFogCredentials: kind === "fogView" || kind === "fogLedger",
         },
       ]);
@@ -89,6 +95,11 @@ export function routesOf(network: Network, reportServers: readonly string[]): Re
     ...routesTo("fogLedger", network.fogLedger),
     ...routesTo("fogReport", reportServers),
   ]);
+}
+
+/** Returns the name of the Fog ledger session whose replica must receive a service's calls. */
+function findSessionName({ name }: { readonly name: string }): string {
+  return name === FogLedgerWaitAPI.name ? FogKeyImageAPI.name : name;
 }
 
 /**

@@ -400,3 +400,24 @@ test("the manual's nginx example preserves the host, which the origin check need
   const manual = readFileSync(new URL("../../../../../docs/operators/gateway.md", import.meta.url), "utf8");
   expect(manual).toContain("proxy_set_header Host $http_host;");
 });
+
+test("a held request takes no call slot, and its failure affects neither cookies nor alerts", async () => {
+  const arrived = Promise.withResolvers<() => void>();
+  const { post, auth, address, requests, metrics } = await start(
+    (request, response) =>
+      request.url?.includes("block_wait")
+        ? arrived.resolve(() => response.writeHead(504).end())
+        : echo(request, response),
+    { limits: { ...DEFAULT_LIMITS, maxCalls: 1, clientMaxCalls: 1 } },
+  );
+  const held = post(`insecure-fog-ledger/${address}/block_wait.FogLedgerWaitAPI.WaitForBlock`, {
+    cookie: "mc-relay-FogKeyImageAPI.route=1",
+  });
+  const fail = await arrived.promise;
+  expect(requests[0]?.headers.cookie).toBe("route=1");
+  expect((await post(auth)).status).toBe(200);
+  fail();
+  const { status, headers } = await held;
+  expect([status, headers.getSetCookie()]).toEqual([504, []]);
+  expect(await metrics.text()).not.toContain('status="504"');
+});

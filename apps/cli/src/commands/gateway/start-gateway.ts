@@ -1,3 +1,4 @@
+import { ConnectError } from "@connectrpc/connect";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { staticFiles, type TlsFiles } from "@mobilecoin-ts/service";
@@ -13,13 +14,16 @@ import {
   sendText,
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
+import { HeldRequests } from "@mobilecoin-ts/service/internal";
 import { clientKey } from "./client-key.ts";
 import { type LimitOptions, Limits, type Rejection } from "./limits.ts";
 import { PROTOBUF, Relay, type RelayOptions } from "./relay.ts";
-import { publishedNetwork, routesOf } from "./routes.ts";
+import { publishedNetwork, type Route, routesOf } from "./routes.ts";
 
 /** About three times the size of a transaction with 16 inputs, which is the largest request that a wallet sends. */
 const MAX_REQUEST_BYTES = 1024 * 1024;
+/** A held request contains only a block count. */
+const MAX_HELD_REQUEST_BYTES = 64;
 const HSTS = "max-age=31536000";
 /** HSTS applies to every port of a host, so on `localhost` it would break other local servers, such as a devnet. */
 const LOCALHOST = /^localhost(?::\d+)?$/i;
@@ -63,6 +67,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const description = formatNetwork(publishedNetwork(network, reportServers));
   const limits = new Limits(options.limits, systemClock);
   const relay = new Relay(options);
+  const held = new HeldRequests({ metrics, socketsPerRequest: 2 });
   const rejections = metrics.counter({
     name: "gateway_limited_requests_total",
     help: "Requests that were rejected with status 429, by the limit that they exceeded",
@@ -84,6 +89,20 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
     rejections.inc({ limit });
     c.env.outgoing.setHeader("retry-after", retryAfterSeconds);
     return sendText(c, 429, `too many requests: retry in ${retryAfterSeconds} s\n`);
+  };
+
+  const relayHeld = async (c: HttpContext, route: Route): Promise<Response> => {
+    const { incoming, outgoing } = c.env;
+    const wait = async (closing: AbortSignal): Promise<undefined> => {
+      closing.addEventListener("abort", () => incoming.socket.destroy());
+      await relay.forward(route, await readBytes(incoming, MAX_HELD_REQUEST_BYTES), outgoing);
+    };
+    try {
+      if ((await limits.runHeld(clientOf(c), () => held.hold(wait))) === undefined) return RESPONSE_SENT;
+    } catch (error) {
+      if (!(error instanceof ConnectError)) throw error;
+    }
+    return sendText(c, 429, "the gateway cannot hold another request; poll instead\n");
   };
 
   const app = httpApp();
@@ -109,6 +128,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
         `send the request with the header Content-Type: ${PROTOBUF}`,
       );
     }
+    if (route.isHeld) return relayHeld(c, route);
     const client = clientOf(c);
     // The body is read after the client is admitted, which bounds the memory that one client can occupy, and before
     // the server's slot is taken, so that slow uploads do not count against the server.
@@ -131,7 +151,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   }
 
   const server = await startHttpServer({
-    ...{ host, port, tls, app, logger, maxConnections: 10_000, requestTimeoutMs: 30_000 },
+    ...{ host, port, tls, app, logger, maxConnections: 10_000 + held.limit, requestTimeoutMs: 30_000 },
     ...{ allowedHosts: ["*"], allowedOrigins, allowsOwnOrigin: true },
     // The wildcard does not cover `Authorization`.
     corsHeaders: options.forwardsCredentials
@@ -141,6 +161,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   return {
     url: server.url,
     async close() {
+      held.close();
       await server.close({ graceMs: 5_000 });
       relay.close();
     },

@@ -80,7 +80,7 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
       "--quorum-set <json>",
       `{"threshold":n,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]} (${DEFAULT_QUORUM_HELP})`,
     )
-    .option("--poll-interval <seconds>", "seconds between polls once the ledger is synced", parseSeconds, 5)
+    .option("--poll-interval <seconds>", "seconds between polls once the ledger is synced", parseSeconds, 1)
     .option("--once", "catch up with the network and exit", false)
     .addOption(adminOption("MC_LEDGER_SYNC_ADMIN_LISTEN_URI"))
     .addOption(proxyOption())

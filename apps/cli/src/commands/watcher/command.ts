@@ -37,6 +37,7 @@ import { addJsonOption, examples, parseBlockIndex, parseSeconds } from "../../op
 import { adminOption, runServer } from "../../server/server-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printJson, printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
+import { FollowedLedger } from "./followed-ledger.ts";
 
 /**
  * The exit status if the watcher finds a rule violation. A dedicated status lets scripts distinguish this result from a
@@ -64,6 +65,7 @@ const ENVIRONMENT = {
   "--sources-path": "MC_SOURCES_PATH",
   "--max-block-height": "MC_MAX_BLOCK_HEIGHT",
   "--poll-interval": "MC_POLL_INTERVAL",
+  "--ledger-db": "MC_WATCHER_LEDGER_DB",
   "--store-block-data": "MC_STORE_BLOCK_DATA",
 };
 
@@ -104,6 +106,10 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
   addWatchOptions(add("serve"))
     .description("continuously check new blocks, and serve the gRPC health service")
     .option("--poll-interval <seconds>", "seconds between checks for new blocks", parseSeconds, 1)
+    .option(
+      "--ledger-db <dir>",
+      "fetch each block as soon as this local ledger has it, without waiting for the next check",
+    )
     .addOption(
       new Option("--client-listen-uri <uri>", "URI to listen on for health checks")
         .env("MC_CLIENT_LISTEN_URI")
@@ -240,6 +246,7 @@ async function sync(options: WatchOptions & { readonly json?: boolean }, termina
 
 interface ServeOptions extends WatchOptions {
   readonly pollInterval: number;
+  readonly ledgerDb?: string;
   readonly clientListenUri: ServiceUri;
   readonly adminListenUri?: ServiceUri;
 }
@@ -272,7 +279,15 @@ async function serve(options: ServeOptions, terminal: Terminal): Promise<void> {
         }),
       );
       const nodes = keep(new EvidenceNodes(config));
-      watcher = watcherOf(options, config, { db, nodes, log: logger, metrics });
+      const ledger =
+        options.ledgerDb === undefined ? undefined : keep(new FollowedLedger(options.ledgerDb, logger));
+      watcher = watcherOf(options, config, {
+        db,
+        nodes,
+        log: logger,
+        metrics,
+        followedBlockCount: ledger?.blockCount,
+      });
       const watching = watcher.run(stop, options.pollInterval * 1_000);
       keep({ close: () => watching });
       printLine(terminal, `Watching ${config.sources.length} archives (Ctrl-C to stop)`);
@@ -423,7 +438,9 @@ function watcherOf(
   {
     nodes,
     ...parts
-  }: Pick<WatcherOptions, "db" | "log" | "metrics" | "onViolation"> & { readonly nodes: EvidenceNodes },
+  }: Pick<WatcherOptions, "db" | "log" | "metrics" | "onViolation" | "followedBlockCount"> & {
+    readonly nodes: EvidenceNodes;
+  },
 ): Watcher {
   return new Watcher({
     ...parts,

@@ -11,7 +11,7 @@ import {
   type ScanPosition,
 } from "@mobilecoin-ts/recovery";
 import type { ChainMark } from "@mobilecoin-ts/recovery/internal";
-import { type Logger, linearDelays, retry, sleep } from "@mobilecoin-ts/service";
+import { type Logger, linearDelays, retry, type Sleep } from "@mobilecoin-ts/service";
 import { IngestError } from "../error.ts";
 import { type BlockToScan, readBatch } from "./block-batch.ts";
 import type { ChainCheck } from "./chain-check.ts";
@@ -29,7 +29,9 @@ const MAX_RETRY_DELAY_MS = 5_000;
 const PROGRESS_INTERVAL_MS = 10_000;
 
 /** The number of polls without a new block after which the server checks that the database still has its blocks. */
-const POLLS_PER_CHECK = 8;
+const POLLS_PER_CHECK = 40;
+/** The time after which that check is due even if there were fewer polls. */
+const MAX_CHECK_INTERVAL_MS = 5_000;
 
 /** The maximum number of outputs in a batch of several blocks. Larger batches are hardly faster. */
 const MAX_BATCH_TX_OUTS = 512;
@@ -48,6 +50,7 @@ export interface BlockScannerOptions {
   readonly maxTxOuts: number;
   readonly userCapacity: number;
   readonly pollIntervalMs: number;
+  readonly pollSleep: Sleep;
   readonly watcherTimeoutMs: number;
   readonly metrics: IngestMetrics;
   readonly logger: Logger;
@@ -77,6 +80,7 @@ export class BlockScanner {
   #failedThrough = -1n;
   #progressLoggedAt = Number.NEGATIVE_INFINITY;
   #emptyPolls = 0;
+  #checkedAt = 0;
   /** The last block that this server stored. The next one needs no comparison with the database if it is its child. */
   #mark: ChainMark | undefined;
 
@@ -88,7 +92,7 @@ export class BlockScanner {
 
   /** Scans blocks until the signal is aborted or the enclave's user table breaks. */
   async run(): Promise<void> {
-    const { state, status, pollIntervalMs, logger, signal, onFatal } = this.#options;
+    const { state, status, pollIntervalMs, pollSleep, logger, signal, onFatal } = this.#options;
     while (!signal.aborted) {
       status.update();
       let pauseMs = pollIntervalMs;
@@ -105,7 +109,7 @@ export class BlockScanner {
         logger.error(log, "Failed ingesting a block, will retry");
         pauseMs = AFTER_ERROR_MS;
       }
-      await sleep(pauseMs, signal).catch(() => undefined);
+      await pollSleep(pauseMs, signal).catch(() => undefined);
     }
   }
 
@@ -169,7 +173,9 @@ export class BlockScanner {
 
   /** Checks the position periodically, so that lost blocks are restored without a new block. Also keeps the report current. */
   async #checkDatabase(): Promise<void> {
-    if (this.#emptyPolls++ % POLLS_PER_CHECK !== 0) return;
+    const isOverdue = performance.now() - this.#checkedAt >= MAX_CHECK_INTERVAL_MS;
+    if (this.#emptyPolls++ % POLLS_PER_CHECK !== 0 && !isOverdue) return;
+    this.#checkedAt = performance.now();
     const { status, database, publisher } = this.#options;
     try {
       await status.database.track(() => database.checkScanPosition(this.#position));

@@ -1,7 +1,7 @@
 import type { EnclaveSite } from "@mobilecoin-ts/enclave";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import type { ListenAddress, Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import type { ListenAddress, Logger, MetricsRegistry, Sleep } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 
 /** The options for an ingest server. The defaults match the reference implementation (06 section 2.7.1). */
@@ -48,8 +48,10 @@ export interface IngestServerOptions {
   readonly peerCheckupPeriodMs?: number;
   /** How long to wait for a block's timestamp before logging a warning. Defaults to 5 s. */
   readonly watcherTimeoutMs?: number;
-  /** The interval between polls for a new block. Defaults to 250 ms. */
+  /** The interval between polls for a new block. Defaults to 50 ms. */
   readonly pollIntervalMs?: number;
+  /** @internal Replaces the timer between polls, so that an idle server can sleep until the next block. */
+  readonly pollSleep?: Sleep;
   readonly logger?: Logger;
   readonly metrics?: MetricsRegistry;
   /**

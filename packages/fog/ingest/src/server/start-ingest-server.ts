@@ -1,5 +1,5 @@
 import type { Measurement } from "@mobilecoin-ts/attestation";
-import { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
+import { BLOCK_POLL_INTERVAL_MS, LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
 import { RecoveryError } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import {
@@ -13,6 +13,7 @@ import {
   type ServerOptions,
   serviceMetrics,
   silentLogger,
+  sleep,
   startServer,
 } from "@mobilecoin-ts/service";
 import { reportChainStatus } from "@mobilecoin-ts/service/internal";
@@ -159,7 +160,8 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     publisher,
     maxTxOuts: options.maxTransactions ?? 100_000,
     userCapacity,
-    pollIntervalMs: options.pollIntervalMs ?? 250,
+    pollIntervalMs: options.pollIntervalMs ?? BLOCK_POLL_INTERVAL_MS,
+    pollSleep: options.pollSleep ?? sleep,
     watcherTimeoutMs: options.watcherTimeoutMs ?? 5_000,
     signal: closing.signal,
     onFatal,

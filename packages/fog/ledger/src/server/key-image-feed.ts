@@ -1,9 +1,9 @@
 import type { BlockRange } from "@mobilecoin-ts/fog";
 import { type BlockProvider, type ProvidedKeyImages, pollTimestamp } from "@mobilecoin-ts/fog-blocks";
-import { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
+import { BLOCK_POLL_INTERVAL_MS, LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
 import type { StoreStatus } from "@mobilecoin-ts/fog-shards";
 import { pipeBatches } from "@mobilecoin-ts/fog-shards/internal";
-import { type Logger, sleep } from "@mobilecoin-ts/service";
+import { type Logger, type Sleep, sleep } from "@mobilecoin-ts/service";
 import { type ChainStatus, DependencyWatch } from "@mobilecoin-ts/service/internal";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { packSpends, type SpentBlock } from "../calls/index.ts";
@@ -23,8 +23,9 @@ export interface KeyImageFeedOptions {
   readonly provider: BlockProvider;
   /** The store's block range. */
   readonly blocks: BlockRange;
-  /** The interval between polls for a new block. Defaults to 250 ms. */
+  /** The interval between polls for a new block. Defaults to 50 ms. */
   readonly pollIntervalMs?: number;
+  readonly pollSleep?: Sleep;
   readonly log: Logger;
   readonly metrics: LedgerMetrics;
 }
@@ -109,7 +110,7 @@ export class KeyImageFeed implements AsyncDisposable {
   }
 
   async #run(signal: AbortSignal): Promise<void> {
-    const { blocks, status, pollIntervalMs = 250, log } = this.#options;
+    const { blocks, status, pollIntervalMs = BLOCK_POLL_INTERVAL_MS, pollSleep = sleep, log } = this.#options;
     while (!status.hasStopped) {
       try {
         const start = this.#next;
@@ -118,7 +119,7 @@ export class KeyImageFeed implements AsyncDisposable {
           log.info({ end: blocks.endBlock }, "the store has loaded its entire block range");
           return;
         }
-        if (this.#next === start) await sleep(pollIntervalMs, signal);
+        if (this.#next === start) await pollSleep(pollIntervalMs, signal);
       } catch (error) {
         signal.throwIfAborted();
         if (status.stopIfRejected(error)) return;

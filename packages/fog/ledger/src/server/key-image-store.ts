@@ -6,7 +6,7 @@ import {
   type StoreReply,
   StoreStatus,
 } from "@mobilecoin-ts/fog-shards";
-import type { Logger } from "@mobilecoin-ts/service";
+import type { Logger, Sleep } from "@mobilecoin-ts/service";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { KeyImageFeed } from "./key-image-feed.ts";
 import type { LedgerEnclave, LedgerServerParts } from "./ledger-server.ts";
@@ -15,8 +15,10 @@ import type { LedgerEnclave, LedgerServerParts } from "./ledger-server.ts";
 export interface StoreSettings extends PartitionOptions {
   /** The number of key images that the store must be able to hold. Defaults to 2^20 (about one million). */
   readonly mapCapacity?: number;
-  /** The interval between polls for new blocks, in milliseconds. Defaults to 250. */
+  /** The interval between polls for new blocks, in milliseconds. Defaults to 50. */
   readonly pollIntervalMs?: number;
+  /** @internal Replaces the timer between polls, so that an idle server can sleep until the next block. */
+  readonly pollSleep?: Sleep;
 }
 
 export interface KeyImageStoreOptions extends StoreSettings, LedgerServerParts {

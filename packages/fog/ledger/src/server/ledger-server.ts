@@ -9,6 +9,8 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { OpMetrics } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
+import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import {
   KEY_IMAGE_LENGTH,
   ledgerEnclave,
@@ -66,6 +68,7 @@ export function startLedgerServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
   kind: Pick<Kind<Service>, "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
     readonly begin: (parts: LedgerServerParts) => Promise<Service>;
+    readonly waitStatus?: (service: Service) => ChainStatus | undefined;
     readonly chain: NonNullable<Kind<Service>["chain"]>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
@@ -73,6 +76,7 @@ export function startLedgerServer<Service extends AsyncDisposable>(
   return startShardServer(options, {
     ...kind,
     service: "fog_ledger",
+    waitApi: FogLedgerWaitAPI,
     isReady: (service) => kind.chain.status(service)?.notReadyReason === undefined,
     program: ledgerProgram,
     entry: KEY_IMAGE_ENTRY,

@@ -2,10 +2,11 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import type { AttestedMessage } from "@mobilecoin-ts/attestation";
 import type { EnclaveSite } from "@mobilecoin-ts/enclave";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
+import { BLOCK_POLL_INTERVAL_MS } from "@mobilecoin-ts/fog-blocks/internal";
 import { ALL_BLOCKS, ShardError, type StoreGauge, StoreStatus } from "@mobilecoin-ts/fog-shards";
 import { type Caller, pipeBatches, QueryQueue, queryCost } from "@mobilecoin-ts/fog-shards/internal";
 import { abortable } from "@mobilecoin-ts/runtime";
-import { type Logger, type MetricsRegistry, PeriodicTask } from "@mobilecoin-ts/service";
+import { type Logger, type MetricsRegistry, PeriodicTask, type Sleep, sleep } from "@mobilecoin-ts/service";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { countTiers, type NewOutputs } from "../calls/index.ts";
 import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
@@ -16,6 +17,7 @@ const MAX_READ_SIZE = 1000;
 const MAX_LAG = 100n;
 /** How long a request waits for the latest blocks before it is answered from the loaded ones. */
 const CATCH_UP_TIMEOUT_MS = 1_000;
+const ERROR_PAUSE_MS = 250;
 const BYTES_PER_INDEX = 8;
 
 type OutputBatch = Omit<NewOutputs, "firstIndex">;
@@ -33,6 +35,7 @@ export interface ObliviousOutputsOptions extends OutputSettings {
   readonly provider: BlockProvider;
   readonly site: EnclaveSite;
   readonly pollIntervalMs?: number | undefined;
+  readonly pollSleep?: Sleep;
   readonly metrics: LedgerMetrics;
   readonly registry: MetricsRegistry;
   readonly log: Logger;
@@ -48,6 +51,7 @@ export class ObliviousOutputs implements AsyncDisposable {
   readonly #closing = new AbortController();
   readonly #polling: PeriodicTask;
   #loading: Promise<void> | undefined;
+  #hasFailed = false;
   #blockCount = 0n;
   #txOutCount = 0;
   /** The ledger's height at the latest read. */
@@ -55,7 +59,13 @@ export class ObliviousOutputs implements AsyncDisposable {
   #readSize = MAX_READ_SIZE;
 
   private constructor(options: ObliviousOutputsOptions, capacity: number) {
-    const { metrics, registry, onFatal, pollIntervalMs = 250 } = options;
+    const {
+      metrics,
+      registry,
+      onFatal,
+      pollIntervalMs = BLOCK_POLL_INTERVAL_MS,
+      pollSleep = sleep,
+    } = options;
     const log = options.log.child({ map: "outputs" });
     this.#options = options;
     const gauges = { gauge: (op: StoreGauge, value: number) => metrics.gauge(`output_${op}`, value) };
@@ -65,6 +75,7 @@ export class ObliviousOutputs implements AsyncDisposable {
     this.#polling = new PeriodicTask(() => this.#load(), {
       name: "output feed",
       intervalMs: pollIntervalMs,
+      sleep: (delayMs, signal) => pollSleep(this.#hasFailed ? ERROR_PAUSE_MS : delayMs, signal),
       logger: log,
     });
   }
@@ -137,6 +148,7 @@ export class ObliviousOutputs implements AsyncDisposable {
   #load(): Promise<void> {
     this.#loading ??= this.#loadAll()
       .catch((error: unknown) => {
+        this.#hasFailed = true;
         if (!this.#status.stopIfRejected(error)) throw error;
       })
       .finally(() => {
@@ -148,6 +160,7 @@ export class ObliviousOutputs implements AsyncDisposable {
   async #loadAll(): Promise<void> {
     const { provider, enclave } = this.#options;
     const { signal } = this.#closing;
+    this.#hasFailed = false;
     while (!this.#status.hasStopped) {
       signal.throwIfAborted();
       // Count the pending blocks first, so that the initial load cannot miss those that become visible in between.

@@ -9,6 +9,7 @@ import {
   storeTransport,
 } from "@mobilecoin-ts/fog-shards";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { KeyImageStoreAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 
 /** Creates a shard from a key image store's URI. @throws ShardError `ShardUri`, `ShardBlocks` */
@@ -19,6 +20,7 @@ export function keyImageShard(uri: string, access: StoreAccess): Shard {
 function remoteStore(uri: ServiceUri, access: StoreAccess): StoreConnection {
   const transport = storeTransport(uri, access);
   const store = createClient(KeyImageStoreAPI, transport);
+  const waits = createClient(FogLedgerWaitAPI, transport);
   return {
     auth: async (request) => (await store.auth({ data: request })).data,
     async query(queries, signal) {
@@ -28,6 +30,7 @@ function remoteStore(uri: ServiceUri, access: StoreAccess): StoreConnection {
       const { responderId } = new ServiceUri("keyImageStore", response.storeUri);
       return { answer: storeAnswerFromApi(response), responderId, ...reported };
     },
+    waitForBlock: async (blockCount) => (await waits.waitForBlock({ blockCount })).blockCount,
     close: () => transport.close(),
   };
 }

@@ -1,6 +1,6 @@
 import type { ConnectRouter } from "@connectrpc/connect";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
-import { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
+import { BLOCK_POLL_INTERVAL_MS, LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
 import {
   ShardRouter,
   type ShardServer,
@@ -49,7 +49,7 @@ export async function startLedgerRouter(options: LedgerRouterOptions): Promise<R
       const outputs = parts.use(
         await ObliviousOutputs.start({ ...options, ...made, registry: metrics, log }),
       );
-      const height = parts.use(new LedgerHeight(provider, log));
+      const height = parts.use(new LedgerHeight(provider, log, BLOCK_POLL_INTERVAL_MS));
       const queries = new ShardRouter({
         enclave,
         shards,
@@ -70,6 +70,8 @@ export async function startLedgerRouter(options: LedgerRouterOptions): Promise<R
       role: "fog-ledger-router",
       status: ({ queries, outputs }) => outputs?.limitStatus(queries.chainStatus) ?? queries.chainStatus,
     },
+    waitStatus: ({ queries: { waitStatus }, outputs }) =>
+      waitStatus && (outputs?.limitStatus(waitStatus) ?? waitStatus),
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),
   });
   const addShard = shardAdder(service.queries, shardOf);

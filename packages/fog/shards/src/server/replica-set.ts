@@ -41,6 +41,14 @@ export class ReplicaSet {
       )[0];
   }
 
+  /** The replica with the lowest height among the healthy ones that `choose` may return. */
+  get slowestChoice(): Replica | undefined {
+    const healthy = this.replicas
+      .filter(({ health }) => health === "up")
+      .toSorted((a, b) => Number(a.blockCount - b.blockCount));
+    return healthy.find(({ blockCount }) => blockCount >= this.#expectedHeight) ?? healthy.at(-1);
+  }
+
   /** Starts refreshing the health and height of every replica. Readiness depends on this even without queries. */
   probe(failoverMs: number): void {
     this.#expectedHeight = this.#latestHeight;

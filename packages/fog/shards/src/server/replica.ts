@@ -10,6 +10,9 @@ import type { StoreAnswer, StoreReply } from "./store-connection.ts";
 /** The time that a store gets for each lookup that it has been sent, in addition to `failoverMs`. */
 const MS_PER_LOOKUP = 0.1;
 
+/** A store that responds sooner than this without a new block is not holding requests. */
+const MIN_HOLD_MS = 1_000;
+
 /** The outcome of a query at a replica. A replica that is unreachable or misconfigured has the status `unknown`. */
 export type ReplicaAnswer = StoreAnswer | { readonly status: "overloaded" };
 
@@ -27,6 +30,7 @@ export class Replica {
   #reportedBlocks: BlockRange | undefined;
   /** The timer that marks the store as down. It is defined while a probe is pending. */
   #probeTimer: NodeJS.Timeout | undefined;
+  #isFollowing = false;
 
   constructor(shard: Shard, metrics: RouterMetrics, log: Logger) {
     this.shard = shard;
@@ -105,11 +109,32 @@ export class Replica {
     ).unref();
     try {
       this.#observe(await this.shard.store.query([]));
+      void this.#follow();
     } catch (error) {
       this.#observeFailure(error);
     } finally {
       clearTimeout(this.#probeTimer);
       this.#probeTimer = undefined;
+    }
+  }
+
+  /** Keeps the store's height current between probes, for as long as the store holds requests. Never throws. */
+  async #follow(): Promise<void> {
+    const { store } = this.shard;
+    if (this.#isFollowing || store.waitForBlock === undefined) return;
+    this.#isFollowing = true;
+    try {
+      while (this.#health === "up" && this.hasHeight) {
+        const known = this.blockCount;
+        const started = performance.now();
+        const blockCount = await store.waitForBlock(known);
+        if (blockCount > this.blockCount) this.#blockCount = blockCount;
+        if (blockCount <= known && performance.now() - started < MIN_HOLD_MS) return;
+      }
+    } catch {
+      // Older stores lack the method. Probes still report the height and the health, and the next one retries.
+    } finally {
+      this.#isFollowing = false;
     }
   }
 

@@ -7,7 +7,7 @@ import { ShardError } from "../error.ts";
 import { formatShardBlocks } from "../shard-blocks.ts";
 import { type ClientQueries, clientErrorOf, invalidQuery } from "./client-queries.ts";
 import { QueryQueue, queryCost } from "./query-queue.ts";
-import { checkHeight, isCovered } from "./range-coverage.ts";
+import { checkHeight, isCovered, measureCoverage } from "./range-coverage.ts";
 import { Replica, type ReplicaAnswer } from "./replica.ts";
 import { ReplicaSet } from "./replica-set.ts";
 import { RouterMetrics } from "./router-metrics.ts";
@@ -122,6 +122,15 @@ export class ShardRouter implements ClientQueries {
   /** @internal The router's position on the chain, or undefined if it is ready but its stores report no heights. */
   get chainStatus(): ChainStatus | undefined {
     return this.#status.update(this.#regroup());
+  }
+
+  /** @internal Like `chainStatus`, but counts only the blocks that a query finds regardless of the replicas it uses. */
+  get waitStatus(): ChainStatus | undefined {
+    const status = this.chainStatus;
+    const { height } = measureCoverage(this.#ranges.flatMap(({ slowestChoice }) => slowestChoice ?? []));
+    return status !== undefined && height < status.servedBlocks
+      ? { ...status, servedBlocks: height }
+      : status;
   }
 
   /** Adds a store, either for a new block range or as a replica. @throws ShardError `KnownShard` */

@@ -20,6 +20,7 @@ import { initEnclave } from "./init-enclave.ts";
 import { createAffinity, type SessionAffinity } from "./session-affinity.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 import { type EntrySizes, warnAboutStripes } from "./stripe-advice.ts";
+import { addWaitService, type WaitApi } from "./wait-service.ts";
 
 /** The maximum number of partitions in a store's map. */
 export const MAX_PARTITIONS = 64;
@@ -106,6 +107,10 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
     readonly role: ChainRole;
     readonly status: (service: Service) => ChainStatus | undefined;
   };
+  /** @internal The service under which the server holds requests until the next block. It needs `chain`. */
+  readonly waitApi?: WaitApi;
+  /** @internal Returns the status that held requests report, if it differs from the one in `chain`. */
+  readonly waitStatus?: (service: Service) => ChainStatus | undefined;
   /** Registers the RPC routes. `service` throws until the service has started, so earlier calls are rejected. */
   readonly routes: (rpc: ConnectRouter, service: () => Service, checks: RequestChecks) => void;
   readonly maxRequestBytes?: number;
@@ -139,7 +144,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   const isReady = (): boolean => begun !== undefined && kind.isReady(begun);
 
   await using parts = new AsyncDisposableStack();
-  const { chain } = kind;
+  const { chain, waitApi, waitStatus = chain?.status } = kind;
   if (chain !== undefined) {
     parts.use(
       reportChainStatus(metrics, chain.role, () => (begun === undefined ? STARTING : chain.status(begun))),
@@ -149,6 +154,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
     listen,
     logger,
     metrics,
+    holdsRequests: waitApi !== undefined,
     interceptors: [serviceMetrics(metrics, `${kind.service}_service`)],
     ...(cors === undefined ? {} : { cors }),
     ...(kind.maxRequestBytes === undefined ? {} : { maxRequestBytes: kind.maxRequestBytes }),
@@ -161,6 +167,9 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
         },
         checks,
       );
+      if (waitApi !== undefined) {
+        addWaitService(rpc, waitApi, checks, () => (begun === undefined ? STARTING : waitStatus?.(begun)));
+      }
       healthRoutes(rpc, { status: () => (isReady() ? "SERVING" : "NOT_SERVING") });
       buildInfoRoutes(rpc);
     },

@@ -24,6 +24,8 @@ export interface StoreConnection {
   auth(request: Uint8Array): Promise<Uint8Array>;
   /** Responds to the message addressed to this store. Without such a message, reports only the status of the store. */
   query(messages: readonly NonceMessage[], signal?: AbortSignal): Promise<StoreReply>;
+  /** @internal Returns the store's height once it exceeds `blockCount`, or when the store stops holding the request. */
+  waitForBlock?(blockCount: bigint): Promise<bigint>;
   close(): Promise<void> | void;
 }
 

@@ -5,6 +5,7 @@ import {
   startServer,
   textAnswer,
 } from "@mobilecoin-ts/service";
+import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import {
   FogBlockAPI,
   FogKeyImageAPI,
@@ -16,8 +17,15 @@ import { FogViewAPI, FogViewRouterAPI } from "@mobilecoin-ts/wire/gen/fog_view_p
 import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { type FindPort, Relay } from "./relay.ts";
 
-const VIEW_SERVICES = [FogViewAPI, FogViewRouterAPI];
-const LEDGER_SERVICES = [FogKeyImageAPI, LedgerAPI, FogMerkleProofAPI, FogBlockAPI, FogUntrustedTxOutApi];
+const VIEW_SERVICES = [FogViewAPI, FogViewRouterAPI, FogViewWaitAPI];
+const LEDGER_SERVICES = [
+  FogKeyImageAPI,
+  LedgerAPI,
+  FogMerkleProofAPI,
+  FogBlockAPI,
+  FogUntrustedTxOutApi,
+  FogLedgerWaitAPI,
+];
 const GRACE_MS = 2_000;
 
 interface PublicPortOptions extends Pick<ServerOptions, "listen" | "logger" | "metrics" | "cors"> {
@@ -41,6 +49,7 @@ export async function startPublicPort(options: PublicPortOptions): Promise<Async
   const health = async () => (isReady() ? textAnswer(200, "ready\n") : textAnswer(503, "not ready\n"));
   const listener = await startServer({
     ...server,
+    holdsRequests: true,
     pages: new Map([["/health", health]]),
     routes(router) {
       relay.add(router, ReportAPI.methods, report);

@@ -1,7 +1,9 @@
 import type { DescMethod, DescMethodBiDiStreaming, DescMethodUnary } from "@bufbuild/protobuf";
 import { Code, ConnectError, type ConnectRouter, type HandlerContext } from "@connectrpc/connect";
 import { type GrpcTransport, grpcTransport } from "@mobilecoin-ts/service";
+import { isHeldService } from "@mobilecoin-ts/service/internal";
 import { createLoopbackUri } from "../client-servers.ts";
+import { HeldConnections } from "./held-connections.ts";
 
 /** The headers that Fog's servers read or set. All others belong to the caller's protocol. */
 const RELAYED_HEADER = /^(chain-id$|authorization$|mc-)/;
@@ -17,6 +19,7 @@ export type FindPort = (context: HandlerContext) => number | undefined | Promise
 export class Relay implements Disposable {
   /** The connections by port, starting with the least recently used one. */
   readonly #transports = new Map<number, GrpcTransport>();
+  readonly #held = new HeldConnections(openTransport);
 
   /** Registers the unary and bidirectional methods among `methods`. */
   add(router: ConnectRouter, methods: readonly DescMethod[], findPort: FindPort): void {
@@ -27,11 +30,15 @@ export class Relay implements Disposable {
     };
     for (const method of methods.filter((one): one is DescMethodUnary => one.methodKind === "unary")) {
       router.rpc(method, async (request, context) => {
-        const transport = this.#connect(await requirePort(context));
+        const port = await requirePort(context);
         const timeoutMs = Math.max(Math.ceil(context.timeoutMs() ?? DEFAULT_TIMEOUT_MS), 1);
-        const { message, header } = await transport
-          .unary(method, context.signal, timeoutMs, selectHeaders(context.requestHeader), request)
-          .catch(rethrow);
+        const call = (transport: GrpcTransport) =>
+          transport
+            .unary(method, context.signal, timeoutMs, selectHeaders(context.requestHeader), request)
+            .catch(rethrow);
+        const { message, header } = await (isHeldService(method.parent)
+          ? this.#held.run(port, call)
+          : call(this.#connect(port)));
         for (const [name, value] of selectHeaders(header)) context.responseHeader.set(name, value);
         return message;
       });

@@ -9,6 +9,7 @@ import {
   storeTransport,
 } from "@mobilecoin-ts/fog-shards";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { FogViewStoreAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 
 /** Creates a shard from a remote view store's URI. @throws ShardError `ShardUri`, `ShardBlocks` */
@@ -19,6 +20,7 @@ export function viewShard(uri: string, access: StoreAccess): Shard {
 function remoteStore(uri: ServiceUri, access: StoreAccess): StoreConnection {
   const transport = storeTransport(uri, access);
   const store = createClient(FogViewStoreAPI, transport);
+  const waits = createClient(FogViewWaitAPI, transport);
   return {
     auth: async (request) => (await store.auth({ data: request })).data,
     async query(queries, signal) {
@@ -33,6 +35,7 @@ function remoteStore(uri: ServiceUri, access: StoreAccess): StoreConnection {
         ...(blockRange === undefined ? {} : { blocks: blockRange }),
       };
     },
+    waitForBlock: async (blockCount) => (await waits.waitForBlock({ blockCount })).blockCount,
     close: () => transport.close(),
   };
 }

@@ -33,6 +33,7 @@ export async function startViewRouter(options: ViewRouterOptions): Promise<Runni
       return { router, [Symbol.asyncDispose]: () => router.close() };
     },
     chain: { role: "fog-view-router", status: ({ router }) => router.chainStatus },
+    waitStatus: ({ router }) => router.waitStatus,
     routes: (rpc, running, checks) => addClientService(rpc, { queries: () => running().router, checks, log }),
   });
   const addShard = shardAdder(service.router, shardOf);

@@ -8,6 +8,8 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { OpMetrics } from "@mobilecoin-ts/service";
+import type { ChainStatus } from "@mobilecoin-ts/service/internal";
+import { FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { SLOT_LENGTH } from "../enclave/findings.ts";
 import { KEY_LENGTH } from "../enclave/packed-records.ts";
 import { viewEnclave } from "../enclave-api/index.ts";
@@ -44,6 +46,7 @@ export function startViewServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
   kind: Pick<Kind<Service>, "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
     readonly begin: (parts: ViewServerParts) => Promise<Service>;
+    readonly waitStatus?: (service: Service) => ChainStatus | undefined;
     readonly chain: NonNullable<Kind<Service>["chain"]>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
@@ -51,6 +54,7 @@ export function startViewServer<Service extends AsyncDisposable>(
   return startShardServer(options, {
     ...kind,
     service: "fog_view",
+    waitApi: FogViewWaitAPI,
     isReady: (service) => kind.chain.status(service)?.notReadyReason === undefined,
     program: viewProgram,
     entry: RECORD_ENTRY,

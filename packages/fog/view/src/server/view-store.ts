@@ -7,7 +7,7 @@ import {
   StoreStatus,
 } from "@mobilecoin-ts/fog-shards";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { type Logger, PeriodicTask } from "@mobilecoin-ts/service";
+import { type Logger, PeriodicTask, type Sleep, sleep } from "@mobilecoin-ts/service";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { RecordLoader } from "./record-loader.ts";
 import type { ViewMetrics } from "./view-metrics.ts";
@@ -19,8 +19,10 @@ export interface StoreSettings extends PartitionOptions {
   readonly mapCapacity?: number;
   /** The number of blocks to fetch per database query. Defaults to 1000. */
   readonly batchSize?: number;
-  /** The interval between database polls, in milliseconds. Defaults to 250. */
+  /** The interval between database polls, in milliseconds. Defaults to 100. */
   readonly pollIntervalMs?: number;
+  /** @internal Replaces the timer between polls, so that an idle server can sleep until the next block. */
+  readonly pollSleep?: Sleep;
 }
 
 export interface ViewStoreOptions extends StoreSettings {
@@ -49,7 +51,7 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
   #isFailing = false;
 
   private constructor(options: ViewStoreOptions, capacity: number) {
-    const { batchSize = 1000, pollIntervalMs = 250 } = options;
+    const { batchSize = 1000, pollIntervalMs = 100, pollSleep = sleep } = options;
     this.#options = options;
     this.#status = new StoreStatus({ ...options, capacity });
     this.guardedEnclave = this.#status.guard(options.enclave);
@@ -57,6 +59,7 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     this.#loading = new PeriodicTask((signal) => this.#load(signal), {
       name: "loading of records",
       intervalMs: pollIntervalMs,
+      sleep: pollSleep,
       logger: options.log,
     });
   }

@@ -252,3 +252,25 @@ test("does not open a ledger as a watcher database, or the reverse", async () =>
     /another application's database/,
   );
 });
+
+test("fetches a block when the followed ledger has it, and does not keep polling an archive that lacks it", async () => {
+  const published = chain.slice(0, 2);
+  let misses = 0;
+  const lagging = fakeArchive("b/", chain.slice(0, 2), async (data) => {
+    if (data === undefined) misses++;
+    return data;
+  });
+  const sources = [fakeArchive("a/", published), lagging];
+  const stop = new AbortController();
+  const watching = new Watcher({ db, sources, followedBlockCount: () => BigInt(published.length) }).run(
+    stop.signal,
+    1e9,
+  );
+  for (const data of chain.slice(2)) {
+    await expect.poll(() => db.lastSynced("a/"), { timeout: 30_000 }).toBe(data.block.index - 1n);
+    published.push(data);
+  }
+  stop.abort();
+  await watching;
+  expect(misses).toBe(2);
+});

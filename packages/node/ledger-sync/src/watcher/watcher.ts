@@ -2,7 +2,7 @@ import { setImmediate, setTimeout } from "node:timers/promises";
 import { type AttestationEvidence, encodeEvidence } from "@mobilecoin-ts/attestation";
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import { archiveBlockPath, type BlockData, LedgerError, type MetadataSigners } from "@mobilecoin-ts/ledger";
-import { abortable, type Clock, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { abortable, type Clock, pause, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import type { Progress } from "@mobilecoin-ts/runtime/internal";
 import { type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
@@ -39,6 +39,8 @@ export interface WatcherOptions {
   readonly ledgerBlockCount?: () => bigint;
   /** @internal Returns the number of deferred blocks in that ledger. Used only for metrics. */
   readonly deferredBlockCount?: () => bigint;
+  /** @internal Returns the block count of a ledger whose new blocks are fetched without waiting for the next poll. */
+  readonly followedBlockCount?: (() => bigint) | undefined;
   readonly onViolation?: (violation: Violation) => void;
 }
 
@@ -50,6 +52,7 @@ const RANGE_WAIT_MS = 500;
 const EVIDENCE_TIME_LIMIT_MS = 30_000;
 /** The delay before checking for a gap. At the tip of the chain, the next block is normally missing. */
 const END_CHECKED_AFTER_MS = 60_000;
+const LEDGER_CHECK_MS = 40;
 const SIGNER_LENGTH = 32;
 
 function secondsNow(): bigint {
@@ -122,15 +125,37 @@ export class Watcher {
       this.#options.sources.map(async (source) => {
         while (!signal.aborted) {
           try {
+            const ledgerCount = this.#options.followedBlockCount?.();
             if ((await this.#syncSource(source, END_CHECKED_AFTER_MS, signal)) === MAX_ROUNDS) continue;
+            await this.#waitForPoll(source, ledgerCount, pollIntervalMs, signal);
           } catch (error) {
             if (signal.aborted) return;
             this.#log.error({ source: source.name, reason: reasonOf(error) }, "failed to watch a source");
+            await pause(this.#clock, pollIntervalMs, signal);
           }
-          await this.#clock.sleep(pollIntervalMs, signal).catch(() => {});
         }
       }),
     );
+  }
+
+  /**
+   * Waits for one interval, or until the followed ledger receives the source's next block. A source that is already
+   * behind that ledger waits for the whole interval, so each block causes at most one early request.
+   */
+  async #waitForPoll(
+    source: ContentsSource,
+    countBeforePoll: bigint | undefined,
+    intervalMs: number,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { db, followedBlockCount } = this.#options;
+    const next = (db.lastSynced(source.name) ?? 0n) + 1n;
+    if (followedBlockCount === undefined || (countBeforePoll ?? 0n) > next)
+      return pause(this.#clock, intervalMs, signal);
+    for (let leftMs = intervalMs; ; leftMs -= LEDGER_CHECK_MS) {
+      await pause(this.#clock, Math.min(leftMs, LEDGER_CHECK_MS), signal);
+      if (leftMs <= LEDGER_CHECK_MS || signal.aborted || followedBlockCount() > next) return;
+    }
   }
 
   /**

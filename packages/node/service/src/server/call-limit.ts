@@ -1,4 +1,5 @@
 import { Code, ConnectError, type ContextKey, createContextKey, type Interceptor } from "@connectrpc/connect";
+import { isHeldService } from "./held-requests.ts";
 
 /** The context key for an object that identifies a call's connection. */
 export const connectionKey: ContextKey<object | undefined> = createContextKey<object | undefined>(undefined, {
@@ -14,6 +15,7 @@ export function callLimit(limits: { readonly connection: number; readonly listen
   const callsByConnection = new WeakMap<object, number>();
   let all = 0;
   return (next) => async (request) => {
+    if (isHeldService(request.service)) return next(request);
     const connection = request.contextValues.get(connectionKey) ?? request;
     const add = (change: 1 | -1): void => {
       all += change;

@@ -1,10 +1,11 @@
 import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
 import type { Logger } from "../logger.ts";
 import type { MetricsRegistry } from "../metrics.ts";
+import { isHeldService } from "./held-requests.ts";
 
 const SECONDS = [0.001, 0.005, 0.02, 0.1, 0.5, 2, 10];
 
-/** Returns an interceptor that counts and times every call, and logs unexpected failures. */
+/** Returns an interceptor that counts and times every call that is not held, and logs unexpected failures. */
 export function callObserver(logger: Logger, metrics: MetricsRegistry | undefined): Interceptor {
   const calls = metrics?.counter({
     name: "rpc_calls_total",
@@ -33,8 +34,10 @@ export function callObserver(logger: Logger, metrics: MetricsRegistry | undefine
         logger.error({ method, err: error }, "a call failed unexpectedly");
       throw error;
     } finally {
-      calls?.inc({ method, code });
-      seconds?.observe({ method }, (performance.now() - started) / 1000);
+      if (!isHeldService(request.service)) {
+        calls?.inc({ method, code });
+        seconds?.observe({ method }, (performance.now() - started) / 1000);
+      }
     }
   };
 }

@@ -3,6 +3,7 @@ import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { BuildInfoApi } from "@mobilecoin-ts/wire/gen/build_info_pb";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import type { Counter, Histogram, MetricsRegistry } from "../metrics.ts";
+import { isHeldService } from "./held-requests.ts";
 
 /** The services that every server provides. */
 const COMMON: ReadonlySet<string> = new Set([AdminAPI, BuildInfoApi, Health].map(({ typeName }) => typeName));
@@ -65,6 +66,7 @@ export function serviceMetrics(registry: MetricsRegistry, group?: string): Inter
   const program =
     registry.program === undefined ? undefined : new CallMetrics(registry, `${registry.program}_grpc`);
   return (next) => async (request) => {
+    if (isHeldService(request.service)) return next(request);
     const method = `${request.service.typeName}.${request.method.name}`;
     const isCommon = COMMON.has(request.service.typeName);
     const metrics = isCommon ? (program ?? own) : (own ?? program);

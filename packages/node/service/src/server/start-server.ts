@@ -15,6 +15,7 @@ import type { Admission } from "./admission.ts";
 import { callLimit } from "./call-limit.ts";
 import { callObserver } from "./call-observer.ts";
 import { type CorsPolicy, normalizeCors } from "./cors.ts";
+import { HeldRequests } from "./held-requests.ts";
 import type { HttpAnswer } from "./http-pages.ts";
 import type { MessageStreamHandler } from "./message-streams.ts";
 import { createRpcHandler } from "./rpc-handler.ts";
@@ -73,6 +74,8 @@ export interface ServerOptions {
    * UNAVAILABLE. Each connection is also limited to twice `maxStreamsPerConnection` calls.
    */
   readonly maxCalls?: number;
+  /** @internal Whether the routes include held requests, which then get their own limit and additional connections. */
+  readonly holdsRequests?: boolean;
   readonly maxHeaderBytes?: number;
   /** The timeout for the TLS handshake, the HTTP/2 settings, and the HTTP/1.1 request line and headers. */
   readonly handshakeTimeoutMs?: number;
@@ -140,6 +143,8 @@ class RpcServer implements RunningServer {
     const requestTimeoutMs = options.requestTimeoutMs ?? 60_000;
     const maxHeaderSize = options.maxHeaderBytes ?? DEFAULT_MAX_HEADER_BYTES;
     const maxStreams = options.maxStreamsPerConnection ?? DEFAULT_MAX_STREAMS_PER_CONNECTION;
+    const held = options.holdsRequests ? new HeldRequests({ metrics: options.metrics }) : undefined;
+    this.#closeStarted.signal.addEventListener("abort", () => held?.close());
     const { onRequest, onStream } = createRpcHandler({
       routes: options.routes,
       logger: this.#logger,
@@ -156,6 +161,7 @@ class RpcServer implements RunningServer {
       interceptors: [
         callObserver(this.#logger, options.metrics),
         callLimit({ connection: 2 * maxStreams, listener: options.maxCalls ?? DEFAULT_MAX_CALLS }),
+        ...(held === undefined ? [] : [held.interceptor]),
         ...(options.interceptors ?? []),
       ],
     });
@@ -222,7 +228,7 @@ class RpcServer implements RunningServer {
       front.on("connection", (socket: Socket) => socket.setNoDelay(true));
       this.#front = front;
     }
-    this.#front.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS;
+    this.#front.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS + (held?.limit ?? 0);
     connectionGuard.protect(this.#front, this.#logger);
     options.metrics?.gauge({
       name: "rpc_connections",
