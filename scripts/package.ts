@@ -18,6 +18,7 @@ import {
   updateRootManifest,
   writeJson,
 } from "./package/manifests.ts";
+import { bundlePrograms } from "./package/programs.ts";
 import {
   BUILT_FOLDER,
   combinedPackageFiles,
@@ -38,7 +39,7 @@ if (!options.prepare && updateRootManifest(root)) {
 }
 const packages = readWorkspace(root);
 const built = await compileWorkspace(root, packages, staging);
-const all = combinedPackageFiles(root, built, packages);
+const all = await bundlePrograms(root, combinedPackageFiles(root, built, packages));
 if (options.prepare) {
   writeFiles(join(root, BUILT_FOLDER), all);
 } else {

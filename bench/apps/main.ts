@@ -8,14 +8,16 @@ import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { median } from "../../testkit/runs/median.ts";
 import { measure, type StepTimes } from "../browser/measured-page.ts";
 import type { Figure } from "../fog/figure.ts";
+import { compareTools } from "../tools/compare-tools.ts";
 import { prepareUnlock } from "./long-history.ts";
 
-const USAGE = `usage: npm run -s bench -- apps [--runs N] [--unlock-only] [--json]
+const USAGE = `usage: npm run -s bench -- apps [--runs N] [--unlock-only | --tools DIRECTORY] [--json]
 
 Opens the web wallet on a local network, unlocks it and sends a payment. Prints the estimated times on a slow phone, as medians of
 N runs (default: 5). Requires Chromium (set CHROMIUM_PATH).
 
 --unlock-only measures only the first load, and unlocking with 10 and with 10,000 past payments.
+--tools measures the CLI, test kit and devnet in dist/ instead, relative to the release that is installed in DIRECTORY.
 `;
 
 /** The slowdown factor of the simulated CPU. */
@@ -40,12 +42,19 @@ const { values: options } = parseArgs({
   options: {
     runs: { type: "string", default: "5" },
     "unlock-only": { type: "boolean", default: false },
+    tools: { type: "string" },
     json: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },
   },
 });
 if (options.help) {
   process.stdout.write(USAGE);
+  process.exit(0);
+}
+if (options.tools !== undefined) {
+  const results = await compareTools(options.tools, Number(options.runs));
+  if (options.json) process.stdout.write(`${JSON.stringify(results)}\n`);
+  else console.table(results);
   process.exit(0);
 }
 const chromiumPath = findChromium();

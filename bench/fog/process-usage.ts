@@ -33,6 +33,14 @@ export function readProportionalMemory(pid: number): number {
   return 1024 * Number(/^Pss:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, "utf8"))?.[1]);
 }
 
+/** Returns the sum of the peak resident memory of this process's children, in bytes. */
+export function readChildrenPeakMemory(): number {
+  const peaks = listChildren("self").map((id) =>
+    /VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8")),
+  );
+  return peaks.reduce((sum, peak) => sum + 1024 * Number(peak?.[1] ?? 0), 0);
+}
+
 function sumOverEnclaves(pid: number, measure: (id: string) => number): number {
   // The bundler can also be a child process.
   const enclaves = listChildren(`${pid}`).filter(

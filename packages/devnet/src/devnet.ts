@@ -157,7 +157,8 @@ export class Devnet implements AsyncDisposable {
     await writeOriginBlocks(settled);
     await syncLedgers(settled);
     const withFog = options.fog ?? settled.services !== undefined;
-    // Opening the database takes as long as starting the nodes, so do both concurrently.
+    // Opening the database takes as long as starting the nodes, so do both concurrently. The database comes first,
+    // because no enclave thread may run while it suspends V8's WebAssembly optimizer.
     const database = withFog ? openDatabase(dataDir, options.databaseUrl) : undefined;
     let ownsDatabase = true;
     // `startServices` reports a failure to open the database.

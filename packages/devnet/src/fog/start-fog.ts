@@ -22,7 +22,7 @@ export async function openDatabase(dataDir: string, url: string | undefined): Pr
   if (url === undefined) {
     const directory = join(fogFolder(dataDir), "database");
     mkdirSync(directory, { recursive: true });
-    return RecoveryDatabase.embedded({ folder: directory });
+    return RecoveryDatabase.embedded({ folder: directory, lightweight: true });
   }
   const database = RecoveryDatabase.onServer({ url, writable: true, maxConnections: 4 });
   await database.migrate();
