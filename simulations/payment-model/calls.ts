@@ -63,6 +63,9 @@ export function advanceCall(step: Step): Promise<void> {
         return exportTransaction(step, call);
       case "stop":
         return stop(step, call);
+      case "resumeCancel":
+        if (call.intent.cancels !== undefined) return pay(step, call);
+        return call.next === "read" ? resumeCancel(step, call) : cancel(step, call);
       case "cancel":
       case "cancelKey":
         if (call.intent.cancels !== undefined) return pay(step, call);
@@ -236,6 +239,14 @@ function stop(step: Step, call: Call): Progress {
   step.auditStop(id, isFinal);
   if (call.method === "cancel") requireSent(found, stopped);
   return call.method === "stop" ? stopped : { ...call, next: "examine" };
+}
+
+/** Continues like `cancel` without storing a stop. Every stop counts as approved, which allows more than the product does. */
+function resumeCancel(step: Step, call: Call): Progress {
+  const stored = step.read(call.intent.id);
+  if (stored.cancelRequest === undefined) return stored;
+  step.note("resumes a cancellation");
+  return { ...call, next: "examine" };
 }
 
 /** Examines a key without its terms, and continues like `cancel` if it is open. */

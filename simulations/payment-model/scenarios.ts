@@ -70,6 +70,7 @@ const discard = call("discard");
 const exportTx = call("export");
 const stop = call("stop");
 const cancel = call("cancel");
+const resumeCancel = call("resumeCancel");
 const cancelKey = call("cancelKey");
 
 /** The scenarios of the unit tier. */
@@ -191,6 +192,14 @@ export const SMALL_SCENARIOS: readonly Scenario[] = [
       "the cancellation as void (keyReused)",
       "OutcomeUnknown from pay",
     ],
+  },
+  {
+    name: "resumed-cancel",
+    devices: [[[prepare, stop, pay], [resumeCancel]]],
+    transactions: 3,
+    responses: ["accepted"],
+    features: [],
+    reaches: ["resumes a cancellation", "void (cancelled)", "the cancellation as void (keyReused)"],
   },
   {
     name: "stop",

@@ -70,7 +70,16 @@ export interface Audit {
 }
 
 export interface Command {
-  readonly method: "pay" | "prepare" | "submit" | "discard" | "export" | "stop" | "cancel" | "cancelKey";
+  readonly method:
+    | "pay"
+    | "prepare"
+    | "submit"
+    | "discard"
+    | "export"
+    | "stop"
+    | "cancel"
+    | "cancelKey"
+    | "resumeCancel";
   readonly request: Request;
 }
 

@@ -161,8 +161,7 @@ interface AttachmentProps extends Pick<Message, "id" | "kind" | "content" | "ide
 /** Its props are stable, so a new message does not render the other bubbles again. */
 const Attachment = memo(function Attachment(props: AttachmentProps) {
   const { wallet, chat, id, kind, content, idempotencyKey, name, contact, isMine, closed } = props;
-  if (idempotencyKey)
-    return <SentPayment wallet={wallet} idempotencyKey={idempotencyKey} receipt={content} closed={closed} />;
+  if (idempotencyKey) return <SentPayment wallet={wallet} idempotencyKey={idempotencyKey} closed={closed} />;
   if (kind === "request") {
     const onEnd = () => chat.send(name, isMine ? "withdraw" : "decline", content);
     return (

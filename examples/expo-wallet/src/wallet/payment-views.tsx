@@ -1,4 +1,5 @@
 /** The appearance of payments. These components display their props, and never call the wallet. */
+import type { UsePaymentFlow } from "@mobilecoin-ts/client/react";
 import { type Amount, formatAmount } from "@mobilecoin-ts/client/react-native";
 import { View } from "react-native";
 import { Body, Button, Caption, Figure, formatDate, Note, Problem, Row, type Tone, useAction } from "../ui";
@@ -15,6 +16,7 @@ const STATUSES = {
   invalid: ["Not verified", "red", "Your wallet cannot verify this message."],
   open: ["Not paid yet", "muted"],
   idle: ["Not sent", "muted"],
+  notSent: ["Not sent from this device", "muted"],
   paid: ["Paid", "green"],
   unpaid: ["Failed", "red", "This payment was not sent."],
   unknown: ["Not confirmed", "amber", "It may still go through, so do not send another."],
@@ -48,24 +50,24 @@ interface BubbleProps {
   /** The remainder of a partly paid request. */
   missing?: Amount;
   error?: Error;
-  onPay?: () => void;
-  onRetry?: () => void;
-  onReview?: () => void;
-  onCancel?: () => Promise<unknown>;
+  actions?: UsePaymentFlow["actions"];
   onDecline?: () => Promise<unknown>;
   onWithdraw?: () => Promise<unknown>;
 }
 
 export function Bubble(props: BubbleProps) {
   const { title, status, amount, note, time, closed, missing, error } = props;
-  const { onPay, onRetry, onReview, onCancel, onDecline, onWithdraw } = props;
+  const { actions = {}, onDecline, onWithdraw } = props;
+  const { pay: onPay, retry: onRetry, review: onReview }: typeof actions = closed ? {} : actions;
+  const onCancel = actions.cancel;
   const closure: Status | undefined = closed && CLOSED[closed];
   const openStatus = status === "open" ? (closure ?? (missing && PARTLY_PAID)) : undefined;
   const [label, tone, hint]: Status = openStatus ?? STATUSES[status];
   const cancellation = useAction();
   const ending = useAction();
-  const canEnd = !closed && (status === "open" || status === "unpaid" || status === "cancelled");
-  const isVoid = status === "cancelled" || status === "unpaid" || (status === "open" && closed !== undefined);
+  const isUnpaid = status === "unpaid" || status === "notSent" || status === "cancelled";
+  const canEnd = !closed && (status === "open" || isUnpaid);
+  const isVoid = isUnpaid || (status === "open" && closed !== undefined);
   return (
     <View testID="payment" style={{ minWidth: 200, gap: 4 }}>
       <View style={{ flexDirection: "row", justifyContent: "space-between", gap: 16 }}>

@@ -1,7 +1,6 @@
 import { usePayment } from "@mobilecoin-ts/client/react";
 import type { NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
-import { describePayment } from "../payments/bubbles";
 import { Button, Code, Field, Note, Problem, Screen } from "../ui";
 import { Bubble, Review, toMob } from "./payment-views";
 
@@ -20,7 +19,7 @@ export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack
   if (payer.status !== "idle" && !payer.quote) {
     return (
       <Screen title="Send" onBack={leave} footer={<Button label="Done" onPress={leave} />}>
-        <Bubble title="Payment" amount={payer.payment} {...describePayment(payer)} />
+        <Bubble title="Payment" amount={payer.payment} {...payer.display} actions={payer.actions} />
       </Screen>
     );
   }

@@ -53,7 +53,8 @@ export interface SdkErrorData {
   /**
    * The account does not have enough spendable funds. `available` is the total value of the outputs available to the
    * payment, and `required` is the amount plus the fee. All amounts are in smallest units of `tokenId`. `blocksBehind` is
-   * set if the wallet was behind the network, so that more funds may appear.
+   * set if the wallet was behind the network, so that more funds may appear. `reserved` is the value that pending payments
+   * hold, and is set if it would cover the shortfall.
    * @remedy Pay less, or receive funds first. `maxSpendable` returns the largest possible amount.
    * @retryable no
    */
@@ -63,6 +64,7 @@ export interface SdkErrorData {
     readonly fee: bigint;
     readonly required: bigint;
     readonly available: bigint;
+    readonly reserved?: bigint;
     readonly blocksBehind?: bigint;
   };
   /**

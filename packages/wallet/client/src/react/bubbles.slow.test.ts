@@ -6,7 +6,7 @@ import { createIdempotencyKey, mainnet, openWallet, type PageWallet } from "@mob
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { describeError } from "../worker.ts";
-import { usePayment, useRequest } from "./index.ts";
+import { type UsePaymentFlow, usePayment, useRequest } from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
 
 const MOB = 10n ** 12n;
@@ -132,8 +132,8 @@ test.each([
     await replace();
     const sent = ledger.proposed.length;
     bubble.now.retry();
-    await poll(() => bubble.now.needsReview || bubble.now.status === "paid").toBe(true);
-    expect([bubble.now.status, bubble.now.needsReview]).toEqual(["unpaid", true]);
+    await poll(() => bubble.now.actions.review !== undefined || bubble.now.status === "paid").toBe(true);
+    expect([bubble.now.status, bubble.now.actions.review !== undefined]).toEqual(["unpaid", true]);
     expect(describeError(bubble.now.error)).toMatch(/later payment/);
     expect(ledger.proposed).toHaveLength(sent);
 
@@ -142,7 +142,8 @@ test.each([
     await poll(() => bubble.now.quote?.total.value).toBe(MOB + 2n * FEE);
     bubble.now.confirm();
     await poll(() => bubble.now.receipt).toBeDefined();
-    expect(bubble.now).toMatchObject({ needsReview: false, payment: { id } });
+    expect(bubble.now).toMatchObject({ payment: { id } });
+    expect(bubble.now.actions.review).toBeUndefined();
     const message = { receipt: bubble.now.receipt!, from: alice!, messageId: "1" };
     await poll(() => bubble.now.status).toBe("paid");
     expect(await (await openTab(payeePhrase)).acceptReceipt(message)).toMatchObject({ paymentRequestId: 7n });
@@ -152,7 +153,9 @@ test.each([
 test("retrying every failed payment with the same terms sends only the last one", async () => {
   const bubbles = [await confirmOffline(), await failAnother(), await failAnother()];
   for (const bubble of bubbles) bubble.now.retry();
-  await poll(() => bubbles.every(({ now }) => now.needsReview || now.status === "paid")).toBe(true);
+  await poll(() =>
+    bubbles.every(({ now }) => now.actions.review !== undefined || now.status === "paid"),
+  ).toBe(true);
   expect(bubbles.map(({ now }) => now.status)).toEqual(["unpaid", "unpaid", "paid"]);
 });
 
@@ -165,7 +168,7 @@ test("a retry ignores earlier payments, stopped calls, other amounts and other r
   await failAnother();
   await (await openTab()).stop(key);
   bubble.now.retry();
-  await poll(() => bubble.now.needsReview || bubble.now.status === "paid").toBe(true);
+  await poll(() => bubble.now.actions.review !== undefined || bubble.now.status === "paid").toBe(true);
   expect(bubble.now.status).toBe("paid");
 });
 
@@ -188,7 +191,10 @@ test.each([
   await change();
   bubble.now.retry();
   await poll(() => bubble.now.error?.code).toBe(code);
-  expect([bubble.now.status, bubble.now.needsReview]).toEqual(["unpaid", code === "FeeTooHigh"]);
+  expect([bubble.now.status, bubble.now.actions.review !== undefined]).toEqual([
+    "unpaid",
+    code === "FeeTooHigh",
+  ]);
 });
 
 /** Replaces the payer's outputs with one that is larger than any of them. */
@@ -232,16 +238,138 @@ test("only the ledger cancels a payment that never left, and a stop ends its ret
   const other = await mountBubble(await openTab());
   const outage = goOffline();
   await expect(bubble.now.cancel()).rejects.toMatchObject({ code: "NodeUnavailable" });
-  outage.mockRestore();
   other.now.retry();
   await poll(() => other.now).toMatchObject({
     status: "unpaid",
     payment: { amount: MOB, isCancelRequested: true },
   });
   expect([other.now.isCancelled, ledger.proposed]).toEqual([false, []]);
-  await bubble.now.cancel();
+  expect(readBubble(other)).toEqual(["notSent", "cancel"]);
+  outage.mockRestore();
   await poll(() => [bubble.now.isCancelled, other.now.isCancelled]).toEqual([true, true]);
 });
+
+function readBubble({ now }: { readonly now: UsePaymentFlow }): string[] {
+  return [now.display.status, ...Object.keys(now.actions)];
+}
+
+/** Fails to send and to cancel a payment without a network, and closes its tab. */
+async function cancelOffline(): Promise<void> {
+  const { wallet, bubble } = await confirm(goOffline);
+  await poll(() => bubble.now.status).toBe("unpaid");
+  await expect(bubble.now.cancel()).rejects.toMatchObject({ code: "NodeUnavailable" });
+  bubble.unmount();
+  await wallet.close();
+  vi.restoreAllMocks();
+}
+
+test("two reloaded tabs resume a cancellation for one fee, and only within its limit", async () => {
+  await cancelOffline();
+  ledger.minimumFees = new Map([[0n, 26n * FEE]]);
+  const wallet = await openTab();
+  const bubbles = [await mountBubble(wallet), await mountBubble(await openTab())];
+  await poll(() => bubbles[0]?.now.display).toMatchObject({
+    status: "notSent",
+    error: { code: "FeeTooHigh" },
+  });
+  expect(ledger.proposed).toEqual([]);
+  ledger.minimumFees = new Map([[0n, 25n * FEE]]);
+  await poll(() => bubbles.map(readBubble)).toEqual([["cancelled"], ["cancelled"]]);
+  expect((await wallet.sync()).balance().total).toBe(15n * MOB - 25n * FEE);
+});
+
+test.each([
+  ["a failed payment", () => confirmOffline()],
+  ["a failed cancellation", cancelOffline],
+])("nothing resumes after a plain stop that follows %s", async (_name, fail) => {
+  await fail();
+  const wallet = await openTab();
+  await wallet.stop(key);
+  const bubble = await mountBubble(wallet);
+  await wallet.cancel(key, { resumesCall: true });
+  expect([readBubble(bubble), ledger.proposed]).toEqual([["notSent", "cancel"], []]);
+});
+
+test("a new request ends a saved cancellation, even if the request fails", async () => {
+  await cancelOffline();
+  const wallet = await openTab();
+  goOffline();
+  const bubble = await mountBubble(wallet);
+  expect(await wallet.findNextStep(key)).toBe("resumeCancellation");
+  bubble.now.pay(invoice);
+  await poll(() => bubble.now.error).toBeDefined();
+  expect(await wallet.findNextStep(key)).toBeUndefined();
+});
+
+test("a submitted payment is cancelling until the resumed cancellation lands", async () => {
+  const { bubble } = await confirm(() => (ledger.fate = "forgotten"));
+  await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  const outage = goOffline();
+  await expect(bubble.now.cancel()).rejects.toThrow();
+  await poll(() => [bubble.now.status, bubble.now.display.status]).toEqual(["unknown", "cancelling"]);
+  ledger.fate = "appended";
+  outage.mockRestore();
+  await poll(() => readBubble(bubble)).toEqual(["cancelled"]);
+});
+
+test.each([false, true])(
+  "a payment that is stuck after a fee rise can be reviewed (reload: %s)",
+  async (reloads) => {
+    ledger.fund(stranger, Array<bigint>(20).fill(1n));
+    const large = { ...invoice, amount: "14 MOB" };
+    let { wallet, bubble } = await confirm(() => (ledger.fate = "forgotten"), {}, large);
+    await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+    ledger.fate = "appended";
+    if (reloads) {
+      bubble.unmount();
+      await wallet.close();
+      wallet = await openTab();
+      bubble = await mountBubble(wallet);
+    }
+    await poll(() => readBubble(bubble)).toEqual(["pending", "review", "cancel"]);
+    expect(await wallet.quote({ ...invoice, amount: "0.5 MOB" }).catch(describeError)).toMatch(/holding/);
+    expect(await wallet.quote({ ...invoice, amount: "15 MOB" }).catch(describeError)).toMatch(/You need/);
+    bubble.now.actions.review?.();
+    await poll(() => bubble.now.quote?.fee.value).toBe(2n * FEE);
+    bubble.now.confirm();
+    await poll(() => readBubble(bubble)).toEqual(["paid"]);
+    expect((await wallet.sync()).balance().total).toBe(MOB - 2n * FEE);
+  },
+);
+
+test("a named key's lock does not show whether it has paid, so a bubble without its store stays unknown", async () => {
+  key = "order-1";
+  await (await confirmOffline()).now.cancel();
+  const restored = await openTab(payerPhrase, memoryStore());
+  const lost = await mountBubble(restored);
+  expect(await restored.readSyncedKey(key)).toBe("contested");
+  await poll(() => readBubble(lost)).toEqual(["unknown"]);
+});
+
+test.each(["paid", "cancelled"])(
+  "a bubble without its store is unknown until a sync shows %s",
+  async (state) => {
+    const restored = await openTab(payerPhrase, memoryStore());
+    const lost = await mountBubble(restored);
+    await poll(() => readBubble(lost)).toEqual(["unknown"]);
+    const original = await confirmOffline();
+    await original.now.actions[state === "paid" ? "retry" : "cancel"]?.();
+    await poll(() => [lost, original].map(readBubble)).toEqual([[state], [state]]);
+    expect(lost.now.status).toBe("idle");
+
+    lost.unmount();
+    original.unmount();
+    for (const name of ["blocks", "networkState", "provenTxOuts"] as const)
+      vi.spyOn(ledger, name).mockImplementation(() => {
+        throw new SdkError("NodeUnavailable", "offline");
+      });
+    expect([await restored.readSyncedKey(key), await restored.readSyncedKey("unused")]).toEqual([
+      state,
+      "open",
+    ]);
+  },
+);
 
 test("a partly paid request shows what is missing, and cannot be paid", async () => {
   const [wallet, payee] = [await openTab(), await openTab(payeePhrase)];
@@ -328,7 +456,8 @@ test("an expired transaction is not rebuilt for a request that another device ha
 
 test("another tab shows a payment as unknown during its merges, and a stop there ends it", async () => {
   ledger.fund(alice!, Array<bigint>(4).fill(3n * MOB));
-  const other = await mountBubble(await openTab());
+  const otherTab = await openTab();
+  const other = await mountBubble(otherTab);
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   const propose = ledger.propose.bind(ledger);
   const spy = vi
@@ -339,9 +468,7 @@ test("another tab shows a payment as unknown during its merges, and a stop there
   await waitForPolls(wallet);
   await poll(() => other.now.payment).toBeDefined();
   expect(other.now.status).toBe("unknown");
-  const outage = goOffline();
-  await expect(other.now.cancel()).rejects.toMatchObject({ code: "NodeUnavailable" });
-  outage.mockRestore();
+  await otherTab.stop(key);
   release();
   await poll(() => bubble.now.status).not.toBe("pending");
   expect(bubble.now).toMatchObject({ status: "unpaid", payment: { isCancelRequested: true } });

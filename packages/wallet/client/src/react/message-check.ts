@@ -50,6 +50,7 @@ export class MessageCheck<Result> extends ExternalStore<{
     await this.#watch?.follow(...(await listTopics(undefined)));
     const result = await check();
     await this.#watch?.follow(...(await listTopics(result)));
-    this.update({ result, error: undefined });
+    const shown = this.read();
+    if (result !== shown.result || shown.error !== undefined) this.update({ result, error: undefined });
   }
 }

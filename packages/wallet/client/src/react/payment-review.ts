@@ -67,8 +67,8 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     const saved = await this.#sender.readSaved().catch(toError);
     if (generation !== this.#generation) return;
     if (saved instanceof Error) return this.update({ isReviewing: false, error: saved });
-    // The fee that the user confirms replaces the saved limit.
-    const { maxFee: _approved, ...options } = saved.options;
+    // The fee that the user confirms replaces the saved fee and limit.
+    const { maxFee: _approved, fee: _fee, ...options } = saved.options;
     this.#quote(saved.pay, [saved.payees].flat(), { ...options, ...overrides });
   }
 

@@ -43,6 +43,11 @@ function createCheck(wallet: PageWallet, message: RequestMessage): MessageCheck<
   });
 }
 
+function classifyRequest(result: RequestMessageStatus | undefined) {
+  if (result === undefined || result.state === "invalid") return undefined;
+  return result.state === "open" && result.paid.value > 0n ? "partlyPaid" : result.state;
+}
+
 /** The actions of a payer that must not start a payment. It can still cancel one. */
 const CANNOT_PAY = { quote: undefined, isReviewing: false, review() {}, confirm() {}, retry() {} };
 
@@ -68,7 +73,10 @@ export function useRequest(wallet: PageWallet | undefined, options: RequestMessa
     pay: _pay,
     reset: _reset,
     ...flow
-  } = useCheckedPayment(idempotencyKey === undefined ? undefined : wallet, idempotencyKey, requireUnpaid);
+  } = useCheckedPayment(idempotencyKey === undefined ? undefined : wallet, idempotencyKey, requireUnpaid, {
+    code: message.request,
+    state: classifyRequest(result),
+  });
   if (result === undefined) return { status: "checking", error };
   if (result.state === "invalid") return { status: "invalid", why: result.why, error };
   const { state: status, amount, paid, note } = result;
@@ -78,5 +86,8 @@ export function useRequest(wallet: PageWallet | undefined, options: RequestMessa
   // The request may have been paid under another key, for example from its QR code.
   if (status === "paid") return { ...terms, payer: { ...flow, ...CANNOT_PAY, status, error: undefined } };
   if (paid.value > 0n) return { ...terms, payer: { ...flow, ...CANNOT_PAY, error: PARTLY_PAID } };
-  return { ...terms, payer: { ...flow, review: () => flow.review({ to: message.request }) } };
+  return {
+    ...terms,
+    payer: { ...flow, review: flow.actions.review ?? (() => flow.review({ to: message.request })) },
+  };
 }

@@ -154,6 +154,8 @@ function describeData({ code, data }: SdkError): string | undefined {
     return "A later payment has the same recipient and amount. Review this one only if you want to pay both.";
   if (code === "InvalidPayment" && data.reason === "suspended") return "This payment was interrupted.";
   if (code !== "InsufficientFunds") return undefined;
+  if (data.reserved !== undefined)
+    return "A pending payment is holding these funds. Wait for it to finish, or cancel it.";
   const { required, available, tokenId } = data;
   if (typeof required !== "bigint" || typeof available !== "bigint" || typeof tokenId !== "bigint")
     return undefined;

@@ -8,6 +8,7 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
 import { withChangeIndex } from "../sync/change-index.ts";
 import { readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
@@ -18,12 +19,17 @@ import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
 import { isKeyError } from "./key-errors.ts";
 import type { PayOptions } from "./payee.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
+import { endCancellation, findCancellation, saveCancellation } from "./saved-cancellations.ts";
 import { blockIndexOf } from "./submit/result.ts";
 import { cancellationIdOf, cancellationTermsOf, dependsOnKey } from "./terms.ts";
 
 export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">, WaitOptions {
   /** @internal Whether to return as soon as a node has accepted the cancellation. */
   readonly untilAccepted?: boolean;
+  /** @internal Whether `cancel` saves the request and its fee limit, so that `resumesCall` can finish it. */
+  readonly savesCall?: boolean;
+  /** @internal Whether `cancel` only continues a saved request. Without one, it stops nothing and sends nothing. */
+  readonly resumesCall?: boolean;
 }
 
 export interface CancelKeyOptions extends CancelOptions {
@@ -36,9 +42,11 @@ export interface CancelKeyOptions extends CancelOptions {
 /** Implements `OpenWallet.cancel`. */
 export async function cancelPayment(
   core: PaymentContext,
+  records: WalletRecords,
   id: string,
   options: CancelOptions,
 ): Promise<PaymentRecord> {
+  if (options.resumesCall) return resumeCancellation(core, records, id, options);
   const { found, stopped } = await stopIfCancellable(core, id, false);
   if (stopped.state.kind === "new") {
     // Another device may have paid the key.
@@ -48,12 +56,44 @@ export async function cancelPayment(
       { data: markStopped({ outcome: "unknown" }) },
     );
   }
+  if (options.savesCall && !wasDiscarded(found, stopped)) {
+    const maxFee = readValue(core.network, options.maxFee, stopped.terms.tokenId, "maxFee");
+    await saveCancellation(records, stopped, maxFee);
+    await core.pipeline.journal.announce(id);
+  }
   const findResult = () => findDecided(core, id, options.signal);
   const decided = await findResult();
   if (decided !== undefined) return decided;
   requireSent(found, stopped);
   const result = await sendCancellation(core, stopped, stopped.terms.tokenId, options, findResult);
   return result ?? core.pipeline.journal.read(id);
+}
+
+/** Sends a saved cancellation within its saved fee limit, and returns the payment's record. It stores no stop. */
+async function resumeCancellation(
+  core: PaymentContext,
+  records: WalletRecords,
+  id: string,
+  options: CancelOptions,
+): Promise<PaymentRecord> {
+  const { journal } = core.pipeline;
+  const stopped = await journal.read(id);
+  const saved = await findCancellation(records, stopped);
+  if (saved === undefined) return stopped;
+
+  const beforeStoring = async (): Promise<void> => {
+    if ((await findCancellation(records, await journal.read(id))) === undefined)
+      throw new SdkError("InvalidPayment", "a later stop or request has replaced it; call cancel again");
+  };
+  const limit = saved.maxFee === undefined ? {} : { maxFee: saved.maxFee };
+  const sending = { ...options, ...limit, beforeStoring };
+  const findResult = () => findDecided(core, id, options.signal);
+  const decided =
+    (await findResult()) ??
+    (await sendCancellation(core, stopped, stopped.terms.tokenId, sending, findResult));
+  // If the key has paid other terms, the record does not show that the ledger has decided.
+  if (decided !== undefined) await endCancellation(records, decided);
+  return decided ?? journal.read(id);
 }
 
 /** Implements `OpenWallet.cancelKey`. */
@@ -127,7 +167,13 @@ async function sendCancellation<Result>(
   core: PaymentContext,
   record: PaymentRecord,
   tokenId: bigint,
-  { maxFee, authorize, untilAccepted, ...options }: CancelOptions,
+  {
+    maxFee,
+    authorize,
+    untilAccepted,
+    beforeStoring,
+    ...options
+  }: CancelOptions & Pick<Intent, "beforeStoring">,
   findResult: () => Promise<Result | undefined>,
 ): Promise<Result | undefined> {
   const { pipeline } = core;
@@ -138,6 +184,7 @@ async function sendCancellation<Result>(
     ...(await createCancellation(core, record, tokenId)),
     maxFee: readValue(core.network, maxFee, tokenId, "maxFee"),
     authorize,
+    ...(beforeStoring && { beforeStoring }),
   };
   let failure: unknown = outcomeUnknown("the ledger does not show the cancellation yet");
   try {
@@ -196,10 +243,13 @@ export function requireLock({ terms, cancels }: Pick<PaymentRecord, "terms" | "c
   );
 }
 
+function wasDiscarded(found: PaymentRecord | undefined, { state }: PaymentRecord): boolean {
+  return found !== undefined && isOpen(found) && state.kind === "void" && state.reason === "discarded";
+}
+
 /** Checks that the stop has not simply discarded a payment. @throws SdkError `InvalidPayment`. */
-export function requireSent(found: PaymentRecord | undefined, { state }: PaymentRecord): void {
-  if (found === undefined || !isOpen(found)) return;
-  if (state.kind === "void" && state.reason === "discarded")
+export function requireSent(found: PaymentRecord | undefined, stopped: PaymentRecord): void {
+  if (wasDiscarded(found, stopped))
     throw new SdkError(
       "InvalidPayment",
       "this payment had not been sent, so the wallet was able to discard it instead, which costs no fee",

@@ -14,11 +14,12 @@ import { type CallOptions, type CallRecord, findCallRecord } from "./call-record
 import type { PaymentContext } from "./context.ts";
 import { keyCancelled, keyReused } from "./errors.ts";
 import type { Intent } from "./intent.ts";
-import { findOutcome, type PaymentState, requireNotStopped } from "./journal/state.ts";
+import { findOutcome, isStoppedFor, type PaymentState, requireNotStopped } from "./journal/state.ts";
 import { mergeSteps } from "./merge.ts";
 import type { Payee, PayOptions } from "./payee.ts";
 import { Payment } from "./payment.ts";
 import type { WaitOptions } from "./prepared-payment.ts";
+import { endCancellation } from "./saved-cancellations.ts";
 import { runStoppable } from "./stoppable-call.ts";
 import { RENEWAL_MS } from "./submit/leases.ts";
 import { canonicalTerms, payeesOf, type RepeatOptions } from "./terms.ts";
@@ -81,6 +82,8 @@ export async function payAndSave(
     if (isRetry) await requireNotReplaced(context, records, intent, options);
     else await recordRequest(context, records, intent);
     await claim.take(toCallOptions(context, intent, options));
+    const known = await pipeline.journal.findOrNew(intent);
+    if (!isStoppedFor(known, intent)) await endCancellation(records, known);
     void keepRenewing(context, claim, AbortSignal.any([ended.signal, closing]));
     await pipeline.journal.announce(id);
     callListener(() => options.savesCall?.onSaved(canonicalTerms(terms)));

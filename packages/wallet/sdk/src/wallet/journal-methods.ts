@@ -2,10 +2,13 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { listLegacyLocks } from "../compat/legacy-lock.ts";
 import type { HistoryOptions, HistoryPage } from "../history/entry.ts";
 import { readHistory } from "../history/history.ts";
+import type { KeyState } from "../payments/evidence/key-evidence.ts";
 import { KeyEvidence } from "../payments/evidence/key-evidence.ts";
+import { readSyncedKey } from "../payments/evidence/synced-key.ts";
 import { findMatch, type PaymentQuery } from "../payments/find-payment.ts";
 import type { ChangedPayments } from "../payments/journal/journal-index.ts";
 import { deriveLockKey, listLocks } from "../payments/lock.ts";
+import { findNextStep, type NextStep } from "../payments/next-step.ts";
 import type { Payment, PaymentAttempt } from "../payments/payment.ts";
 import type { PreparedPayment } from "../payments/prepared-payment.ts";
 import { readSavedCall, type SavedCall } from "../payments/saved-calls.ts";
@@ -133,6 +136,16 @@ export abstract class JournalMethods extends AccountMethods {
   /** @internal Returns the latest call to `pay` that saved its arguments for this key. */
   readSavedCall(id: string): Promise<SavedCall | undefined> {
     return readSavedCall(this.#core.context, this.#core.options.records, id);
+  }
+
+  /** @internal Returns the step that a payment needs from a hook or its user, if any. */
+  findNextStep(id: string): Promise<NextStep | undefined> {
+    return findNextStep(this.#core.context, this.#core.options.records, id);
+  }
+
+  /** @internal Returns a key's state in the account's synced outputs, without using the network. */
+  readSyncedKey(key: string): Promise<KeyState | "contested"> {
+    return readSyncedKey(this.#core.context.account, this.#core.pipeline.ledger, key);
   }
 
   /** @internal Returns the keys that any process has changed since an earlier result's position, apart from open payments. */

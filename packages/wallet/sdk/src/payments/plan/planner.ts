@@ -29,7 +29,7 @@ import { randomBelow } from "./mixins.ts";
 import type { Conditions } from "./output-planner.ts";
 import type { Reservations } from "./reservations.ts";
 import { stateForRings } from "./rings.ts";
-import { classifyShortfall, isShortfall } from "./shortfall.ts";
+import { classifyShortfall, explainReserved, isShortfall } from "./shortfall.ts";
 
 /** Everything that determines a transaction, apart from its output keys and randomness. */
 export interface PaymentPlan {
@@ -192,7 +192,8 @@ export class Planner {
     const { owned } = this.#options.ledger;
     const isBlocked = this.blockerOf(need) !== undefined;
     const spendable = new Set(owned.spendable(need.terms.tokenId));
-    return classifyShortfall(error, {
+    const held = this.#coveringOutputs(need).filter((output) => this.pendingHolderOf([output], need.id));
+    return classifyShortfall(explainReserved(error, sumOf(held)), {
       synced,
       network: this.networkBlockCount,
       usesFog: owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered",

@@ -34,6 +34,13 @@ export function classifyShortfall(error: SdkError, facts: ShortfallFacts): SdkEr
   });
 }
 
+/** Adds the value that pending payments hold to an `InsufficientFunds` error, if it would cover the shortfall. */
+export function explainReserved(error: SdkError, reserved: bigint): SdkError {
+  if (reserved === 0n || !error.is("InsufficientFunds")) return error;
+  if (error.data.available + reserved < error.data.required) return error;
+  return new SdkError("InsufficientFunds", error.message, { data: { ...error.data, reserved } });
+}
+
 type Lag = Pick<ShortfallFacts, "synced" | "network" | "usesFog">;
 
 function describeLag({ synced, network }: Lag) {

@@ -1,0 +1,19 @@
+import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { useMemo } from "react";
+import { useStore } from "./external-store.ts";
+import { MessageCheck } from "./message-check.ts";
+
+/** Follows a key's state in the account's synced outputs. It sends no request. */
+export function useKeyEvidence(wallet: PageWallet | undefined, key: string | undefined) {
+  const check = useMemo(() => {
+    if (wallet === undefined || key === undefined) return undefined;
+    return new MessageCheck(wallet, {
+      check: () => wallet.readSyncedKey(key),
+      listTopics: (state) => (state === "paid" || state === "cancelled" ? [] : ["outputs"]),
+    });
+  }, [wallet, key]);
+  const { result: evidence, error } = useStore(check) ?? {};
+  // A wallet that has never synced may be offline, so its bubbles do not wait for evidence.
+  const canRead = check !== undefined && wallet?.snapshot.blockCount !== 0n;
+  return { evidence, isReading: canRead && evidence === undefined && error === undefined };
+}

@@ -1,0 +1,28 @@
+import type { WalletRecords } from "../store/wallet-records.ts";
+import type { PaymentContext } from "./context.ts";
+import { findCancellation } from "./saved-cancellations.ts";
+
+/** A step that a payment needs, and that the wallet does not take automatically. */
+export type NextStep = "resumeCancellation" | "approveFee";
+
+const FEE_REJECTIONS: readonly (string | undefined)[] = ["TxFeeError", "FeeMapDigestMismatch"];
+
+/** Returns a payment's next step, if any. It uses the network only if a node has rejected the payment's fee. */
+export async function findNextStep(
+  { pipeline, network }: PaymentContext,
+  records: WalletRecords,
+  id: string,
+): Promise<NextStep | undefined> {
+  const record = await pipeline.journal.findSummary(id);
+  if (record === undefined) return undefined;
+  if (record.cancelRequest !== undefined)
+    return (await findCancellation(records, record)) && "resumeCancellation";
+
+  const { state, attempts } = record;
+  const rejection = state.kind === "refused" ? state.result : pipeline.tracker.find(id)?.state.rejection;
+  const newest = attempts.at(-1);
+  if (newest === undefined || !FEE_REJECTIONS.includes(rejection)) return undefined;
+  // The rejected transaction may have been replaced since, or the fee may have fallen again.
+  const { minimumFees } = await network.networkState();
+  return newest.fee < (minimumFees.get(newest.feeTokenId) ?? 0n) ? "approveFee" : undefined;
+}
