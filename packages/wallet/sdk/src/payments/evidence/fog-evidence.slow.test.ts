@@ -8,6 +8,7 @@ import { MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 import { createIdempotencyKey } from "../random-key.ts";
 import { KeyEvidence } from "./key-evidence.ts";
+import { LedgerReader } from "./ledger-reader.ts";
 
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
 const key = { idempotencyKey: "order-1", ...QUICKLY };
@@ -144,4 +145,21 @@ test("submitting an undecided payment again takes a recovery scan into account",
   await wallet.recover();
   await expect(wallet.submit("order-1")).rejects.toMatchObject({ code: "Rejected", retryable: true });
   expect((await wallet.payment("order-1"))?.status).toEqual({ state: "void", reason: "outputTaken" });
+});
+
+test("a restored wallet reads paid and cancelled keys without a lookup", async () => {
+  const paid = createIdempotencyKey();
+  const cancelled = createIdempotencyKey();
+  await using lost = await openOverFog();
+  await lost.pay(invoice, { ...key, idempotencyKey: paid });
+  await lost.cancelKey(cancelled, QUICKLY);
+  await using restored = await openOverFog();
+  await restored.sync();
+  const lookups = [
+    vi.spyOn(network.ledgerService.client, "findTxOuts"),
+    vi.spyOn(LedgerReader.prototype, "contentsOf"),
+  ];
+  const states = await Promise.all([paid, cancelled, "unused"].map((id) => restored.readSyncedKey(id)));
+  expect(states).toEqual(["paid", "cancelled", "open"]);
+  for (const lookup of lookups) expect(lookup).not.toHaveBeenCalled();
 });
