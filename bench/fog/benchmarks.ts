@@ -100,8 +100,14 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
       measure: async () => (await import("./host-figures.ts")).hostFigures(isQuick ? 2 : 15),
     },
     {
-      name: "payment.",
-      measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 10 : 100),
+      name: "payment.visible",
+      isComparable: true,
+      measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 5 : 40),
+    },
+    {
+      name: "payment.idle",
+      isComparable: true,
+      measure: async () => (await import("./payment-figures.ts")).idleFigures(isQuick ? 75 : 300),
     },
   ];
 }

@@ -10,11 +10,11 @@ import pg from "pg";
 import { readSiteSettings } from "../../apps/cli/src/commands/fog/site/read-settings.ts";
 import type { SiteSettings } from "../../apps/cli/src/commands/fog/site/site-settings.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { type RunningCommand, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { listProcessTree, readThreadTimes, sum } from "../../testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { readProportionalMemory } from "./process-usage.ts";
+import { launch, run, serve } from "./server-commands.ts";
 
 /** The capacity that `fog run` chooses for a new devnet. */
 const CAPACITY = 65_536;
@@ -146,28 +146,4 @@ async function startSeparateServers(servers: AsyncDisposableStack, env: NodeJS.P
     startStore("fog-view", "fogView", `127.0.0.1:${view}`),
     startStore(`fog-ledger --oblivious-outputs ${CAPACITY}`, "fogLedger", `127.0.0.1:${ledger}`),
   ]);
-}
-
-/** Starts a server, and waits until it prints that it is running. */
-async function serve(resources: AsyncDisposableStack, line: string, env = process.env): Promise<void> {
-  await launch(resources, line, env).says(/Ctrl-C/);
-}
-
-/** Starts a server and returns it. Disposal stops it, and throws if it has failed. */
-function launch(resources: AsyncDisposableStack, line: string, env: NodeJS.ProcessEnv): RunningCommand {
-  const server = startMobilecoin(line.split(/\s+/), env);
-  resources.defer(async () => {
-    server.kill("SIGTERM");
-    await requireSuccess(line, server);
-  });
-  return server;
-}
-
-function run(line: string, env = process.env): Promise<void> {
-  return requireSuccess(line, startMobilecoin(line.split(/\s+/), env));
-}
-
-async function requireSuccess(line: string, { ended }: RunningCommand): Promise<void> {
-  const { status, out, err } = await ended;
-  if (status !== 0) throw new Error(`mobilecoin ${line} exited with status ${status}:\n${out}${err}`);
 }

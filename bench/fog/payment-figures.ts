@@ -1,39 +1,100 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { Devnet, devnetAccount, devnetFogAccount } from "@mobilecoin-ts/devnet";
-import { Wallet } from "@mobilecoin-ts/sdk";
+/** Measures wallets that sync on the React hooks' schedule, over a mobile link. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { devnetAccount } from "@mobilecoin-ts/devnet";
+import { httpTransport, type Network, openWallet, Wallet } from "@mobilecoin-ts/sdk";
+import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { getFeed } from "../../packages/wallet/client/src/react/wallet-feed.ts";
 import type { Figure } from "./figure.ts";
+import { startPaymentNetwork } from "./payment-network.ts";
 
-/**
- * Measures the delay from a block reaching a node's ledger to a Fog wallet showing the new balance, over sequential
- * payments on a local network.
- */
+const ROUND_TRIP_MS = 300;
+/** The longest polling interval in any release. A random pause of up to this length gives a payment a random phase. */
+const PHASE_MS = 5_000;
+/** How many devices watch the recipient's account, each with its own phase. */
+const DEVICES = 3;
+/** The time after which a new wallet has reached its steady schedule. */
+const SETTLE_MS = 35_000;
+const TIMEOUT_MS = 120_000;
+const MOB = 10n ** 12n;
+
+/** Measures the time from the call to `pay` until the recipient's hooks have the new balance. */
 export async function paymentFigures(payments: number): Promise<Figure[]> {
-  const directory = mkdtempSync(join(tmpdir(), "fog-bench-"));
-  try {
-    await using devnet = await Devnet.start(directory, { fog: true });
-    const payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
-    await using ledger = await devnet.connectFog();
-    const payee = new Wallet({ account: devnetFogAccount(0, devnet.fog!.info), ledger });
-    await payee.sync();
-    const times: number[] = [];
-    for (let i = 0; i < payments; i++) {
-      const before = payee.balances().get(0n) ?? 0n;
-      const payment = await payer.send({ to: payee.address, amount: 1n });
-      await payment.confirmed({ pollInterval: 5 });
-      const confirmed = performance.now();
-      while ((payee.balances().get(0n) ?? 0n) === before) await payee.sync();
-      times.push(performance.now() - confirmed);
-    }
-    times.sort((a, b) => a - b);
-    const at = (share: number): number =>
-      times[Math.min(times.length - 1, Math.floor(share * times.length))]!;
-    return [
-      { name: "payment.visible.median", value: at(0.5), unit: "ms" },
-      { name: "payment.visible.p99", value: at(0.99), unit: "ms" },
-    ];
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
+  await using resources = new AsyncDisposableStack();
+  const { network, devnet } = await startPaymentNetwork(resources);
+  const payer = await openApp(resources, network, AccountKey.random(undefined, network.fog));
+  const faucet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+  await faucet.send({ to: payer.wallet.address, amount: MOB });
+  const recipient = AccountKey.random(undefined, network.fog);
+  const devices = await Promise.all(
+    Array.from({ length: DEVICES }, async (_, i) => {
+      await sleep((i * PHASE_MS) / DEVICES);
+      return openApp(resources, network, recipient);
+    }),
+  );
+  await payer.waitForBalance(MOB);
+  await payer.wallet.warmUp();
+
+  const times: number[] = [];
+  for (let total = 1n; total <= payments; total++) {
+    await sleep(Math.random() * PHASE_MS);
+    const tappedAt = performance.now();
+    await Promise.all([
+      payer.wallet
+        .pay({ to: recipient.defaultSubaddress, amount: 1n })
+        .then((payment) => payment.confirmed()),
+      ...devices.map(async (device) => {
+        await device.waitForBalance(total);
+        times.push(performance.now() - tappedAt);
+      }),
+    ]);
   }
+  times.sort((a, b) => a - b);
+  return [
+    { name: "payment.visible.mean", value: times.reduce((a, b) => a + b) / times.length, unit: "ms" },
+    { name: "payment.visible.median", value: times[Math.floor(times.length / 2)]!, unit: "ms" },
+    { name: "payment.visible.p99", value: times[Math.floor(times.length * 0.99)]!, unit: "ms" },
+  ];
+}
+
+/** Counts a visible wallet's requests while there are no new blocks. The schedule repeats after 300 seconds. */
+export async function idleFigures(seconds: number): Promise<Figure[]> {
+  await using resources = new AsyncDisposableStack();
+  const { network } = await startPaymentNetwork(resources);
+  const { link } = await openApp(resources, network, AccountKey.random(undefined, network.fog));
+  await sleep(SETTLE_MS);
+  link.requests = 0;
+  await sleep(1000 * seconds);
+  return [{ name: "payment.idle.requests", value: (link.requests * 86_400) / seconds, unit: "per day" }];
+}
+
+/** Opens a wallet, subscribes to the feed that the hooks share, and waits for its first sync. */
+async function openApp(resources: AsyncDisposableStack, network: Network, account: AccountKey) {
+  const link = { requests: 0 };
+  const fetchSlowly: typeof fetch = async (...request) => {
+    link.requests++;
+    await sleep(ROUND_TRIP_MS / 2);
+    return fetch(...request).finally(() => sleep(ROUND_TRIP_MS / 2));
+  };
+  const wallet = await openWallet({
+    account,
+    network,
+    // Only wallets on a devnet check for reverts.
+    connect: { detectReverts: false, transport: (uri) => httpTransport(uri, { fetch: fetchSlowly }) },
+  });
+  resources.use(wallet);
+  // The feed uses only members that both kinds of wallet have.
+  const feed = getFeed(wallet as unknown as PageWallet);
+  resources.defer(feed.subscribe(() => {}));
+
+  const waitForBalance = async (total: bigint) => {
+    const deadline = performance.now() + TIMEOUT_MS;
+    while (!feed.read().hasSynced || feed.read().snapshot.balance().total < total) {
+      if (performance.now() > deadline)
+        throw new Error(`the balance did not reach ${total}`, { cause: feed.read().error });
+      await sleep(10);
+    }
+  };
+  await waitForBalance(0n);
+  return { wallet, link, waitForBalance };
 }

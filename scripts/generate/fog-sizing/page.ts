@@ -18,6 +18,7 @@ import {
 import {
   averageWithCold,
   COLD_SYNC,
+  countWalletMinute,
   DEPLOYMENTS,
   IDLE_SYNC,
   LATER_IDLE_SYNC,
@@ -35,6 +36,7 @@ type Cells = Readonly<Record<string, (sizing: Sizing) => string | number>>;
 export function buildSizingPage(page: string): string {
   const tables = [
     buildResources(),
+    buildOwnWallets(),
     buildLaterInvocations(),
     buildOutputs(),
     buildOutputMemory(),
@@ -86,8 +88,8 @@ const formatMemory = (sizing: Sizing) => formatBytes(total(sizing, (s) => s.serv
 const formatEnclaveMemory = (sizing: Sizing) => formatBytes(total(sizing, (s) => s.servers * s.enclaveBytes));
 
 /** Returns a table with one column per deployment. */
-function buildColumns(title: string, cells: Cells, idle: Sync = IDLE_SYNC): Table {
-  const sizings = DEPLOYMENTS.map((deployment) => sizeDeployment(COSTS, deployment, averageWithCold(idle)));
+function buildColumns(title: string, cells: Cells, sync: Sync = averageWithCold(IDLE_SYNC)): Table {
+  const sizings = DEPLOYMENTS.map((deployment) => sizeDeployment(COSTS, deployment, sync));
   const names = sizings.map(
     ({ deployment, view }) => `${formatCount(deployment.users)}${view.stripes > 1 ? ", striped" : ""}`,
   );
@@ -115,6 +117,18 @@ function buildResources(): Table {
   });
 }
 
+function buildOwnWallets(): Table {
+  const cells: Cells = {
+    "Visible wallets at the peak": (s) => round(60 * s.peakRate),
+    "`fog-view` and `fog-ledger` servers": (s) => both(s, (one) => one.servers),
+    Cores: countCores,
+    "Memory with simulated enclaves": formatMemory,
+    "Enclave memory on SGX": formatEnclaveMemory,
+    "Peak outbound bandwidth": formatBandwidth,
+  };
+  return buildColumns("Daily users, with this project's wallets", cells, countWalletMinute());
+}
+
 function buildLaterInvocations(): Table {
   const cells: Cells = {
     "`fog-view` servers": (s) => s.view.servers,
@@ -123,7 +137,7 @@ function buildLaterInvocations(): Table {
     "Enclave memory on SGX": formatEnclaveMemory,
     "Peak outbound bandwidth": formatBandwidth,
   };
-  return buildColumns("Daily users, with 21 invocations", cells, LATER_IDLE_SYNC);
+  return buildColumns("Daily users, with 21 invocations", cells, averageWithCold(LATER_IDLE_SYNC));
 }
 
 function buildOutputs(): Table {
@@ -185,6 +199,7 @@ function buildWorkload(): Table {
     "Idle, in an open session": IDLE_SYNC,
     "Mean of cold and idle": averageWithCold(IDLE_SYNC),
     "Idle, with 21 to 65 invocations": LATER_IDLE_SYNC,
+    "All syncs of this project's wallet in one minute": countWalletMinute(),
   };
   return [
     [

@@ -2,6 +2,7 @@
 import { MAX_PARTITIONS } from "@mobilecoin-ts/fog-shards";
 import { findUnstripedPartitions } from "../../../packages/fog/shards/src/server/stripe-advice.ts";
 import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";
+import { POLL_INTERVAL_MS } from "../../../packages/wallet/sdk/src/sync/app-activity.ts";
 import type { Deployment, Sync } from "./model.ts";
 
 export const COLD_SYNC: Sync = {
@@ -16,6 +17,18 @@ export const IDLE_SYNC: Sync = {
 
 /** An idle sync with 21 or more invocations. */
 export const LATER_IDLE_SYNC: Sync = { ...IDLE_SYNC, view: { connections: 0, calls: 3, keys: 130 } };
+
+/**
+ * Returns the requests of this project's wallet while it is visible for a minute, on a chain with a block before every
+ * sync. Each sync is followed by a held request to each service.
+ */
+export function countWalletMinute(): Sync {
+  const syncs = 1 + 60_000 / POLL_INTERVAL_MS;
+  return {
+    view: { connections: 1, calls: 3 * syncs, keys: 10 * syncs },
+    ledger: { connections: 1, calls: 2 * syncs, keys: 32 * syncs },
+  };
+}
 
 /** Returns the mean sync if half of the syncs are cold. */
 export function averageWithCold(idle: Sync): Sync {

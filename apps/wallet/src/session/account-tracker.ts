@@ -108,7 +108,6 @@ export class AccountTracker {
   async close(): Promise<void> {
     this.#closing.abort();
     this.#unsubscribe();
-    this.#wake();
     await this.#running;
     await this.#options.wallet.close();
   }
@@ -160,8 +159,10 @@ export class AccountTracker {
     this.#unsubscribe = names.subscribe(() => void this.#show().catch(() => {}));
     this.#journal.followOtherTabs(this.#closing.signal);
     // Closing does not wait for the backlog, and the first sync repeats a failed read.
-    const polling = abortable(stored, this.#closing.signal).finally(() => this.#poll());
-    this.#running = Promise.allSettled([this.#listen(), polling]);
+    const ready = abortable(stored, this.#closing.signal).catch(() => {});
+    this.#running = this.#listen(ready).catch((error: unknown) => {
+      this.#syncStatus.value = { state: "offline", since: new Date(), error };
+    });
   }
 
   /** Displays the funds and the open payments if reading the whole journal would delay unlocking. Returns whether it did. */
@@ -178,12 +179,27 @@ export class AccountTracker {
     await this.#save(() => this.#saveProgress());
   }
 
-  async #listen(): Promise<void> {
+  /** Follows the wallet's events, and syncs on the SDK's schedule once `ready` has resolved. */
+  async #listen(ready: Promise<void>): Promise<void> {
     const { signal } = this.#closing;
-    // Leave polling to `#poll`, which needs to know whether each attempt succeeded.
+    let updating = ready;
+    const update = (queriesNetwork: boolean) => {
+      updating = updating.then(async () => {
+        if (!signal.aborted && !this.#scan.signal.aborted) await this.#sync(queriesNetwork);
+      });
+      return updating;
+    };
     for await (const event of this.#options.wallet.events({
       signal,
-      pollInterval: Number.POSITIVE_INFINITY,
+      activity: {
+        readPace: () => this.#readPace(),
+        setWake: (wake) => {
+          // The call fails only if the wallet has closed.
+          this.#wake = () => void wake().catch(() => {});
+        },
+      },
+      runSync: () => update(true),
+      onIdle: (isCurrent) => (isCurrent ? update(false) : undefined),
     })) {
       // The next sync repeats a failed update, and reports the error if it persists.
       const retryLater = () => {
@@ -192,23 +208,17 @@ export class AccountTracker {
       if (event.type === "snapshot") await this.#show().catch(retryLater);
       if (event.type === "payment") await this.#journal.read(event.payment.id).catch(retryLater);
     }
+    await updating;
   }
 
-  async #poll(): Promise<void> {
+  #readPace() {
     const { isWatched, isSelected } = this.#options;
-    while (!this.#closing.signal.aborted) {
-      // A wake-up during a sync causes another one, because the current sync may have read the ledger already.
-      const { promise, resolve } = Promise.withResolvers<void>();
-      this.#wake = resolve;
-      if (!this.#scan.signal.aborted) await this.#sync();
-      const whileVisible = isSelected() ? VISIBLE_POLL_MS : UNSELECTED_POLL_MS;
-      const timer = setTimeout(resolve, isWatched() ? whileVisible : HIDDEN_POLL_MS);
-      await promise;
-      clearTimeout(timer);
-    }
+    if (!isWatched()) return { interval: HIDDEN_POLL_MS, mayHold: false };
+    return { interval: isSelected() ? VISIBLE_POLL_MS : UNSELECTED_POLL_MS, mayHold: isSelected() };
   }
 
-  async #sync(): Promise<void> {
+  /** Updates the view and the vault. `queriesNetwork` is false if the wallet is known to have the latest block. */
+  async #sync(queriesNetwork = true): Promise<void> {
     const { wallet, onSync } = this.#options;
     const scan = this.#scan.signal;
     const signal = AbortSignal.any([this.#closing.signal, scan]);
@@ -221,7 +231,7 @@ export class AccountTracker {
     };
     try {
       await this.#journal.readHeld();
-      await wallet.sync({ signal, onProgress }).catch(ignoreAbsentSigner);
+      if (queriesNetwork) await wallet.sync({ signal, onProgress }).catch(ignoreAbsentSigner);
       const { snapshot } = wallet;
       onSync();
       // The next sync repeats a failed check. Until then, the vault keeps its copy of each offer.

@@ -1,7 +1,8 @@
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { ExternalStore, toError } from "./external-store.ts";
 
-const POLL_INTERVAL_MS = 5_000;
+/** How often `polls` advances during a stalled sync, in milliseconds. */
+const STALL_INTERVAL_MS = 5_000;
 
 interface FeedState {
   readonly snapshot: PageSnapshot;
@@ -11,12 +12,12 @@ interface FeedState {
   readonly paymentChanges: number;
   /** The id of the payment in the latest of those events. */
   readonly changedPaymentId: string | undefined;
-  /** The number of polls that have ended. A stalled sync counts once for each interval. */
+  /** The number of polls that have ended or were skipped. A stalled sync counts once for each interval. */
   readonly polls: number;
   readonly error: Error | undefined;
 }
 
-/** The one event stream, and therefore the one polling loop, that all hooks of a wallet share. */
+/** The one event stream, and therefore the one sync schedule, that all hooks of a wallet share. */
 class WalletFeed extends ExternalStore<FeedState> {
   /** The payments that could still land when the hooks first saw the wallet. */
   readonly interrupted: PageWallet["openPayments"];
@@ -48,29 +49,35 @@ class WalletFeed extends ExternalStore<FeedState> {
     const countStall = () => {
       timer = setTimeout(() => {
         countStall();
-        this.update({ polls: this.read().polls + 1 });
-      }, POLL_INTERVAL_MS);
+        this.#countPoll();
+      }, STALL_INTERVAL_MS);
     };
     // The feed calls `sync` directly, because no event reports a successful sync that found nothing new.
-    const poll = async () => {
+    const runSync = async () => {
+      if (signal.aborted) return;
+      // A restarted engine can request a sync while the previous one is still running.
+      clearTimeout(timer);
       countStall();
       const error = await this.#wallet.sync({ signal }).then(() => undefined, toError);
       clearTimeout(timer);
       if (signal.aborted) return;
       const hasSynced = this.read().hasSynced || error === undefined;
       this.update({ snapshot: this.#wallet.snapshot, hasSynced, polls: this.read().polls + 1, error });
-      timer = setTimeout(poll, POLL_INTERVAL_MS);
     };
-    this.#follow(signal).catch((error: unknown) => report(toError(error)));
-    void poll();
+    this.#follow(signal, runSync).catch((error: unknown) => report(toError(error)));
     return () => {
       stopped.abort();
       clearTimeout(timer);
     };
   }
 
-  async #follow(signal: AbortSignal): Promise<void> {
-    for await (const event of this.#wallet.events({ signal, pollInterval: Number.POSITIVE_INFINITY })) {
+  #countPoll(): void {
+    this.update({ polls: this.read().polls + 1 });
+  }
+
+  async #follow(signal: AbortSignal, runSync: () => Promise<void>): Promise<void> {
+    const onIdle = () => this.#countPoll();
+    for await (const event of this.#wallet.events({ signal, runSync, onIdle })) {
       if (signal.aborted) return;
       const { snapshot } = this.#wallet;
       if (event.type === "snapshot") this.update({ snapshot });
@@ -82,6 +89,8 @@ class WalletFeed extends ExternalStore<FeedState> {
         });
       if (event.type === "unreachable") this.update({ error: toError(event.error) });
     }
+    // The stream also ends if the wallet is closed. A sync then reports that as the hooks' error.
+    await runSync();
   }
 }
 

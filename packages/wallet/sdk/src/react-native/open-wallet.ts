@@ -9,6 +9,7 @@ import type { Store } from "../store/store.ts";
 import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
 import type { ReceivedState } from "../worker/served-wallet.ts";
 import { walletBehind } from "../worker/wallet-behind.ts";
+import { createAppVisibility } from "./app-visibility.ts";
 import { chooseEngine, type EngineChoice, type EngineKind, type Platform } from "./choose-engine.ts";
 import { copyData } from "./copy-data.ts";
 import { startInApp } from "./in-app-engine.ts";
@@ -146,11 +147,15 @@ export async function openWalletOn(
     if (store !== given) await store.close();
   };
   try {
-    const wallet = await walletBehind(async (listener) => {
-      publish = listener;
-      const { state } = await supervisor.run(async (instance) => instance);
-      return { methods: restartableMethods(supervisor), state };
-    }, release);
+    const wallet = await walletBehind(
+      async (listener) => {
+        publish = listener;
+        const { state } = await supervisor.run(async (instance) => instance);
+        return { methods: restartableMethods(supervisor), state };
+      },
+      release,
+      createAppVisibility(),
+    );
     const native = Object.assign(wallet, { engine: supervisor.engine });
     return Object.defineProperty(native, "engine", { get: () => supervisor.engine });
   } catch (error) {

@@ -26,6 +26,10 @@ interface PeerModules {
     useSyncExternalStore<T>(subscribe: (notify: () => void) => () => void, read: () => T): T;
   };
   "react-native": {
+    AppState?: {
+      readonly currentState: string | null;
+      addEventListener(type: "change", listener: () => void): { remove(): void };
+    };
     TurboModuleRegistry: {
       get(name: "RNGetRandomValues"): { getRandomBase64(length: number): string } | null | undefined;
     };

@@ -106,7 +106,7 @@ export class AccountSync {
   syncLedger(options: SyncOptions = {}): Promise<{ readonly slowRequest: Promise<void> | undefined }> {
     const sync = this.#syncs.run(async () => {
       options.signal?.throwIfAborted();
-      const { source, binding, clock, throttle, signer, recovery } = this.#options;
+      const { source, binding, throttle, signer, recovery } = this.#options;
       const { heights } = source;
       const { blockCount, revision } = source.outputs;
       const onProgress = this.#savingProgress(options);
@@ -128,7 +128,7 @@ export class AccountSync {
         else if (HEIGHTS.some((name) => source.heights[name] !== heights[name]))
           this.#emit({ type: "changed" });
       }
-      if (!this.#isSaved && clock.now() - this.#savedAt >= SAVE_INTERVAL_MS) this.#saveInBackground();
+      this.saveIfDue();
       return { slowRequest: this.#slowRequest };
     });
     return abortable(sync, options.signal);
@@ -224,6 +224,12 @@ export class AccountSync {
   markChanged(): void {
     this.#isSaved = false;
     this.#emit({ type: "changed" });
+  }
+
+  /** Starts saving unsaved changes, unless the state was saved recently. */
+  saveIfDue(): void {
+    if (!this.#isSaved && this.#options.clock.now() - this.#savedAt >= SAVE_INTERVAL_MS)
+      this.#saveInBackground();
   }
 
   /** Saves the state now. A sync that is still running saves again when it finishes. */

@@ -7,6 +7,8 @@ import type { BlockCount } from "@mobilecoin-ts/transaction";
 
 /** The minimum time between two queries, in milliseconds. */
 const INTERVAL_MS = 10_000;
+/** The minimum time between two queries while the wallet syncs on the default schedule. */
+const SCHEDULED_INTERVAL_MS = 60_000;
 
 /** Tracks the consensus nodes' block count in the background. */
 export class NodeHeight {
@@ -14,6 +16,7 @@ export class NodeHeight {
   readonly #clock: Clock;
   readonly #onResponse: () => void;
   #blockCount = 0n;
+  #schedules = 0;
   #queriedAt = Number.NEGATIVE_INFINITY;
   /** The start time of the query that returned `#blockCount`. */
   #validAt = Number.NEGATIVE_INFINITY;
@@ -29,10 +32,16 @@ export class NodeHeight {
     return this.#blockCount;
   }
 
+  /** Limits queries to one a minute until the returned function is called. */
+  slowDown(): () => void {
+    this.#schedules++;
+    return () => void this.#schedules--;
+  }
+
   /** Starts a query if one is due. Call it before a sync, so that its timing cannot depend on what the sync finds. */
   refresh(): void {
     const now = this.#clock.now();
-    if (now - this.#queriedAt < INTERVAL_MS) return;
+    if (now - this.#queriedAt < (this.#schedules > 0 ? SCHEDULED_INTERVAL_MS : INTERVAL_MS)) return;
     this.#queriedAt = now;
     // A wallet can sync without a node. The previous height remains until a later query succeeds.
     this.#query(now).catch(() => {});

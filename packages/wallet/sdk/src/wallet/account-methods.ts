@@ -217,13 +217,13 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Yields snapshots, payment updates and connection events, and polls the network while it is in use. It ends when the
+   * Yields snapshots, payment updates and connection events, and syncs the wallet while it is in use. It ends when the
    * signal is aborted or the wallet is closed. A slow consumer receives only the latest event for each subject, such as
    * a payment or a server.
    *
    * @example
    * ```ts
-   * for await (const event of wallet.events({ pollInterval: 2_000 })) {
+   * for await (const event of wallet.events()) {
    *   if (event.type === "snapshot") console.log(formatAmount(event.snapshot.amounts().total));
    *   if (event.type === "payment") console.log(event.payment.id, event.payment.status.state);
    * }
@@ -233,7 +233,13 @@ export abstract class AccountMethods {
     const { events, clock } = this.#core.options;
     return eventStream(
       {
-        ...{ events, clock, closing: this.#core.pipeline.tracker.closing },
+        events,
+        clock,
+        closing: this.#core.pipeline.tracker.closing,
+        blocks: this.#core.blocks,
+        readSyncedCount: () => this.#core.syncedCount,
+        refresh: () => this.#core.refreshWithoutFog(),
+        slowHeightChecks: () => this.#core.slowHeightChecks(),
         sync: async (syncOptions) => {
           await this.#core.reload();
           await this.#core.syncAndCompare(syncOptions);

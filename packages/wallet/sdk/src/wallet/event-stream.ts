@@ -1,21 +1,31 @@
-import { type Clock, pause } from "@mobilecoin-ts/runtime";
+import { pause } from "@mobilecoin-ts/runtime";
 import type { SyncOptions } from "../sync/account-source.ts";
+import { type AppActivity, followVisibility, pageVisibility } from "../sync/app-activity.ts";
+import { type ScheduledWallet, SyncScheduler } from "../sync/sync-scheduler.ts";
 import type { EventHub, WalletEvent } from "./wallet-events.ts";
-
-const POLL_INTERVAL_MS = 5_000;
 
 export interface EventOptions {
   readonly signal?: AbortSignal;
   /**
-   * The interval between network polls, in milliseconds. Defaults to 5,000. If it is `Infinity`, the wallet queries the
-   * network only when `sync` is called.
+   * A fixed interval between network polls, in milliseconds. If it is `Infinity`, the wallet queries the network only
+   * when `sync` is called. By default, the wallet syncs when Fog announces a block, or every five seconds if Fog cannot
+   * do that, and once a minute while the app is hidden.
    */
   readonly pollInterval?: number;
+  /** @internal Replaces the page's visibility in the default schedule. */
+  readonly activity?: AppActivity;
+  /** @internal Runs each sync of the default schedule, for a caller that needs its result. It must not throw. */
+  readonly runSync?: () => Promise<void>;
+  /** @internal See `ScheduledWallet.onIdle`. */
+  readonly onIdle?: (isCurrent: boolean) => void | Promise<void>;
 }
 
-export interface EventSource {
+export interface EventSource extends Pick<ScheduledWallet, "clock" | "blocks" | "readSyncedCount"> {
   readonly events: EventHub;
-  readonly clock: Clock;
+  /** Does the work of a poll that does not involve Fog. */
+  readonly refresh: () => Promise<void>;
+  /** Makes height checks less frequent until the returned function is called. */
+  readonly slowHeightChecks: () => (() => void) | undefined;
   /** A signal that aborts when the wallet closes. */
   readonly closing: AbortSignal;
   readonly sync: (options: SyncOptions) => Promise<void>;
@@ -23,10 +33,10 @@ export interface EventSource {
   readonly firstEvent: () => WalletEvent | undefined;
 }
 
-/** Yields a wallet's events, and polls the network for as long as the generator is in use. */
+/** Yields a wallet's events, and keeps it synced for as long as the generator is in use. */
 export async function* eventStream(
   source: EventSource,
-  { signal, pollInterval = POLL_INTERVAL_MS }: EventOptions,
+  { signal, ...options }: EventOptions,
 ): AsyncGenerator<WalletEvent> {
   using queue = source.events.listen();
   const first = source.firstEvent();
@@ -34,7 +44,9 @@ export async function* eventStream(
   const ended = new AbortController();
   const stop = AbortSignal.any([ended.signal, source.closing, ...(signal === undefined ? [] : [signal])]);
   stop.addEventListener("abort", () => queue.wake());
-  const polling = poll(source, pollInterval, stop);
+  const polling = keepSynced(source, options, stop);
+  // The stream ends, and then throws the error.
+  polling.catch(() => ended.abort());
   try {
     while (!stop.aborted) {
       const event = queue.take();
@@ -47,16 +59,32 @@ export async function* eventStream(
   }
 }
 
-async function poll(
-  { sync, events, clock }: EventSource,
-  interval: number,
-  stop: AbortSignal,
-): Promise<void> {
-  if (interval === Number.POSITIVE_INFINITY) return;
-  while (!stop.aborted) {
-    await sync({ signal: stop }).catch((error: unknown) => {
-      if (!stop.aborted) events.emit({ type: "unreachable", error });
-    });
-    await pause(clock, interval, stop);
+async function keepSynced(source: EventSource, options: EventOptions, stop: AbortSignal): Promise<void> {
+  const { pollInterval } = options;
+  if (pollInterval === Number.POSITIVE_INFINITY) return;
+  const report = (error: unknown) => {
+    if (!stop.aborted) source.events.emit({ type: "unreachable", error });
+  };
+  const sync = () => source.sync({ signal: stop }).catch(report);
+  if (pollInterval !== undefined) {
+    while (!stop.aborted) {
+      await sync();
+      await pause(source.clock, pollInterval, stop);
+    }
+    return;
+  }
+
+  const onIdle = async (isCurrent: boolean) => {
+    await source.refresh();
+    await options.onIdle?.(isCurrent);
+  };
+  const page = followVisibility(pageVisibility);
+  const restoreHeightChecks = source.slowHeightChecks();
+  try {
+    const wallet = { ...source, sync: options.runSync ?? sync, onIdle };
+    await new SyncScheduler(wallet, options.activity ?? page.activity, stop).run();
+  } finally {
+    restoreHeightChecks?.();
+    page.stop();
   }
 }

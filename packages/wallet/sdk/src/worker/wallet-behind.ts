@@ -1,4 +1,5 @@
 import { SdkError } from "../error.ts";
+import { followVisibility, pageVisibility, type Visibility } from "../sync/app-activity.ts";
 import type { EventOptions } from "../wallet/event-stream.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet } from "./page-wallet.ts";
@@ -13,6 +14,7 @@ import type { ReceivedEvent, ReceivedState, ServedWallet } from "./served-wallet
 export async function walletBehind(
   open: (onState: (state: ReceivedState) => void) => Promise<Pick<ServedWallet, "methods" | "state">>,
   end: (reason: SdkError) => void | Promise<void>,
+  visibility: Visibility = pageVisibility,
 ): Promise<PageWallet> {
   let state: ReturnType<typeof stateOf>;
   const { methods, state: first } = await open((received) => {
@@ -49,10 +51,14 @@ export async function walletBehind(
     // The released signature declares the worker's types for the watcher's arguments, although they are copies.
     watch: methods.watch as PageWallet["watch"],
     events: async function* (callOptions?: EventOptions) {
+      const app = callOptions?.pollInterval === undefined ? followVisibility(visibility) : undefined;
+      const options = app === undefined ? callOptions : { activity: app.activity, ...callOptions };
       try {
-        for await (const event of await methods.events(callOptions)) yield eventOf(event);
+        for await (const event of await methods.events(options)) yield eventOf(event);
       } catch (error) {
         if (error !== ended) throw error;
+      } finally {
+        app?.stop();
       }
     },
   };

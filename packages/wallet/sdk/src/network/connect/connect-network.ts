@@ -97,6 +97,8 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
   readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
   /** @internal */
   readonly findQuorumBlockCount: NodeComparison["findQuorumBlockCount"] | undefined;
+  /** @internal */
+  readonly heldRequests: FogAccess["heldRequests"];
   readonly #nodes: Service<ConsensusConnection>;
   readonly #comparison: NodeComparison | undefined;
   /** Background height queries have separate connections, so that their failures cannot end a payment's session. */
@@ -130,6 +132,10 @@ export class NetworkConnection implements FogAccess, AsyncDisposable {
       getOutputs: outputQuery(session()),
       transport: session().transport,
     }));
+    this.heldRequests = {
+      view: this.#services.openHeldRequest("fogView", view),
+      ledger: this.#services.openHeldRequest("fogLedger", ledger),
+    };
     this.#access = new FogNetwork({
       queryView: enclaveCall(view, (query) => query),
       fogLedger: new LedgerClient({

@@ -1,3 +1,4 @@
+import { createClient } from "@connectrpc/connect";
 import {
   AttestationError,
   type AttestationRoot,
@@ -6,11 +7,14 @@ import {
   type VerifiedEvidence,
 } from "@mobilecoin-ts/attestation";
 import { localEvidenceVerifier } from "@mobilecoin-ts/attestation/internal";
+import { callOptions } from "@mobilecoin-ts/connection";
 import { FogError } from "@mobilecoin-ts/fog";
 import { type FogEndpoint, ReportSource } from "@mobilecoin-ts/fog/client";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { type ConnectionProxy, getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
+import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
+import { type HeldRequest, HOLD_TIMEOUT_MS } from "../../sync/block-watcher.ts";
 import type { Network, NetworkEnclave } from "../network.ts";
 import { Closing } from "./closing.ts";
 import { CredentialCache, type Credentials } from "./credentials.ts";
@@ -18,8 +22,8 @@ import { type EnclaveCheck, outcomeOf } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
 import { guessOperatorDomain } from "./operator-domain.ts";
 import { ServerHealth } from "./server-health.ts";
-import { Service } from "./service.ts";
-import { closedError, type ServiceName } from "./service-error.ts";
+import { type Endpoint, Service } from "./service.ts";
+import { closedError, noServer, type ServiceName } from "./service-error.ts";
 import { recoveringTransport, type ServiceTransport, watchedTransport } from "./service-transport.ts";
 import { switchingTransport } from "./switching-transport.ts";
 
@@ -72,6 +76,7 @@ export class NetworkServices {
   readonly #proxy: ConnectionProxy | undefined;
   readonly #root: AttestationRoot;
   readonly #transports = new Set<ServiceTransport>();
+  readonly #credentials = new Map<ServiceName, CredentialCache | undefined>();
 
   constructor(network: Network, options: ServicesOptions) {
     const { developmentRoot } = network;
@@ -97,6 +102,7 @@ export class NetworkServices {
     const uris = this.#network[name].map((uri) => new ServiceUri(KINDS[name], uri));
     const { credentials: ask, onEndpoint } = this.#options;
     const credentials = ask === undefined ? undefined : new CredentialCache(() => ask(name), systemClock);
+    this.#credentials.set(name, credentials);
     const trusted = { identities: trust[name], root: this.#root, chainId };
     const endpoints = uris.map((uri) => {
       const server = { service: name, uri: String(uri) };
@@ -120,6 +126,34 @@ export class NetworkServices {
       };
     });
     return new Service({ name, endpoints, clock: systemClock, random: Math.random, closing: this.closing });
+  }
+
+  /**
+   * Returns a function that sends a held request to the service's current server. It has separate transports, so that
+   * a failure does not affect the server's health, a session's cookies or the choice between HTTP and gRPC.
+   */
+  openHeldRequest<Client>(name: "fogView" | "fogLedger", service: Service<Client>): HeldRequest {
+    const transports = new Map<Endpoint<Client>, ServiceTransport>();
+    return (blockCount, signal) =>
+      this.closing.run(async () => {
+        const { current } = service;
+        const uris = this.#network[name].map((listed) => new ServiceUri(name, listed));
+        const uri = uris.find((listed) => String(listed) === current?.uri);
+        if (current === undefined || uri === undefined) throw noServer(name);
+        const transport = transports.get(current) ?? recoveringTransport(this.#transportTo(uri, false));
+        transports.set(current, transport);
+
+        const client = createClient(name === "fogView" ? FogViewWaitAPI : FogLedgerWaitAPI, transport);
+        const call = (authorization?: string) => {
+          const settings = {
+            chainId: this.#network.chainId,
+            timeoutMs: HOLD_TIMEOUT_MS,
+            ...(authorization !== undefined && { authorization: () => authorization }),
+          };
+          return client.waitForBlock({ blockCount }, callOptions(settings, signal));
+        };
+        return (await (this.#credentials.get(name)?.use(call, signal) ?? call())).blockCount;
+      });
   }
 
   /** Returns whether a node seems to belong to Fog ledger's operator, whose proofs its unsigned headers cannot confirm. */
@@ -187,17 +221,18 @@ export class NetworkServices {
     );
   }
 
-  #transportTo(uri: ServiceUri): ServiceTransport {
+  #transportTo(uri: ServiceUri, maySwitch = true): ServiceTransport {
     const { transport: create } = this.#options;
-    const transport = create === undefined ? this.#defaultTransport(uri) : this.#customTransport(create, uri);
+    const transport =
+      create === undefined ? this.#defaultTransport(uri, maySwitch) : this.#customTransport(create, uri);
     this.#transports.add(transport);
     return transport;
   }
 
-  #defaultTransport(uri: ServiceUri): ServiceTransport {
+  #defaultTransport(uri: ServiceUri, maySwitch: boolean): ServiceTransport {
     const { fallbackTransport } = this.#options;
     const http = httpTransport(uri, { gatewayUrl: this.#network.gateway?.url, proxy: this.#proxy });
-    return fallbackTransport === undefined || this.#network.gateway !== undefined
+    return !maySwitch || fallbackTransport === undefined || this.#network.gateway !== undefined
       ? http
       : switchingTransport(http, () => this.#customTransport(fallbackTransport, uri));
   }

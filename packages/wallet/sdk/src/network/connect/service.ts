@@ -70,6 +70,11 @@ export class Service<Client> {
     return this.#endpoints;
   }
 
+  /** The server that handled the latest call, if there has been one. */
+  get current(): Endpoint<Client> | undefined {
+    return this.#current;
+  }
+
   /** Sends later calls to this server for as long as it is healthy. */
   prefer(endpoint: Endpoint<Client>): void {
     this.#current = endpoint;
