@@ -22,6 +22,8 @@ class WalletFeed extends ExternalStore<FeedState> {
   /** The payments that could still land when the hooks first saw the wallet. */
   readonly interrupted: PageWallet["openPayments"];
   readonly #wallet: PageWallet;
+  /** The error from the latest sync, if it failed. */
+  #syncError: Error | undefined;
 
   constructor(wallet: PageWallet) {
     super({
@@ -61,6 +63,7 @@ class WalletFeed extends ExternalStore<FeedState> {
       const error = await this.#wallet.sync({ signal }).then(() => undefined, toError);
       clearTimeout(timer);
       if (signal.aborted) return;
+      this.#syncError = error;
       const hasSynced = this.read().hasSynced || error === undefined;
       this.update({ snapshot: this.#wallet.snapshot, hasSynced, polls: this.read().polls + 1, error });
     };
@@ -71,12 +74,13 @@ class WalletFeed extends ExternalStore<FeedState> {
     };
   }
 
-  #countPoll(): void {
-    this.update({ polls: this.read().polls + 1 });
+  #countPoll(change: Partial<FeedState> = {}): void {
+    this.update({ ...change, polls: this.read().polls + 1 });
   }
 
   async #follow(signal: AbortSignal, runSync: () => Promise<void>): Promise<void> {
-    const onIdle = () => this.#countPoll();
+    // Like a successful poll, a working held request clears an error that an event has reported.
+    const onIdle = (isCurrent: boolean) => this.#countPoll(isCurrent ? { error: this.#syncError } : {});
     for await (const event of this.#wallet.events({ signal, runSync, onIdle })) {
       if (signal.aborted) return;
       const { snapshot } = this.#wallet;
