@@ -6,7 +6,7 @@ import { abortable, type Clock, growingPause, withTimeLimit } from "@mobilecoin-
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { withConnectionSlot } from "../network/connect/connection-slot.ts";
 
-/** Servers respond after 25 seconds at the latest, plus the time over which they spread their responses. */
+/** Servers respond after 25 seconds at the latest. The remainder allows for a slow link. */
 export const HOLD_TIMEOUT_MS = 35_000;
 /** A server that responds sooner without a new block does not hold requests. */
 const MIN_HOLD_MS = 5_000;
