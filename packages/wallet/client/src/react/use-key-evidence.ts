@@ -3,8 +3,13 @@ import { useMemo } from "react";
 import { useStore } from "./external-store.ts";
 import { MessageCheck } from "./message-check.ts";
 
+interface KeyReading {
+  readonly evidence: Awaited<ReturnType<PageWallet["readSyncedKey"]>> | undefined;
+  readonly isReading: boolean;
+}
+
 /** Follows a key's state in the account's synced outputs. It sends no request. */
-export function useKeyEvidence(wallet: PageWallet | undefined, key: string | undefined) {
+export function useKeyEvidence(wallet: PageWallet | undefined, key: string | undefined): KeyReading {
   const check = useMemo(() => {
     if (wallet === undefined || key === undefined) return undefined;
     return new MessageCheck(wallet, {
