@@ -3,28 +3,32 @@ import { deepStrictEqual } from "node:assert";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { buffer } from "node:stream/consumers";
-import { setTimeout } from "node:timers/promises";
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 
 const [address, wallets] = process.argv.slice(2);
 const { input, output, name } = FogViewWaitAPI.method.waitForBlock;
 
-async function waitForSecondBlock(): Promise<number> {
+async function requestBlockCount(blockCount: bigint): Promise<bigint> {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const options = { method: "POST", headers: { "content-type": "application/x-protobuf" } };
+    const options = { method: "POST", agent: false, headers: { "content-type": "application/x-protobuf" } };
     request(`http://${address}/gw/${FogViewWaitAPI.typeName}/${name}`, options, resolve)
       .on("error", reject)
-      .end(toBinary(input, create(input, { blockCount: 1n })));
+      .end(toBinary(input, create(input, { blockCount })));
   });
   deepStrictEqual(response.statusCode, 200, "a request was rejected; check that ulimit -n is at least 20000");
-  return fromBinary(output, await buffer(response)).blockCount > 1n ? Date.now() : waitForSecondBlock();
+  return fromBinary(output, await buffer(response)).blockCount;
+}
+
+async function waitForSecondBlock(): Promise<number> {
+  return (await requestBlockCount(1n)) > 1n ? Date.now() : waitForSecondBlock();
 }
 
 void once(process, "disconnect").then(() => process.exit());
 const waits: Promise<number>[] = [];
 while (waits.length < Number(wallets)) {
-  // Connect gradually, so that the listener's backlog does not overflow.
-  if (waits.push(waitForSecondBlock()) % 100 === 0) await setTimeout(50);
+  // Wait until the server has accepted each batch of connections, so that its backlog does not overflow.
+  if (waits.length % 100 === 0) await requestBlockCount(0n);
+  waits.push(waitForSecondBlock());
 }
 process.send?.((await Promise.all(waits)).sort((a, b) => a - b));
