@@ -12,8 +12,9 @@ import { median } from "../../testkit/runs/median.ts";
 import { readChildrenPeakMemory, readCpuTimes } from "../fog/process-usage.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
-const SETTLE_MS = 3_000;
-const IDLE_MS_PER_RUN = 2_000;
+/** The wait before the idle measurement, which would otherwise include the last of the startup work. */
+const SETTLE_MS = 10_000;
+const IDLE_MS_PER_RUN = 5_000;
 
 type Measurements = Record<string, number>;
 
