@@ -21,10 +21,7 @@ const MOB = 10n ** 12n;
 /** Measures the time from the call to `pay` until the recipient's hooks have the new balance. */
 export async function paymentFigures(payments: number): Promise<Figure[]> {
   await using resources = new AsyncDisposableStack();
-  const { network, devnet } = await startPaymentNetwork(resources);
-  const payer = await openApp(resources, network, AccountKey.random(undefined, network.fog));
-  const faucet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
-  await faucet.send({ to: payer.wallet.address, amount: MOB });
+  const { network, payer } = await startWithPayer(resources);
   const recipient = AccountKey.random(undefined, network.fog);
   const devices = await Promise.all(
     Array.from({ length: DEVICES }, async (_, i) => {
@@ -32,7 +29,6 @@ export async function paymentFigures(payments: number): Promise<Figure[]> {
       return openApp(resources, network, recipient);
     }),
   );
-  await payer.waitForBalance(MOB);
   await payer.wallet.warmUp();
 
   const times: number[] = [];
@@ -60,12 +56,21 @@ export async function paymentFigures(payments: number): Promise<Figure[]> {
 /** Counts a visible wallet's requests while there are no new blocks. The schedule repeats after 300 seconds. */
 export async function idleFigures(seconds: number): Promise<Figure[]> {
   await using resources = new AsyncDisposableStack();
-  const { network } = await startPaymentNetwork(resources);
-  const { link } = await openApp(resources, network, AccountKey.random(undefined, network.fog));
+  const { link } = (await startWithPayer(resources)).payer;
   await sleep(SETTLE_MS);
   link.requests = 0;
   await sleep(1000 * seconds);
   return [{ name: "payment.idle.requests", value: (link.requests * 86_400) / seconds, unit: "per day" }];
+}
+
+/** Starts the network and funds a wallet. Fog view lags behind Fog ledger until it has ingested that block. */
+async function startWithPayer(resources: AsyncDisposableStack) {
+  const { network, devnet } = await startPaymentNetwork(resources);
+  const payer = await openApp(resources, network, AccountKey.random(undefined, network.fog));
+  const faucet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+  await faucet.send({ to: payer.wallet.address, amount: MOB });
+  await payer.waitForBalance(MOB);
+  return { network, payer };
 }
 
 /** Opens a wallet, subscribes to the feed that the hooks share, and waits for its first sync. */
