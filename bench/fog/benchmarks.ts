@@ -102,7 +102,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     {
       name: "payment.visible",
       isComparable: true,
-      measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 5 : 40),
+      measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 8 : 40),
     },
     {
       name: "payment.idle",

@@ -8,6 +8,12 @@ export interface IndexRange {
 export class IndexRanges {
   /** The ranges in ascending order. No two ranges overlap or are adjacent. */
   readonly #ranges: IndexRange[] = [];
+  #revision = 0;
+
+  /** A counter that increases whenever the set grows. */
+  get revision(): number {
+    return this.#revision;
+  }
 
   get list(): readonly IndexRange[] {
     return this.#ranges;
@@ -37,6 +43,7 @@ export class IndexRanges {
       to: next < to ? to : next,
     };
     this.#ranges.splice(first, touching.length, merged);
+    this.#revision++;
     return added;
   }
 

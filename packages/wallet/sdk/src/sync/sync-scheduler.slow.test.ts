@@ -189,3 +189,14 @@ test("an explicit interval applies even to a hidden page", async () => {
   await advance(1.5);
   expect([wallet.snapshot.balance().total, fog.requests]).toEqual([2n, 0]);
 });
+
+test("a new subaddress is searched at the next poll, and a known one causes no sync", async () => {
+  const { wallet, syncs } = await follow();
+  await advance(41);
+  syncs.length = 0;
+  for (let call = 0; call < 2; call++) {
+    wallet.trackSubaddresses(7n);
+    await advance(11);
+    expect(syncs).toHaveLength(1);
+  }
+});

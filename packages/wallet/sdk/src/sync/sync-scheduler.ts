@@ -1,6 +1,6 @@
 /**
- * The schedule depends only on time, block counts, failed syncs and the app's visibility. It never sees outputs, receipts
- * or signer errors, so it cannot show Fog who expects or has received a payment.
+ * The schedule depends only on time, block counts, failed syncs and the app's visibility and subaddresses. It never sees
+ * outputs, receipts or signer errors, so it cannot show Fog who expects or has received a payment.
  */
 import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
@@ -15,7 +15,7 @@ const MAX_EARLY_SYNCS = 2;
 export interface ScheduledWallet {
   readonly clock: Clock;
   readonly blocks: BlockWatcher;
-  /** Returns the synced block count, or undefined unless the latest sync succeeded. */
+  /** Returns the synced block count, or undefined if a sync is needed even without a new block. */
   readonly readSyncedCount: () => BlockCount | undefined;
   /** Syncs, and reports a failure instead of throwing it. */
   readonly sync: () => Promise<void>;
