@@ -8,7 +8,7 @@ import type { MetricsRegistry } from "../metrics.ts";
 import { openFileLimit } from "../resources/open-files.ts";
 
 /** The maximum number of held requests per listener. It allows for 16,384 wallets that wait for both view and ledger. */
-export const MAX_HELD_REQUESTS = 32_768;
+const MAX_HELD_REQUESTS = 32_768;
 
 /** Returns whether a service's requests are held. */
 export function isHeldService({ typeName }: DescService): boolean {

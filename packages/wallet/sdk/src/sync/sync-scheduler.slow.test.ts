@@ -200,3 +200,14 @@ test("a new subaddress is searched at the next poll, and a known one causes no s
     expect(syncs).toHaveLength(1);
   }
 });
+
+test("a page that returns replaces its held requests, whose connections may have died", async () => {
+  const page = Object.assign(new EventTarget(), { visibilityState: "visible" });
+  vi.stubGlobal("document", page);
+  const { fog } = await follow();
+  await advance(41);
+  fog.requests = 0;
+  for (page.visibilityState of ["hidden", "visible"]) page.dispatchEvent(new Event("visibilitychange"));
+  await advance(1);
+  expect([fog.requests, fog.held]).toEqual([2, 2]);
+});

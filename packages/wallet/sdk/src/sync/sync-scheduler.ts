@@ -45,6 +45,8 @@ export class SyncScheduler {
     const { blocks, sync, readSyncedCount } = this.#wallet;
     const wake = async () => {
       this.#isWoken = true;
+      // The requests' connections may have died while the app was suspended.
+      blocks.unwatch(this.#interrupt);
       this.#interrupt();
     };
     this.#stop.addEventListener("abort", this.#interrupt);
