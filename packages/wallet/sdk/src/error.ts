@@ -65,6 +65,8 @@ export interface SdkErrorData {
     readonly required: bigint;
     readonly available: bigint;
     readonly reserved?: bigint;
+    /** @internal The hook action that lacks the funds. */
+    readonly action?: "cancellation" | "review";
     readonly blocksBehind?: bigint;
   };
   /**

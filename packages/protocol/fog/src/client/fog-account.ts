@@ -82,7 +82,10 @@ export interface FogSnapshot {
    */
   readonly txOuts: readonly ReceivedTxOut[];
   /** The outputs in these blocks that `isMarker` selected. */
-  readonly markers: readonly Pick<ReceivedTxOut, "publicKey" | "blockIndex">[];
+  readonly markers: readonly (Pick<ReceivedTxOut, "publicKey" | "blockIndex"> & {
+    /** @internal The output with its amount and shared secret. */
+    readonly recovered?: RecoveredTxOut;
+  })[];
   /** The outputs in these blocks that match the view key but belong to no known subaddress. */
   readonly unclaimed: readonly UnclaimedTxOut[];
   /** The block count of the last scan whose outputs are included; 0 if none was passed to `adopt`. */

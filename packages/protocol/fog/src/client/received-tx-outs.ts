@@ -86,7 +86,7 @@ export class ReceivedTxOuts {
   readonly #unclaimed = new Set<Entry>();
   /** The owned entries, by key image in hex. */
   readonly #owned = new Map<string, OwnedEntry>();
-  readonly #markers = new Set<TxOutRecord>();
+  readonly #markers = new Map<TxOutRecord, RecoveredTxOut>();
   readonly #isMarker: MarkerTest | undefined;
 
   constructor(
@@ -179,7 +179,7 @@ export class ReceivedTxOuts {
     if (subaddressIndex === undefined) return;
     this.#unclaimed.delete(entry);
     if (this.#isMarker?.(txOut, subaddressIndex) === true) {
-      this.#markers.add(entry.record);
+      this.#markers.set(entry.record, txOut);
       return;
     }
     const keyImage = this.#keyImageOf(entry.opened, subaddressIndex);
@@ -254,11 +254,13 @@ export class ReceivedTxOuts {
 
   /** Returns the markers and the unclaimed outputs in the blocks below `blockCount`. */
   othersBefore(blockCount: BlockCount): {
-    markers: readonly TxOutRecord[];
+    markers: readonly (TxOutRecord & { readonly recovered?: RecoveredTxOut })[];
     unclaimed: readonly UnclaimedTxOut[];
   } {
     return {
-      markers: [...this.#markers].filter(({ blockIndex }) => blockIndex < blockCount),
+      markers: [...this.#markers]
+        .map(([record, recovered]) => ({ ...record, recovered }))
+        .filter(({ blockIndex }) => blockIndex < blockCount),
       unclaimed: [...this.#unclaimed]
         .filter(({ record }) => record.blockIndex < blockCount)
         .map(({ record, opened }) => ({

@@ -4,7 +4,7 @@ import { memoryStore, type PayOptions, SdkError } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { createIdempotencyKey, mainnet, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
-import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { describeError } from "../worker.ts";
 import { type UsePaymentFlow, usePayment, useRequest } from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
@@ -90,7 +90,7 @@ test("the key alone retries an expired payment, and the first receipt becomes re
   await poll(() => before.now.receipt && ledger.proposed.length).toBeTruthy();
   const message = { receipt: before.now.receipt!, from: alice!, messageId: "1" };
   const payee = await openTab(payeePhrase);
-  for (let i = 0; i < 60; i++) ledger.fund(stranger, [1n]);
+  expirePayments();
   await poll(() => before.now.status).toBe("unpaid");
   await wallet.close();
   ledger.fate = "appended";
@@ -338,13 +338,121 @@ test.each([false, true])(
   },
 );
 
-test("a named key's lock does not show whether it has paid, so a bubble without its store stays unknown", async () => {
-  key = "order-1";
-  await (await confirmOffline()).now.cancel();
-  const restored = await openTab(payerPhrase, memoryStore());
-  const lost = await mountBubble(restored);
-  expect(await restored.readSyncedKey(key)).toBe("contested");
-  await poll(() => readBubble(lost)).toEqual(["unknown"]);
+/** Sends a payment that holds all outputs, doubles the fee, and returns the payment's bubble after a reload. */
+async function confirmStuck(amount = "14 MOB") {
+  ledger.fund(stranger, Array<bigint>(20).fill(1n));
+  const first = await confirm(() => (ledger.fate = "forgotten"), {}, { ...invoice, amount });
+  await poll(() => first.bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  first.bubble.unmount();
+  await first.wallet.close();
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  ledger.fate = "appended";
+  const wallet = await openTab();
+  const bubble = await mountBubble(wallet);
+  await poll(() => bubble.now.actions.review).toBeDefined();
+  return { wallet, bubble };
+}
+
+function expirePayments(): void {
+  for (let i = 0; i < 60; i++) ledger.fund(stranger, [1n]);
+}
+
+describe("a stuck payment", () => {
+  test("ends another review, which reports the held funds", async () => {
+    const { wallet } = await confirmStuck();
+    const next = await mountBubble(wallet, createIdempotencyKey());
+    const quote = vi.spyOn(wallet, "quote");
+    next.now.review({ ...invoice, amount: "0.5 MOB" });
+    await poll(() => next.now.error !== undefined || quote.mock.calls.length > 1).toBe(true);
+    expect(describeError(next.now.error)).toMatch(/holding/);
+    expect(next.now.isReviewing).toBe(false);
+  });
+
+  test("can be reviewed in a tab that is not sending it", async () => {
+    const wallet = await openTab();
+    const other = await mountBubble(wallet);
+    await confirmStuck();
+    expect(await wallet.findNextStep(key)).toBe("approveFee");
+    await poll(() => other.now.actions.review).toBeDefined();
+    other.now.actions.review?.();
+    await poll(() => other.now.quote).toBeDefined();
+    other.now.confirm();
+    await poll(() => readBubble(other)).toEqual(["paid"]);
+  });
+
+  test("drops the error of an offline review", async () => {
+    const { wallet, bubble } = await confirmStuck();
+    vi.spyOn(wallet, "quote").mockRejectedValueOnce(new SdkError("NodeUnavailable", "offline"));
+    bubble.now.actions.review?.();
+    await poll(() => bubble.now.display.error?.code).toBe("NodeUnavailable");
+    expirePayments();
+    await poll(() => bubble.now.status).toBe("unpaid");
+    expect(bubble.now.display.error).toBeUndefined();
+    bubble.now.retry();
+    await poll(() => bubble.now.display.error?.code).toBe("FeeTooHigh");
+  });
+
+  test("sends no underpriced retry after a second fee rise", async () => {
+    const { bubble } = await confirmStuck();
+    bubble.now.actions.review?.();
+    await poll(() => bubble.now.quote).toBeDefined();
+    ledger.minimumFees = new Map([[0n, 3n * FEE]]);
+    bubble.now.confirm();
+    await poll(() => bubble.now.error).toBeDefined();
+    expirePayments();
+    await poll(() => [bubble.now.status, bubble.now.error]).toEqual(["unpaid", undefined]);
+    const propose = vi.spyOn(ledger, "propose");
+    bubble.now.retry();
+    await poll(() => bubble.now.error).toBeDefined();
+    expect([bubble.now.error?.code, propose.mock.calls.length]).toEqual(["FeeTooHigh", 0]);
+    expect(readBubble(bubble)).toEqual(["unpaid", "review", "cancel"]);
+  });
+
+  test("explains what to do if the balance cannot cover the new fee", async () => {
+    const { bubble } = await confirmStuck("14.9996 MOB");
+    bubble.now.actions.review?.();
+    await poll(() => bubble.now.error).toBeDefined();
+    expect(describeError(bubble.now.display.error)).toMatch(/Add funds, or cancel/);
+  });
+});
+
+describe("an offline cancellation", () => {
+  test("resumes in a hook without a key after a reload", async () => {
+    const { wallet, bubble } = await confirm(() => (ledger.fate = "forgotten"));
+    await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+    const outage = goOffline();
+    await expect(bubble.now.cancel()).rejects.toThrow();
+    bubble.unmount();
+    await wallet.close();
+    outage.mockRestore();
+    ledger.fate = "appended";
+    const reloaded = await openTab();
+    const form = mount(() => usePayment(reloaded));
+    expect(form.now.status).toBe("unknown");
+    await poll(() => readBubble(form)).toEqual(["cancelled"]);
+  });
+
+  test("drops its error once it is submitted", async () => {
+    const bubble = await confirmOffline();
+    const outage = goOffline();
+    await expect(bubble.now.cancel()).rejects.toThrow();
+    await poll(() => bubble.now.display.error?.code).toBe("NodeUnavailable");
+    ledger.fate = "forgotten";
+    outage.mockRestore();
+    await poll(() => ledger.proposed.length).toBeGreaterThan(0);
+    await poll(() => bubble.now.display.error).toBeUndefined();
+  });
+
+  test("explains what to do if the balance cannot cover its fee", async () => {
+    await cancelOffline();
+    ledger.fund(stranger, Array<bigint>(20).fill(1n));
+    await payDirectly({ ...invoice, amount: "14.9996 MOB" });
+    const bubble = await mountBubble(await openTab());
+    await poll(() => bubble.now.display.error).toBeDefined();
+    expect(describeError(bubble.now.display.error)).toMatch(/Add funds to finish canceling/);
+    ledger.fund(alice!, [MOB]);
+    await poll(() => readBubble(bubble)).toEqual(["cancelled"]);
+  });
 });
 
 test.each(["paid", "cancelled"])(
@@ -449,7 +557,7 @@ test("an expired transaction is not rebuilt for a request that another device ha
   await poll(() => pay.mock.settledResults[0]?.type).toBe("fulfilled");
   ledger.fate = "appended";
   await (await device.pay({ to: request })).confirmed();
-  for (let i = 0; i < 60; i++) ledger.fund(stranger, [1n]);
+  expirePayments();
   await poll(() => bubble.now.payer?.payment?.outcome).toMatch(/paid/);
   expect((await payee.sync()).balance().total).toBe(2n * MOB);
 });

@@ -377,6 +377,7 @@ test.each([
   await expect(wallet.quote(invoice)).rejects.toMatchObject({ code: "InsufficientFunds" });
   app.render();
   expect(app.now.send).toMatchObject({ isReviewing: true, error: undefined });
+  await poll(() => app.now.send.display.error).toMatchObject({ data: { reserved: expect.any(BigInt) } });
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
   await wallet.sync();

@@ -1,6 +1,6 @@
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { PageWallet, Payment } from "@mobilecoin-ts/sdk/worker";
-import { toError } from "./external-store.ts";
+import { addShortfallAdvice } from "./shortfall-advice.ts";
 import { getFeed } from "./wallet-feed.ts";
 
 /** Lets a cancellation succeed after a fee increase, without accepting any fee that a node reports. */
@@ -32,6 +32,14 @@ export class PaymentCancellation {
     await this.#run(id, { ...limit, savesCall: true });
   }
 
+  /** Returns whether a running call has submitted the cancellation, so that the error of an earlier call is outdated. */
+  isSending(id: string): boolean {
+    if (!this.#running.includes(id)) return false;
+    return this.#wallet.openPayments.some(
+      ({ cancels, status }) => cancels === id && status.state === "underWay",
+    );
+  }
+
   resumeIfDue(id: string): void {
     if (this.#running.includes(id) || getFeed(this.#wallet).read().polls < this.#nextPoll) return;
     // `onEnded` reports the error.
@@ -40,7 +48,10 @@ export class PaymentCancellation {
 
   async #run(id: string, options: Parameters<PageWallet["cancel"]>[1]): Promise<void> {
     this.#running.push(id);
-    const error = await this.#wallet.cancel(id, options).then(() => undefined, toError);
+    const error = await this.#wallet.cancel(id, options).then(
+      () => undefined,
+      (thrown: unknown) => addShortfallAdvice(thrown, "cancellation"),
+    );
     this.#running.splice(this.#running.indexOf(id), 1);
     const isLasting = error instanceof SdkError && !error.retryable;
     this.#backoff = isLasting ? Math.min(2 * this.#backoff, MAX_BACKOFF_POLLS) : 1;

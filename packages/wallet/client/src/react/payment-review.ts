@@ -4,6 +4,8 @@ import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
 import { ExternalStore, toError } from "./external-store.ts";
 import type { CallArguments, PaymentCheck } from "./payment-call.ts";
+import { addShortfallAdvice } from "./shortfall-advice.ts";
+import { getFeed } from "./wallet-feed.ts";
 
 type Pay = (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
 
@@ -16,6 +18,8 @@ export type PayReviewed = (
 ) => void;
 
 interface Sender {
+  read(): { readonly status: string };
+  subscribe(listener: () => void): () => void;
   readonly pay: PayReviewed;
   /** Returns the arguments of the current key's saved call, and a function that pays under that key. */
   readSaved(): Promise<CallArguments & { readonly pay: PayReviewed }>;
@@ -26,13 +30,24 @@ function allowsMerges({ from, changeTo, inputs, maxInputValue, authorize }: PayO
   return [from, changeTo, inputs, maxInputValue, authorize].every((option) => option === undefined);
 }
 
+function isHeld(error: Error): boolean {
+  return error instanceof SdkError && error.data.reserved !== undefined;
+}
+
 interface ReviewState {
   readonly quote: Readonly<Record<"amount" | "fee" | "total", Amount>> | undefined;
   readonly isReviewing: boolean;
+  /** The shortfall that a pending payment causes, while the quote waits for its change. */
+  readonly waitReason: Error | undefined;
   readonly error: Error | undefined;
 }
 
-export const NO_REVIEW: ReviewState = { quote: undefined, isReviewing: false, error: undefined };
+export const NO_REVIEW: ReviewState = {
+  quote: undefined,
+  isReviewing: false,
+  waitReason: undefined,
+  error: undefined,
+};
 
 /** A review belongs to one component, so that a quote for one contact never appears in another conversation. */
 export class PaymentReview extends ExternalStore<ReviewState> {
@@ -40,6 +55,8 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   readonly #sender: Sender;
   readonly #check: PaymentCheck;
   #reviewed: (() => void) | undefined;
+  /** Whether the latest review is for the sender's saved payment, and not for a new one. */
+  #isForSaved = false;
   /** Increases with each review and dismissal, so that a late quote is dropped. */
   #generation = 0;
   /** Repeats a quote that needs the change of a pending payment. */
@@ -55,6 +72,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
 
   readonly review = (to?: Parameters<Pay>[0], { ...options }: Parameters<Pay>[1] = {}): void => {
     this.dismiss();
+    this.#isForSaved = to === undefined;
     this.update({ isReviewing: true });
     if (to === undefined) return void this.#reviewSaved(options);
     // The copies keep later edits of a form's objects from changing what `confirm` pays.
@@ -75,19 +93,23 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   #quote(pay: PayReviewed, payees: readonly Payee[], options: Parameters<Pay>[1], hasWaited = false): void {
     const generation = this.#generation;
     this.#setRequote(undefined);
-    // The tokens are read first, because a payment can finish before the quote's error arrives.
-    const pendingTokens = this.#wallet.openPayments
-      .filter(({ status }) => status.state === "underWay")
-      .map(({ tokenId }) => tokenId);
-    const needsChange = (error: unknown): boolean => {
+    // The payments are read first, because a payment can finish before the quote's error arrives.
+    const pending = this.#wallet.openPayments.filter(({ status }) => status.state === "underWay");
+    const needsChange = async (error: unknown): Promise<boolean> => {
       if (!(error instanceof SdkError)) return false;
       if (error.is("InsufficientFunds")) {
         const { tokenId, required } = error.data;
-        return pendingTokens.includes(tokenId) && this.#wallet.snapshot.balance(tokenId).total >= required;
+        if (this.#wallet.snapshot.balance(tokenId).total < required) return false;
+        const holders = pending.filter((payment) => payment.tokenId === tokenId);
+        // A payment that needs the user's approval returns no change. The next quote repeats a failed read.
+        const steps = await Promise.all(
+          holders.map(({ id }) => this.#wallet.findNextStep(id).catch(toError)),
+        );
+        return steps.some((step) => step !== "approveFee");
       }
       // Fog can report a payment's inputs as spent before it returns the change.
       const isLagging = error.retryable && error.data.blocksBehind !== undefined;
-      return isLagging && (hasWaited || pendingTokens.length > 0);
+      return isLagging && (hasWaited || pending.length > 0);
     };
     Promise.all([this.#wallet.quote(payees, options), this.#check?.()]).then(
       ([quoted]) => {
@@ -98,12 +120,15 @@ export class PaymentReview extends ExternalStore<ReviewState> {
         const inToken = (value: bigint) => ({ value, tokenId });
         this.#reviewed = () => pay(payees, { ...options, maxFee: inToken(fee) }, merges, this.#check);
         const quote = { amount: inToken(amount), fee: inToken(total - amount), total: inToken(total) };
-        this.update({ quote, isReviewing: false });
+        this.update({ ...NO_REVIEW, quote });
       },
-      (error: unknown) => {
+      async (thrown: unknown) => {
+        const waits = await needsChange(thrown);
         if (generation !== this.#generation) return;
-        if (needsChange(error)) this.#setRequote(() => this.#quote(pay, payees, options, true));
-        else this.update({ isReviewing: false, error: toError(error) });
+        const error = this.#isForSaved ? addShortfallAdvice(thrown, "review") : toError(thrown);
+        if (!waits) return this.update({ ...NO_REVIEW, error });
+        this.#setRequote(() => this.#quote(pay, payees, options, true));
+        this.update({ waitReason: isHeld(error) ? error : undefined });
       },
     );
   }
@@ -130,7 +155,34 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   protected start(): () => void {
     this.#watch = watchChanges(this.#wallet, () => this.#requote?.());
     this.#setRequote(this.#requote);
-    return this.#watch.stop;
+    const stops = [this.#watch.stop, ...this.#clearOutdatedErrors()];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }
+
+  /**
+   * Clears a failed review's error when a call starts, so that it cannot hide that call's error. For a saved payment, any
+   * new status or a restored connection also clears it. Returns the unsubscribe functions.
+   */
+  #clearOutdatedErrors(): readonly (() => void)[] {
+    const feed = getFeed(this.#wallet);
+    const readFacts = () => ({
+      status: this.#sender.read().status,
+      isOnline: feed.read().error === undefined,
+    });
+    let before = readFacts();
+    const check = () => {
+      const now = readFacts();
+      const hasNewStatus = now.status !== before.status;
+      const hasReconnected = now.isOnline && !before.isOnline;
+      before = now;
+      const isOutdated = this.#isForSaved
+        ? hasNewStatus || hasReconnected
+        : hasNewStatus && now.status === "pending";
+      if (isOutdated && this.read().error !== undefined) this.dismiss();
+    };
+    return [this.#sender.subscribe(check), feed.subscribe(check)];
   }
 
   #setRequote(requote: (() => void) | undefined): void {

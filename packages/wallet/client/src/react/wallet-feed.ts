@@ -17,6 +17,14 @@ interface FeedState {
   readonly error: Error | undefined;
 }
 
+/** Returns the user's payments that can still land, including stopped ones. */
+export function listUnfinished({ openPayments, abandonedPayments }: PageWallet): PageWallet["openPayments"] {
+  const stopped = abandonedPayments.filter(({ isCancelRequested }) => isCancelRequested);
+  return [...openPayments, ...stopped].filter(
+    ({ outcome, purpose, cancels }) => outcome === "unknown" && purpose === "pay" && cancels === undefined,
+  );
+}
+
 /** The one event stream, and therefore the one sync schedule, that all hooks of a wallet share. */
 class WalletFeed extends ExternalStore<FeedState> {
   /** The payments that could still land when the hooks first saw the wallet. */
@@ -35,9 +43,7 @@ class WalletFeed extends ExternalStore<FeedState> {
       error: undefined,
     });
     this.#wallet = wallet;
-    this.interrupted = wallet.openPayments.filter(
-      ({ outcome, purpose, cancels }) => outcome === "unknown" && purpose === "pay" && cancels === undefined,
-    );
+    this.interrupted = listUnfinished(wallet);
   }
 
   protected start(): () => void {

@@ -161,5 +161,8 @@ function describeData({ code, data }: SdkError): string | undefined {
     return undefined;
   if (required <= available) return undefined;
   const format = (value: bigint) => formatAmount({ value, tokenId });
-  return `You need ${format(required)} with the fee, but ${format(available)} is available.`;
+  if (data.action === "cancellation")
+    return `Canceling costs a fee of ${format(required)}. Add funds to finish canceling.`;
+  const shortfall = `You need ${format(required)} with the fee, but ${format(available)} is available.`;
+  return data.action === "review" ? `${shortfall} Add funds, or cancel this payment.` : shortfall;
 }

@@ -28,6 +28,8 @@ export interface Intent extends NamedTerms, RepeatOptions {
   readonly onAdmitted?: () => Promise<void>;
   /** Runs just before a transaction is stored, when the outputs and open payments are current. It may reject the transaction. */
   readonly beforeStoring?: () => Promise<void>;
+  /** See `PayOptions.savesCall`. */
+  readonly raisesFee?: boolean | undefined;
   /**
    * Whether to omit the lock output, which enforces the idempotency key. Set this if the caller can never retry the
    * payment with the same id.

@@ -136,12 +136,17 @@ export class PaymentKeys {
     return concat(signed, this.#mac(signed));
   }
 
+  /** Returns whether the terms tag of a `Stamp` belongs to this payment. */
+  hasTermsTag(tag: Uint8Array): boolean {
+    return equalBytes(tag, this.#termsTag);
+  }
+
   /** Reads the `Stamp` from an unused memo or a destination memo. Returns undefined if there is none. */
   readStamp(memo: Uint8Array): Stamp | undefined {
     if (memo.subarray(TERMS_AT).every((byte) => byte === 0)) return undefined;
     const hasMac = equalBytes(memo.subarray(MAC_AT), this.#mac(memo.subarray(0, MAC_AT)));
     return {
-      hasSameTerms: equalBytes(memo.subarray(TERMS_AT, VARIANT_AT), this.#termsTag),
+      hasSameTerms: this.hasTermsTag(memo.subarray(TERMS_AT, VARIANT_AT)),
       variant: memo.slice(VARIANT_AT, MAC_AT),
       fee: new DataView(memo.buffer, memo.byteOffset).getBigUint64(FEE_AT),
       isAuthentic: hasMac && this.#account instanceof AccountKey,

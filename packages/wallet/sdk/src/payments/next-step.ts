@@ -7,7 +7,10 @@ export type NextStep = "resumeCancellation" | "approveFee";
 
 const FEE_REJECTIONS: readonly (string | undefined)[] = ["TxFeeError", "FeeMapDigestMismatch"];
 
-/** Returns a payment's next step, if any. It uses the network only if a node has rejected the payment's fee. */
+/**
+ * Returns a payment's next step, if any. It requests the network's fees only if a node has rejected the payment's fee, or
+ * if another process is sending the payment, because a pending payment's rejections are not stored.
+ */
 export async function findNextStep(
   { pipeline, network }: PaymentContext,
   records: WalletRecords,
@@ -19,9 +22,12 @@ export async function findNextStep(
     return (await findCancellation(records, record)) && "resumeCancellation";
 
   const { state, attempts } = record;
-  const rejection = state.kind === "refused" ? state.result : pipeline.tracker.find(id)?.state.rejection;
+  const submission = pipeline.tracker.find(id);
+  const isSentElsewhere = state.kind === "pending" && submission === undefined;
+  const rejection = state.kind === "refused" ? state.result : submission?.state.rejection;
   const newest = attempts.at(-1);
-  if (newest === undefined || !FEE_REJECTIONS.includes(rejection)) return undefined;
+  if (newest === undefined) return undefined;
+  if (!isSentElsewhere && !FEE_REJECTIONS.includes(rejection)) return undefined;
   // The rejected transaction may have been replaced since, or the fee may have fallen again.
   const { minimumFees } = await network.networkState();
   return newest.fee < (minimumFees.get(newest.feeTokenId) ?? 0n) ? "approveFee" : undefined;

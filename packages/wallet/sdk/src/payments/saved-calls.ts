@@ -99,7 +99,8 @@ export async function payAndSave(
         pipeline,
         { ...intent, signal: options.signal, stopped },
         ({ signal, discardsAtStart }) => {
-          const saving = { ...intent, discardsAtStart, onAdmitted, beforeStoring };
+          const raisesFee = options.savesCall?.raisesFee;
+          const saving = { ...intent, discardsAtStart, onAdmitted, beforeStoring, raisesFee };
           return payAfterMerges(context, claim, saving, options, signal);
         },
       ),

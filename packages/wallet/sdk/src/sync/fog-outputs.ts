@@ -1,10 +1,15 @@
 import type { ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { FogSnapshot, ReceivedTxOut } from "@mobilecoin-ts/fog/client";
-import { type BlockCount, type BlockIndex, ENCRYPTED_FOG_HINT_LENGTH } from "@mobilecoin-ts/transaction";
+import {
+  type BlockCount,
+  type BlockIndex,
+  decryptMemo,
+  ENCRYPTED_FOG_HINT_LENGTH,
+} from "@mobilecoin-ts/transaction";
 import type { RecoveryContext } from "./account-source.ts";
 import type { Coverage } from "./coverage.ts";
-import type { Lock } from "./lock-output.ts";
+import { type Lock, readLockTerms } from "./lock-output.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
 import { isSameOutput, type KnownTxOut, selectReplaceable } from "./recovery-rules.ts";
 import { EMPTY_STATE, type StoredState } from "./stored-state.ts";
@@ -144,7 +149,7 @@ export class FogOutputs extends OwnedOutputs {
    */
   take({ blockCount, recoveredBlockCount, txOuts, markers, unclaimed }: FogSnapshot): boolean {
     if (blockCount < this.#blockCount) return false;
-    this.takeLocks(markers);
+    this.takeLocks(markers.map(toLock));
     for (const txOut of unclaimed) {
       if (!this.hasInMemory(txOut.publicKey) && !this.has(txOut.publicKey))
         this.putUnclaimed({ ...foundTxOut(txOut), spendPublicKey: txOut.spendPublicKey });
@@ -174,4 +179,11 @@ function foundTxOut(txOut: Omit<ReceivedTxOut, "subaddressIndex" | "keyImage" | 
     txOut: { maskedAmount, targetKey, publicKey, eFogHint: NO_HINT, eMemo },
     ...{ globalIndex, blockIndex, receivedAt: time, amount, sharedSecret },
   };
+}
+
+function toLock({ publicKey, blockIndex, recovered }: FogSnapshot["markers"][number]): Lock {
+  const terms =
+    recovered &&
+    readLockTerms(recovered.amount.tokenId, decryptMemo(recovered.eMemo, recovered.sharedSecret));
+  return { publicKey, blockIndex, terms };
 }

@@ -4,6 +4,9 @@ import type { UnverifiedTxOut } from "./wallet-tx-out.ts";
 /** The offset of the payment tag (see `Stamp`) in a 66-byte memo payload. The tag fills the last 24 bytes. */
 const TAG_OFFSET = 42;
 
+/** The length of the payment tag's first part, which identifies the terms. */
+const TERMS_LENGTH = 8;
+
 /** Returns whether a memo payload has the "unused" memo type, 0x0000. */
 export function isUnusedMemo(memoPayload: Uint8Array): boolean {
   return memoPayload[0] === 0 && memoPayload[1] === 0;
@@ -35,4 +38,16 @@ export interface Lock {
   /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   readonly blockIndex: bigint;
+  /** @internal Distinguishes a payment from its cancellation. Releases before 0.8 did not store it. */
+  readonly terms?: LockTerms | undefined;
+}
+
+export interface LockTerms {
+  readonly tokenId: bigint;
+  /** The bytes of the lock's memo that identify the terms of its transaction. */
+  readonly tag: Uint8Array;
+}
+
+export function readLockTerms(tokenId: bigint, memoPayload: Uint8Array): LockTerms {
+  return { tokenId, tag: memoPayload.slice(TAG_OFFSET, TAG_OFFSET + TERMS_LENGTH) };
 }

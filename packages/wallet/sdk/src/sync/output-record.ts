@@ -2,7 +2,7 @@ import { CurveError, Scalar } from "@mobilecoin-ts/curve";
 import { type TxOut, txOutCodec, type UnmaskedAmount } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { SdkError } from "../error.ts";
-import type { Lock } from "./lock-output.ts";
+import type { Lock, LockTerms } from "./lock-output.ts";
 import { type FoundTxOut, readMemo, type WalletTxOut } from "./wallet-tx-out.ts";
 
 /** The stored fields common to every kind of output. */
@@ -42,7 +42,13 @@ export const ownedCodec: Codec<OwnedRecord> = message("OwnedOutput", {
   spentAt: f.uint64(6, { optional: true }),
 });
 
-export const lockCodec: Codec<Lock> = message("Lock", { publicKey: f.bytes(1), blockIndex: f.uint64(2) });
+const lockTermsCodec = message<LockTerms>("LockTerms", { tokenId: f.uint64(1), tag: f.bytes(2) });
+
+export const lockCodec: Codec<Lock> = message<Lock>("Lock", {
+  publicKey: f.bytes(1),
+  blockIndex: f.uint64(2),
+  terms: f.message(3, lockTermsCodec, { optional: true }),
+});
 
 type Found = Omit<FoundTxOut, "sharedSecret">;
 

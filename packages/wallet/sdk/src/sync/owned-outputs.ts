@@ -8,7 +8,7 @@ import { type AccountBlock, type BlockQuery, readAccountBlocks, sortOldestFirst 
 import type { Coverage } from "./coverage.ts";
 import type { Entries, HistoryKey } from "./history-chunk.ts";
 import { IndexRanges } from "./index-ranges.ts";
-import { isLockOutput, type Lock } from "./lock-output.ts";
+import { isLockOutput, type Lock, readLockTerms } from "./lock-output.ts";
 import { entriesOf, SpentHistory, type StoredHistory } from "./spent-history.ts";
 import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "./wallet-tx-out.ts";
 
@@ -363,15 +363,24 @@ export abstract class OwnedOutputs {
    * Records a lock output, which marks an idempotency key as used. Locks are not listed with the other outputs. Only
    * `blockOf` reports them.
    */
-  protected putLock({ publicKey, blockIndex }: Lock): void {
-    this.history.addLock({ publicKey: publicKey.slice(), blockIndex });
+  protected putLock({ publicKey, blockIndex, terms }: Lock): void {
+    this.history.addLock({
+      publicKey: publicKey.slice(),
+      blockIndex,
+      terms: terms && { ...terms, tag: terms.tag.slice() },
+    });
   }
 
   /** Records the output if it is a lock (see `isLockOutput`), and returns whether it was one. */
   protected takeLock(output: UnverifiedTxOut): boolean {
-    const isLock = isLockOutput(output);
-    if (isLock) this.putLock({ publicKey: output.txOut.publicKey, blockIndex: output.blockIndex });
-    return isLock;
+    if (!isLockOutput(output)) return false;
+    const { txOut, blockIndex, amount, memoPayload } = output;
+    this.putLock({
+      publicKey: txOut.publicKey,
+      blockIndex,
+      terms: readLockTerms(amount.tokenId, memoPayload),
+    });
+    return true;
   }
 
   protected putUnverified(output: UnverifiedTxOut): void {

@@ -164,8 +164,8 @@ export async function serveWallet(
   };
 }
 
-function stateOf({ address, openPayments, rebuilt, snapshot }: OpenWallet): Fields {
-  return { address, openPayments, rebuilt, snapshot: sentSnapshot(snapshot) };
+function stateOf({ abandonedPayments, address, openPayments, rebuilt, snapshot }: OpenWallet): Fields {
+  return { abandonedPayments, address, openPayments, rebuilt, snapshot: sentSnapshot(snapshot) };
 }
 
 function omitBlinding({ amount: { value, tokenId }, ...output }: PageTxOut): PageTxOut {

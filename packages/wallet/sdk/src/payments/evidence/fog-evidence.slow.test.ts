@@ -1,6 +1,6 @@
 import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { txOutEquals } from "@mobilecoin-ts/transaction";
-import { beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { memoryStore } from "../../store/memory-store.ts";
 import { legacyKey, outputTo, squatter, transactionOf } from "../../testing/forgery.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
@@ -33,6 +33,36 @@ test("an ordinary payment looks up no output key", async () => {
   expect((await wallet.payment("order-1"))?.status.state).toBe("paid");
   expect(lookup).not.toHaveBeenCalled();
 });
+
+test.each(["Fog", "a ledger"])(
+  "a state that was synced from %s decides named keys without a lookup",
+  async (source) => {
+    network.fund(shop.defaultSubaddress, [MOB], 1n);
+    await using payer = await openOverFog();
+    await (await payer.pay(invoice, key)).confirmed(QUICKLY);
+    await payer.cancelKey("order-2", { ...QUICKLY, tokenId: 1n });
+    const unsent = await payer.prepare(invoice, { idempotencyKey: "order-3" });
+    // A copy of a lock has no spend in its block.
+    network.append([...(await transactionOf(payer, unsent.id)).outputs("lock")]);
+    const options = {
+      account: shop,
+      network: source === "Fog" ? network.fog : network,
+      store: memoryStore(),
+    };
+    {
+      await using restored = await openWallet(options);
+      await restored.sync();
+    }
+
+    await using wallet = await openWallet(options);
+    const lookup = vi.spyOn(network.ledgerService.client, "findTxOuts");
+    const download = vi.spyOn(LedgerReader.prototype, "contentsOf");
+    onTestFinished(() => download.mockRestore());
+    const states = await Promise.all([1, 2, 3, 4].map((order) => wallet.readSyncedKey(`order-${order}`)));
+    expect(states).toEqual(["paid", "cancelled", "contested", "open"]);
+    expect([lookup.mock.calls, download.mock.calls]).toEqual([[], []]);
+  },
+);
 
 test("an output that took the lock becomes a ring member, so that consensus verifies it", async () => {
   await using observed = await openOverFog();

@@ -22,6 +22,7 @@ import {
 } from "../../compat/legacy-lock.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import { coversAllBlocksThrough } from "../../sync/coverage.ts";
+import { type LockTerms, readLockTerms } from "../../sync/lock-output.ts";
 import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
 import { PaymentKeys, type Stamp } from "../lock.ts";
@@ -127,6 +128,11 @@ export class KeyEvidence {
     const evidence = new KeyEvidence(account, ledger, { id: key, terms: cancellationTermsOf(account, 0n) });
     const locks: { blockIndex: BlockIndex; state: KeyState | "contested" }[] = [];
     for (const { publicKey, blockIndex } of await evidence.#locateLocks()) {
+      const terms = await ledger.findLockTerms?.(publicKey);
+      if (terms !== undefined) {
+        locks.push({ blockIndex, state: await evidence.#classifyStored(blockIndex, terms) });
+        continue;
+      }
       const { occupant } = await evidence.#open(publicKey, blockIndex);
       if (occupant?.hasLockFormat) locks.push({ blockIndex, state: await evidence.#classify(occupant) });
     }
@@ -169,6 +175,12 @@ export class KeyEvidence {
     // An authentic lock in a block without a spend is a copy, which only some wallets skip.
     if (isScanned) return stamp?.isAuthentic ? "contested" : "open";
     return stamp?.isAuthentic && !isCancellation ? "paid" : "contested";
+  }
+
+  /** Works like `#classify` for a stored lock. Its MAC is not stored, so only a spend in its block makes it evidence. */
+  async #classifyStored(blockIndex: BlockIndex, terms: LockTerms): Promise<KeyState | "contested"> {
+    if (!(await this.#ledger.owned.load([blockIndex])).maySpendIn(blockIndex)) return "contested";
+    return this.#isCancellation(terms) ? "cancelled" : "paid";
   }
 
   async verdict({
@@ -293,12 +305,13 @@ export class KeyEvidence {
   }
 
   #statesCancellation({ stamp, amount, payload }: Occupant): boolean {
-    if (stamp === undefined) return false;
+    return stamp !== undefined && this.#isCancellation(readLockTerms(amount.tokenId, payload));
+  }
+
+  #isCancellation({ tokenId, tag }: LockTerms): boolean {
     // A lock has the token of its transaction's fee.
-    const terms = cancellationTermsOf(this.#account, amount.tokenId);
-    return (
-      new PaymentKeys(this.#account, { ...this.#payment, terms }).readStamp(payload)?.hasSameTerms === true
-    );
+    const terms = cancellationTermsOf(this.#account, tokenId);
+    return new PaymentKeys(this.#account, { ...this.#payment, terms }).hasTermsTag(tag);
   }
 
   /** Returns whether a lock is change whose subaddress index has replaced its MAC. */

@@ -8,6 +8,7 @@ import type { FogAccess, PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
 import type { AccountSource } from "../../sync/account-source.ts";
 import type { HistoryKey } from "../../sync/history-chunk.ts";
+import type { LockTerms } from "../../sync/lock-output.ts";
 import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
 
 /** The number of blocks to cache, so that payments in the same block share one download. */
@@ -41,6 +42,8 @@ export interface OwnedView
 /** The queries about the synced ledger that evidence depends on. */
 export interface LedgerView extends Omit<LedgerReader, "lookup" | "owned"> {
   readonly owned: OwnedView;
+  /** Returns the stored terms of a dedicated lock. Only a view that cannot download the lock defines this method. */
+  findLockTerms?(publicKey: Uint8Array): Promise<LockTerms | undefined>;
 }
 
 /** Looks up outputs and key images for any account. Results cover only the blocks that the wallet has synced. */

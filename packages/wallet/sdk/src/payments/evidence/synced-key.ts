@@ -5,7 +5,7 @@ import type { LedgerReader } from "./ledger-reader.ts";
 
 /**
  * Returns a key's state from the account's synced outputs, without using the network. `open` only means that they contain
- * no evidence. A lock whose memo is not stored, such as the dedicated lock of a named key, is `contested`.
+ * no evidence. A dedicated lock that a release before 0.8 stored has no terms, and is `contested`.
  */
 export function readSyncedKey(
   account: AccountKeys,
@@ -23,6 +23,7 @@ export function readSyncedKey(
       isRemote,
       findOwn,
       locate: findOwn,
+      findLockTerms: async (publicKey) => (await owned.load([publicKey])).history.findLock(publicKey)?.terms,
       contentsOf: async (blockIndex) => async (publicKey) => {
         const output = (await owned.load([publicKey])).received(publicKey);
         return output?.blockIndex === blockIndex ? output.txOut : undefined;

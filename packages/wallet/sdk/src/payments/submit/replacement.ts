@@ -11,6 +11,7 @@ export function hasOtherOptions(intent: Intent, { attempts }: PaymentRecord): bo
   if (built === undefined) return false;
   const { fee = built.fee, tombstoneBlock = built.tombstoneBlock } = intent;
   if (fee !== built.fee) return true;
+  if (intent.raisesFee && built.fee < (intent.maxFee ?? 0n)) return true;
   if (tombstoneBlock !== built.tombstoneBlock && tombstoneBlock !== requestedTombstone) return true;
   if (intent.inputs === undefined) return false;
   const spent = "tx" in built ? keyImagesOf(built.tx.signature) : built.inputs;
