@@ -12,8 +12,8 @@ import { median } from "../../testkit/runs/median.ts";
 import { readChildrenPeakMemory, readCpuTimes } from "../fog/process-usage.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
-/** The wait before the idle measurement, which would otherwise include the last of the startup work. */
-const SETTLE_MS = 10_000;
+/** The wait before the idle measurement, which would otherwise include V8's collections of the startup garbage. */
+const SETTLE_MS = 45_000;
 const IDLE_MS_PER_RUN = 5_000;
 
 type Measurements = Record<string, number>;

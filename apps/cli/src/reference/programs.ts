@@ -28,13 +28,19 @@ export const REFERENCE_PROGRAMS: Readonly<Record<string, ReferenceProgram>> = {
   fog_ingest_client: { command: "fog-ingest-client" },
   fog_ingest_server: {
     command: "fog-ingest-server",
-    environment: { ...ENCLAVE_SERVER, MC_USER_CAPACITY: "262144" },
+    environment: { ...ENCLAVE_SERVER, MC_USER_CAPACITY: "262144", MC_POLL_INTERVAL_MS: "250" },
   },
   fog_overseer_server: { command: "fog-overseer", environment: SERVER },
   fog_view_router: { command: "fog-view-router", environment: ENCLAVE_SERVER },
-  fog_view_server: { command: "fog-view-store", environment: ENCLAVE_SERVER },
+  fog_view_server: {
+    command: "fog-view-store",
+    environment: { ...ENCLAVE_SERVER, MC_DB_POLLING_INTERVAL_MS: "250" },
+  },
   "generate-sample-ledger": { command: "generate-sample-ledger" },
-  key_image_store: { command: "key-image-store", environment: ENCLAVE_SERVER },
+  key_image_store: {
+    command: "key-image-store",
+    environment: { ...ENCLAVE_SERVER, MC_POLL_INTERVAL_MS: "250" },
+  },
   "keyfile-view": { command: "keyfile-view" },
   keygen: { command: "keygen" },
   "ledger-distribution": { command: "ledger-distribution", environment: SERVER },
