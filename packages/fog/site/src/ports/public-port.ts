@@ -28,7 +28,8 @@ const LEDGER_SERVICES = [
 ];
 const GRACE_MS = 2_000;
 
-interface PublicPortOptions extends Pick<ServerOptions, "listen" | "logger" | "metrics" | "cors"> {
+interface PublicPortOptions
+  extends Pick<ServerOptions, "listen" | "logger" | "metrics" | "heldMetrics" | "cors"> {
   readonly report: FindPort;
   /** The responder id of the view and ledger servers must be this port's public address. */
   readonly view: FindPort;

@@ -50,6 +50,8 @@ export interface ServerOptions {
   readonly routes: (router: ConnectRouter) => void;
   readonly logger?: Logger;
   readonly metrics?: MetricsRegistry;
+  /** @internal The registry for held requests, for a relay whose other calls are counted by its backends. */
+  readonly heldMetrics?: MetricsRegistry;
   /** The web origins that may call the server. Defaults to none. */
   readonly cors?: CorsPolicy;
   /** Checks the headers of every request except CORS preflights, in every protocol, before its body is read. */
@@ -143,7 +145,9 @@ class RpcServer implements RunningServer {
     const requestTimeoutMs = options.requestTimeoutMs ?? 60_000;
     const maxHeaderSize = options.maxHeaderBytes ?? DEFAULT_MAX_HEADER_BYTES;
     const maxStreams = options.maxStreamsPerConnection ?? DEFAULT_MAX_STREAMS_PER_CONNECTION;
-    const held = options.holdsRequests ? new HeldRequests({ metrics: options.metrics }) : undefined;
+    const held = options.holdsRequests
+      ? new HeldRequests({ metrics: options.heldMetrics ?? options.metrics })
+      : undefined;
     this.#closeStarted.signal.addEventListener("abort", () => held?.close());
     const { onRequest, onStream } = createRpcHandler({
       routes: options.routes,

@@ -211,3 +211,14 @@ test("a page that returns replaces its held requests, whose connections may have
   await advance(1);
   expect([fog.requests, fog.held]).toEqual([2, 2]);
 });
+
+test("a wallet syncs again after a second if another replica announced the block first", async () => {
+  const { wallet, memory, fog } = await follow();
+  await advance(41);
+  fog.view++;
+  fog.ledger++;
+  await advance(1);
+  memory.fund(wallet.address, [1n]);
+  await advance(1);
+  expect([wallet.snapshot.balance().total, fog.held]).toEqual([2n, 2]);
+});

@@ -11,6 +11,8 @@ import type { BlockWatcher } from "./block-watcher.ts";
 const MAX_QUIET_MS = 300_000;
 /** How many syncs can start early after a quiet period. */
 const MAX_EARLY_SYNCS = 2;
+/** How far the replica that serves a sync can be behind the one that announced the block. */
+const REPLICA_LAG_MS = 1_000;
 
 export interface ScheduledWallet {
   readonly clock: Clock;
@@ -53,13 +55,16 @@ export class SyncScheduler {
     try {
       await this.#untilStopped(this.#activity.setWake(wake));
       let announced: BlockCount | undefined;
+      let isRetry = false;
       while (!this.#stop.aborted) {
         // A wake-up during a sync causes another one, because the current sync may have read the ledger already.
         this.#isWoken = false;
         await this.#untilStopped(sync());
         const synced = readSyncedCount();
-        if (announced !== undefined && synced !== undefined) blocks.recordResult(synced >= announced);
-        announced = await this.#waitUntilDue(synced);
+        const isConfirmed = announced === undefined || synced === undefined ? undefined : synced >= announced;
+        isRetry = isConfirmed === false && !isRetry;
+        if (isConfirmed !== undefined && !isRetry) blocks.recordResult(isConfirmed);
+        announced = await this.#waitUntilDue(synced, isRetry ? REPLICA_LAG_MS : 0);
       }
     } catch (error) {
       if (!this.#stop.aborted) throw error;
@@ -69,7 +74,7 @@ export class SyncScheduler {
   }
 
   /** Waits until the next sync is due. Returns the announced block count if that is the reason. */
-  async #waitUntilDue(synced: BlockCount | undefined): Promise<BlockCount | undefined> {
+  async #waitUntilDue(synced: BlockCount | undefined, minMs: number): Promise<BlockCount | undefined> {
     const { blocks, clock, onIdle, readSyncedCount } = this.#wallet;
     const startedAt = clock.now();
     // A timer can fire slightly before the clock has advanced by its delay.
@@ -84,7 +89,7 @@ export class SyncScheduler {
       const hasBlock = holds && blocks.announced > synced;
       const isCurrent = holds && !hasBlock && blocks.isHolding;
       const quietMs = isCurrent ? MAX_QUIET_MS : interval;
-      const dueMs = hasBlock ? interval - this.#creditMs : quietMs;
+      const dueMs = hasBlock ? Math.max(interval - this.#creditMs, minMs) : quietMs;
       const waitedMs = Math.max(sleptMs, clock.now() - startedAt);
       if (waitedMs >= dueMs) {
         this.#creditMs = Math.min(this.#creditMs + waitedMs - interval, MAX_EARLY_SYNCS * POLL_INTERVAL_MS);

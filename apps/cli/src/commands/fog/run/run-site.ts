@@ -96,6 +96,7 @@ async function startHost(run: Run): Promise<void> {
   const publicPort = startPublicPort({
     listen: { ...site.listen, kind: "fogReport" },
     cors: site.cors,
+    heldMetrics: parts,
     report: () => parts.readState("report").port,
     view: () => parts.readState("view").port,
     ledger: () => parts.readState("ledger").port,
