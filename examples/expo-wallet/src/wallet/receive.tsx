@@ -4,7 +4,10 @@ import { PixelRatio, Platform, Share, useWindowDimensions, View } from "react-na
 import { Button, Code, Note, Problem, Screen, useAction } from "../ui";
 
 /** A browser's high-contrast mode would otherwise give the modules and their background the same color. */
-const QR_COLORS = { backgroundColor: "white", ...(Platform.OS === "web" && { forcedColorAdjust: "none" }) };
+const QR_COLORS = {
+  backgroundColor: "white",
+  ...(Platform.OS === "web" && { forcedColorAdjust: "none" as const }),
+};
 
 export function Receive({ address, onBack }: { address: string; onBack: () => void }) {
   const { run, error } = useAction();
