@@ -1,10 +1,10 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { checkDirectories } from "../checks/directories.ts";
+import { checkServiceLayers } from "../checks/directory-layers.ts";
 import { checkEnclaveImports } from "../checks/enclave-imports.ts";
 import { checkImportCycles } from "../checks/import-cycles.ts";
 import { checkLayers } from "../checks/layers.ts";
-import { checkServiceLayers } from "../checks/service-layers.ts";
 import { checkTiers } from "../checks/tiers.ts";
 import type { Changes } from "./changed-files.ts";
 import { checkChangedTypes } from "./changed-types.ts";

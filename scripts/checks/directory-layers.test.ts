@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkServiceFile, findDirectoryCycles } from "./service-layers.ts";
+import { checkServiceFile, findDirectoryCycles } from "./directory-layers.ts";
 
 test.each([
   ["engine/views/a.ts", "../../storage/b.ts", 0],
