@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
-import { checkServiceFile, findDirectoryCycles } from "./directory-layers.ts";
+import { checkFile, findDirectoryCycles } from "./directory-layers.ts";
+
+const SERVICE = "packages/wallet/service/src";
 
 test.each([
   ["engine/views/a.ts", "../../storage/b.ts", 0],
@@ -14,14 +16,14 @@ test.each([
   ["engine/a.ts", "../testing/b.ts", 1],
   ["helpers/a.ts", "./b.ts", 1],
 ])("a type import in %s from %s has %i violations", (path, target, count) => {
-  expect(checkServiceFile({ path, source: `import type { B } from "${target}";` })).toHaveLength(count);
+  expect(checkFile(SERVICE, { path, source: `import type { B } from "${target}";` })).toHaveLength(count);
 });
 
 test("reports directories within a layer that import each other", () => {
   const first = { path: "engine/a/deep/one.ts", source: 'import type { B } from "../../b/two.ts";' };
   const second = { path: "engine/b/three.ts", source: 'import type { A } from "../a/four.ts";' };
-  expect(findDirectoryCycles([first])).toEqual([]);
-  expect(findDirectoryCycles([first, second])).toEqual([
+  expect(findDirectoryCycles(SERVICE, [first])).toEqual([]);
+  expect(findDirectoryCycles(SERVICE, [first, second])).toEqual([
     expect.stringContaining("engine/a imports engine/b imports engine/a"),
   ]);
 });

@@ -1,41 +1,42 @@
-/** Enforces the direction of imports inside the wallet service, including type imports. See the package's README. */
+/** Enforces the direction of imports between a package's directories, including type imports. See each package's README. */
 import { globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { cyclesIn, importsOf, type SourceFile } from "./layers.ts";
 
-const SOURCES = "packages/wallet/service/src";
+/** The layers of each source directory. A directory or file may import only from itself and from earlier rows. */
+const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  "packages/wallet/service/src": [
+    ["model/"],
+    ["storage/"],
+    ["engine/"],
+    ["guard/"],
+    ["api/shared/"],
+    ["api/rest/", "api/json-rpc/", "api/mobilecoind/", "api/checkout/"],
+    ["operations/"],
+    ["index.ts"],
+  ],
+};
 
-/** A directory may import only from itself and from earlier rows. */
-const LAYERS: readonly (readonly string[])[] = [
-  ["model/"],
-  ["storage/"],
-  ["engine/"],
-  ["guard/"],
-  ["api/shared/"],
-  ["api/rest/", "api/json-rpc/", "api/mobilecoind/", "api/checkout/"],
-  ["operations/"],
-  ["index.ts"],
-];
+/** Tests may assemble a whole package. */
+const TEST_CODE = /\.test\.tsx?$|(^|\/)testing\//;
 
-/** Tests may assemble a whole service. */
-const TEST_CODE = /\.test\.ts$|(^|\/)testing\//;
-
-/** Returns a message for each forbidden import in a file, whose path is relative to the service's source directory. */
-export function checkServiceFile(file: SourceFile): string[] {
+/** Returns a message for each forbidden import in a file, whose path is relative to `sources`. */
+export function checkFile(sources: string, file: SourceFile): string[] {
+  const layers = LAYERS[sources] ?? [];
   const { path } = file;
   if (TEST_CODE.test(path)) return [];
-  const own = LAYERS.flat().find((directory) => path.startsWith(directory));
+  const own = layers.flat().find((directory) => path.startsWith(directory));
   if (own === undefined)
-    return [`${SOURCES}/${path} is in no layer: expected one of ${LAYERS.flat().join(", ")}`];
-  const rank = LAYERS.findIndex((row) => row.includes(own));
-  const allowed = [...LAYERS.slice(0, rank).flat(), own];
+    return [`${sources}/${path} is in no layer: expected one of ${layers.flat().join(", ")}`];
+  const rank = layers.findIndex((row) => row.includes(own));
+  const allowed = [...layers.slice(0, rank).flat(), own];
   return listTargets(file)
     .filter((target) => !allowed.some((directory) => target.startsWith(directory)))
-    .map((target) => `${SOURCES}/${path} imports ${target}, but may import only from ${allowed.join(", ")}`);
+    .map((target) => `${sources}/${path} imports ${target}, but may import only from ${allowed.join(", ")}`);
 }
 
 /** Returns a message for each import cycle between directories that have the same parent. */
-export function findDirectoryCycles(files: readonly SourceFile[]): string[] {
+export function findDirectoryCycles(sources: string, files: readonly SourceFile[]): string[] {
   const imports = new Map<string, Set<string>>();
   for (const file of files.filter(({ path }) => !TEST_CODE.test(path))) {
     const from = file.path.split("/").slice(0, -1);
@@ -50,7 +51,7 @@ export function findDirectoryCycles(files: readonly SourceFile[]): string[] {
       );
     }
   }
-  return cyclesIn(imports).map((message) => `in ${SOURCES}, ${message}`);
+  return cyclesIn(imports).map((message) => `in ${sources}, ${message}`);
 }
 
 function listTargets({ path, source }: SourceFile): string[] {
@@ -59,12 +60,14 @@ function listTargets({ path, source }: SourceFile): string[] {
     .map((specifier) => posix.join(posix.dirname(path), specifier));
 }
 
-/** Returns every violation in the service. */
-export function checkServiceLayers(root: string): string[] {
-  const cwd = join(root, SOURCES);
-  const files = globSync("**/*.ts", { cwd }).map((path) => ({
-    path: path.replaceAll("\\", "/"),
-    source: readFileSync(join(cwd, path), "utf8"),
-  }));
-  return [...files.flatMap(checkServiceFile), ...findDirectoryCycles(files)];
+/** Returns every violation in the packages that have layers. */
+export function checkDirectoryLayers(root: string): string[] {
+  return Object.keys(LAYERS).flatMap((sources) => {
+    const cwd = join(root, sources);
+    const files = globSync("**/*.{ts,tsx}", { cwd, exclude: ["**/generated"] }).map((path) => ({
+      path: path.replaceAll("\\", "/"),
+      source: readFileSync(join(cwd, path), "utf8"),
+    }));
+    return [...files.flatMap((file) => checkFile(sources, file)), ...findDirectoryCycles(sources, files)];
+  });
 }

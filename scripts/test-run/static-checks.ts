@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { checkDirectories } from "../checks/directories.ts";
-import { checkServiceLayers } from "../checks/directory-layers.ts";
+import { checkDirectoryLayers } from "../checks/directory-layers.ts";
 import { checkEnclaveImports } from "../checks/enclave-imports.ts";
 import { checkImportCycles } from "../checks/import-cycles.ts";
 import { checkLayers } from "../checks/layers.ts";
@@ -21,7 +21,7 @@ const MAX_LINTED_FILES = 200;
 export const STATIC_CHECKS: Checks = {
   "type check": () => checkAllTypes(root),
   "lint and format": () => lint(root, ["."]),
-  layering: () => [...checkLayers(root), ...checkServiceLayers(root), ...checkDirectories(root)].join("\n"),
+  layering: () => [...checkLayers(root), ...checkDirectoryLayers(root), ...checkDirectories(root)].join("\n"),
   "import cycles": () => checkImportCycles(root).join("\n"),
   "enclave imports": () => checkEnclaveImports(root).join("\n"),
   tiers: () => checkTiers(root).join("\n"),
