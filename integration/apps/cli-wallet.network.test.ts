@@ -10,8 +10,8 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { networkNamed } from "../../apps/cli/src/network/named-network.ts";
 import { runWords } from "../../apps/cli/src/program.ts";
 import { removeWalletStores } from "../../apps/cli/src/wallet/wallet-stores.ts";
-import { DEFAULT_TOPOLOGY } from "../../packages/devnet/src/choose-plan.ts";
-import { makeNetworkPlan, withServices } from "../../packages/devnet/src/network-plan.ts";
+import { DEFAULT_TOPOLOGY } from "../../packages/devnet/src/plan/choose-plan.ts";
+import { makeNetworkPlan, withServices } from "../../packages/devnet/src/plan/network-plan.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { MOB, startCliNetwork } from "./cli-network.ts";
 

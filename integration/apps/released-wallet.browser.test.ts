@@ -7,7 +7,7 @@ import { staticFiles } from "@mobilecoin-ts/service";
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
-import { describeReleases } from "../released.ts";
+import { describeReleases } from "../compatibility/released.ts";
 import { button, chooseRestoreFile, enterPassword, navigate, unlocked } from "./vault-steps.ts";
 
 type StorageState = Awaited<ReturnType<BrowserContext["storageState"]>>;

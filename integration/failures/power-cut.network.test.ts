@@ -5,9 +5,9 @@ import { Devnet, devnetAccount, type NodePlan, peerResponderId } from "@mobileco
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { NetworkAccess } from "../../packages/devnet/src/network-access.ts";
-import type { NodeHost } from "../../packages/devnet/src/node-host.ts";
-import { runNode } from "../../packages/devnet/src/run-node.ts";
+import { NetworkAccess } from "../../packages/devnet/src/client/network-access.ts";
+import type { NodeHost } from "../../packages/devnet/src/nodes/node-host.ts";
+import { runNode } from "../../packages/devnet/src/nodes/run-node.ts";
 import { VoteDatabase } from "../../packages/node/consensus/src/node/votes/vote-database.ts";
 
 let directory: string;

@@ -7,7 +7,7 @@ import { DEVELOPMENT_CERTIFICATE_FILE, readAttestationRoot } from "@mobilecoin-t
 import { clientResponderId, DEVNET_CHAIN_ID, type Devnet, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { authorityFolder } from "../../packages/devnet/src/data-directory.ts";
-import { readTrustedEnclave } from "../../packages/devnet/src/trusted-enclave.ts";
+import { readTrustedEnclave } from "../../packages/devnet/src/plan/trusted-enclave.ts";
 import { type RunningCommand, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 /** Returns the description of a devnet without Fog, including its archives. */

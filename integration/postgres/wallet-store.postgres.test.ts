@@ -31,7 +31,7 @@ import {
   type TemporaryPostgres,
   temporaryPostgres,
 } from "../../testkit/postgres/temporary-postgres.ts";
-import { extractArchive } from "../released.ts";
+import { extractArchive } from "../compatibility/released.ts";
 
 /** A lease that does not expire or need renewal during a test. */
 const LONG_LEASE_MS = 3_600_000;

@@ -45,9 +45,9 @@ const REQUIRED: Readonly<Record<string, string>> = {
 
   // Node keys, minting keys and the devnet's control token.
   "apps/cli/src/commands/network/network-generator.ts": "systemRandom(32)",
-  "packages/devnet/src/control-server.ts": "systemRandom(32)",
-  "packages/devnet/src/network-plan.ts": "systemRandom(32)",
-  "packages/devnet/src/tokens-file.ts": "systemRandom(32)",
+  "packages/devnet/src/control/control-server.ts": "systemRandom(32)",
+  "packages/devnet/src/plan/network-plan.ts": "systemRandom(32)",
+  "packages/devnet/src/plan/tokens-file.ts": "systemRandom(32)",
 
   // The hash keys of ledger verification, and the proxy's isolation key.
   "packages/node/ledger-store/src/verify/spilled-history.ts": "randomBytes(4 * 32)",

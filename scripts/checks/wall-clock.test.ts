@@ -30,7 +30,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "apps/cli/src/commands/network/describe-network.ts": 1,
   "packages/devnet/src/gateway/explorer-routes.ts": 1,
   "packages/devnet/src/gateway/served-network.ts": 1,
-  "packages/devnet/src/mine-blocks.ts": 1,
+  "packages/devnet/src/ledger/mine-blocks.ts": 1,
   "packages/fog/ingest/src/server/start-enclave.ts": 1,
   "packages/fog/ledger/src/server/ledger-server.ts": 1,
   "packages/fog/view/src/server/view-server.ts": 1,

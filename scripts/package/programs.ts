@@ -14,8 +14,8 @@ import { addPrelude, type PackageFiles, pathTo } from "./published.ts";
 const PROGRAMS = [
   "cli/main.js",
   "devnet/kit/network-process.js",
-  "devnet/mine-process.js",
-  "devnet/node-process.js",
+  "devnet/ledger/mine-process.js",
+  "devnet/nodes/node-process.js",
   "wallet-service/storage/database/blocking-reader-thread.js",
 ];
 

@@ -15,7 +15,7 @@ import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { parse, stringify } from "smol-toml";
 import { z } from "zod";
-import { networkFile } from "../../../packages/devnet/src/network-plan.ts";
+import { networkFile } from "../../../packages/devnet/src/plan/network-plan.ts";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { startMobilecoin } from "../../../testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../../testkit/cli/validator-command.ts";

@@ -16,10 +16,10 @@ import { blockVersion } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { authorityFolder, claimDirectory, requireDevnetFolder } from "./data-directory.ts";
 import { Devnet } from "./devnet.ts";
-import { writeOriginBlocks } from "./devnet-ledger.ts";
-import { readNetworkPlan } from "./network-file.ts";
-import { makeNetworkPlan, settleNetworkPlan } from "./network-plan.ts";
-import { removeNetwork } from "./remove-network.ts";
+import { writeOriginBlocks } from "./ledger/devnet-ledger.ts";
+import { readNetworkPlan } from "./plan/network-file.ts";
+import { makeNetworkPlan, settleNetworkPlan } from "./plan/network-plan.ts";
+import { removeNetwork } from "./state/remove-network.ts";
 
 let directory: string;
 beforeEach(() => {

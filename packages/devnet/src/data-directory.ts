@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { DEVELOPMENT_CERTIFICATE_FILE, DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
 import { DevnetError } from "./error.ts";
-import { isNetworkFile } from "./network-file.ts";
-import { isNodeFile } from "./node-file.ts";
+import { isNetworkFile } from "./plan/network-file.ts";
+import { isNodeFile } from "./state/node-file.ts";
 
 /**
  * Returns the directory of the development root, which is the trust anchor for all of a local network's attestation

@@ -12,8 +12,8 @@ import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
 import { Devnet } from "./devnet.ts";
-import { devnetAccount } from "./devnet-accounts.ts";
-import { clientResponderId } from "./network-plan.ts";
+import { devnetAccount } from "./ledger/devnet-accounts.ts";
+import { clientResponderId } from "./plan/network-plan.ts";
 
 /**
  * The SIGSTRUCT of an enclave that reference binaries were built with. Both its code and its signer differ from ours.

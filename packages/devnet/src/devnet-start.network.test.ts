@@ -5,17 +5,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { DEVNET_BLOCK_VERSION } from "./choose-plan.ts";
 import { Devnet } from "./devnet.ts";
-import type * as networkPlan from "./network-plan.ts";
-import { makeNetworkPlan, settleNetworkPlan } from "./network-plan.ts";
-import type { NetworkPlan, NodePlan } from "./plan-types.ts";
+import { DEVNET_BLOCK_VERSION } from "./plan/choose-plan.ts";
+import type * as networkPlan from "./plan/network-plan.ts";
+import { makeNetworkPlan, settleNetworkPlan } from "./plan/network-plan.ts";
+import type { NetworkPlan, NodePlan } from "./plan/plan-types.ts";
 import { isFree } from "./ports.ts";
 
 /** A hook that runs between finding free ports and listening on them. */
 let afterPortProbe: ((plan: NetworkPlan) => Promise<void>) | undefined;
 
-vi.mock("./network-plan.ts", async (importOriginal) => {
+vi.mock("./plan/network-plan.ts", async (importOriginal) => {
   const original = await importOriginal<typeof networkPlan>();
   const settleNetworkPlan: typeof original.settleNetworkPlan = async (...args) => {
     const plan = await original.settleNetworkPlan(...args);
@@ -86,7 +86,7 @@ describe.each([
 
   if (processes)
     test("leaves no nodes running if its process dies during startup", async () => {
-      const entry = fileURLToPath(new URL("./node-process.ts", import.meta.url));
+      const entry = fileURLToPath(new URL("./nodes/node-process.ts", import.meta.url));
       const node = fork(entry, [dataDir, "node0"], { stdio: ["ignore", "ignore", "ignore", "ipc"] });
       const ended = new Promise((resolve) => node.once("exit", resolve));
       node.disconnect();

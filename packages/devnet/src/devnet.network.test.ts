@@ -13,12 +13,12 @@ import {
   UNITS_PER_MOB,
 } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { devnetStatus } from "./command-devnet.ts";
-import { connectDevnet } from "./connect-devnet.ts";
+import { connectDevnet } from "./client/connect-devnet.ts";
+import { NetworkAccess } from "./client/network-access.ts";
+import { devnetStatus } from "./control/command-devnet.ts";
 import { Devnet } from "./devnet.ts";
-import { DEVNET_ACCOUNT_COUNT, DEVNET_FEE_VIEW_KEY, devnetAccount } from "./devnet-accounts.ts";
-import { OUTPUTS_PER_ACCOUNT } from "./devnet-ledger.ts";
-import { NetworkAccess } from "./network-access.ts";
+import { DEVNET_ACCOUNT_COUNT, DEVNET_FEE_VIEW_KEY, devnetAccount } from "./ledger/devnet-accounts.ts";
+import { OUTPUTS_PER_ACCOUNT } from "./ledger/devnet-ledger.ts";
 
 let dataDir: string;
 let devnet: Devnet;

@@ -5,11 +5,17 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogAccess } from "@mobilecoin-ts/sdk";
 import { blockVersion } from "@mobilecoin-ts/transaction";
-import { choosePlan } from "./choose-plan.ts";
-import { ControlServer } from "./control-server.ts";
+import { NetworkAccess } from "./client/network-access.ts";
+import { ControlServer } from "./control/control-server.ts";
+import {
+  DEFAULT_SNAPSHOT_NAME,
+  MAX_MINED_BLOCKS,
+  type MineOptions,
+  type NetworkCommand,
+  type NetworkRules,
+} from "./control/network-command.ts";
+import { noFog, runCommand } from "./control/run-command.ts";
 import { authorityFolder, claimDirectory, usingFolder } from "./data-directory.ts";
-import { syncLedgers, writeOriginBlocks } from "./devnet-ledger.ts";
-import type { DevnetNodeStatus } from "./devnet-node-status.ts";
 import type { DevnetOptions } from "./devnet-options.ts";
 import { DevnetError } from "./error.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
@@ -17,25 +23,24 @@ import { fogAccessOf, fogUrisOf, openFog, readFogTrust } from "./fog/fog-access.
 import { settledUrls } from "./fog/service-urls.ts";
 import { openDatabase } from "./fog/start-fog.ts";
 import type { Faucet } from "./gateway/faucet.ts";
-import { prepareMining } from "./mine-blocks.ts";
-import { NetworkAccess } from "./network-access.ts";
-import {
-  DEFAULT_SNAPSHOT_NAME,
-  MAX_MINED_BLOCKS,
-  type MineOptions,
-  type NetworkCommand,
-  type NetworkRules,
-} from "./network-command.ts";
-import { DEVNET_CHAIN_ID, hasNetworkPlan, readNetworkPlan } from "./network-file.ts";
-import { peerResponderId, settleNetworkPlan, withServices } from "./network-plan.ts";
-import type { NodeFaults } from "./node-faults.ts";
-import { createStartRaceError, removeNodeFile, requireFree, takeNodeFile } from "./node-file.ts";
-import { type NodeStatus, stoppedStatus } from "./node-host.ts";
-import type { NetworkPlan, NodePlan } from "./plan-types.ts";
+import { syncLedgers, writeOriginBlocks } from "./ledger/devnet-ledger.ts";
+import { prepareMining } from "./ledger/mine-blocks.ts";
+import { runMiner } from "./ledger/run-miner.ts";
+import type { DevnetNodeStatus } from "./nodes/devnet-node-status.ts";
+import type { NodeFaults } from "./nodes/node-faults.ts";
+import { type NodeStatus, stoppedStatus } from "./nodes/node-host.ts";
+import { RunningNodes } from "./nodes/running-nodes.ts";
+import { type Standing, standingsOf } from "./nodes/standing.ts";
+import { startNodes } from "./nodes/start-nodes.ts";
+import { choosePlan } from "./plan/choose-plan.ts";
+import { DEVNET_CHAIN_ID, hasNetworkPlan, readNetworkPlan } from "./plan/network-file.ts";
+import { peerResponderId, settleNetworkPlan, withServices } from "./plan/network-plan.ts";
+import type { NetworkPlan, NodePlan } from "./plan/plan-types.ts";
+import { readTokens, writeMinimumFee } from "./plan/tokens-file.ts";
+import { writeTrustedEnclave } from "./plan/trusted-enclave.ts";
 import { isPortTaken } from "./ports.ts";
-import { noFog, runCommand } from "./run-command.ts";
-import { runMiner } from "./run-miner.ts";
-import { RunningNodes } from "./running-nodes.ts";
+import { type Services, startServices } from "./start-services.ts";
+import { createStartRaceError, removeNodeFile, requireFree, takeNodeFile } from "./state/node-file.ts";
 import {
   beginRevert,
   findSnapshot,
@@ -43,12 +48,7 @@ import {
   parseSnapshotName,
   restoreSnapshot,
   saveSnapshot,
-} from "./snapshots.ts";
-import { type Standing, standingsOf } from "./standing.ts";
-import { startNodes } from "./start-nodes.ts";
-import { type Services, startServices } from "./start-services.ts";
-import { readTokens, writeMinimumFee } from "./tokens-file.ts";
-import { writeTrustedEnclave } from "./trusted-enclave.ts";
+} from "./state/snapshots.ts";
 
 const START_ATTEMPTS = 3;
 

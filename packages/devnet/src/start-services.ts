@@ -1,11 +1,11 @@
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import type { DevnetNodeStatus } from "./devnet-node-status.ts";
+import type { NetworkAccess } from "./client/network-access.ts";
 import type { DevnetOptions } from "./devnet-options.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
 import { startFog } from "./fog/start-fog.ts";
 import { type Gateway, startGateway } from "./gateway/start-gateway.ts";
-import type { NetworkAccess } from "./network-access.ts";
-import type { NetworkPlan } from "./plan-types.ts";
+import type { DevnetNodeStatus } from "./nodes/devnet-node-status.ts";
+import type { NetworkPlan } from "./plan/plan-types.ts";
 import { openWalletService } from "./wallet-service.ts";
 
 /** The running services of a network with Fog. */

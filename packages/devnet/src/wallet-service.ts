@@ -1,11 +1,11 @@
 import type { WalletService } from "@mobilecoin-ts/wallet-service";
+import type { NetworkAccess } from "./client/network-access.ts";
 import { walletServiceFolder } from "./data-directory.ts";
-import { devnetAccount, devnetAccountName } from "./devnet-accounts.ts";
 import { portOf } from "./fog/service-urls.ts";
-import type { NetworkAccess } from "./network-access.ts";
-import { DEVNET_CHAIN_ID } from "./network-file.ts";
-import { clientResponderId } from "./network-plan.ts";
-import type { NetworkPlan } from "./plan-types.ts";
+import { devnetAccount, devnetAccountName } from "./ledger/devnet-accounts.ts";
+import { DEVNET_CHAIN_ID } from "./plan/network-file.ts";
+import { clientResponderId } from "./plan/network-plan.ts";
+import type { NetworkPlan } from "./plan/plan-types.ts";
 
 /**
  * The index of the funded account that the wallet service uses. The other accounts are in use: the first two fund the

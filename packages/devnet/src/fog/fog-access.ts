@@ -10,7 +10,7 @@ import { type ClientCredentials, grpcTransport } from "@mobilecoin-ts/service/cl
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { authorityFolder } from "../data-directory.ts";
 import { DevnetError } from "../error.ts";
-import { readTrustedEnclave } from "../trusted-enclave.ts";
+import { readTrustedEnclave } from "../plan/trusted-enclave.ts";
 import type { ServiceUrls } from "./service-urls.ts";
 
 /** The URIs of the Fog services. */

@@ -1,5 +1,5 @@
 import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
-import { DEVNET_TEST_PHRASE } from "../devnet-accounts.ts";
+import { DEVNET_TEST_PHRASE } from "../ledger/devnet-accounts.ts";
 
 /** The number of Fog accounts that a local network funds. */
 export const DEVNET_FOG_ACCOUNT_COUNT = 2;

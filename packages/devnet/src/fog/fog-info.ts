@@ -5,7 +5,7 @@ import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { decodePemBlocks } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { fogFolder } from "../data-directory.ts";
-import { hasNetworkPlan, readNetworkPlan } from "../network-file.ts";
+import { hasNetworkPlan, readNetworkPlan } from "../plan/network-file.ts";
 
 /** The file in Fog's directory that holds the report signer's certificate chain, leaf first. */
 export const REPORT_CHAIN_FILE = "report-chain.pem";

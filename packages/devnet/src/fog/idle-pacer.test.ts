@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { blockEvents } from "../block-events.ts";
+import { blockEvents } from "../nodes/block-events.ts";
 import { IdlePacer } from "./idle-pacer.ts";
 
 test("an idle service sleeps until a block, and then polls at its normal rate", async () => {

@@ -1,5 +1,5 @@
 import { pause, type Sleep, systemClock } from "@mobilecoin-ts/runtime";
-import { blockEvents } from "../block-events.ts";
+import { blockEvents } from "../nodes/block-events.ts";
 
 /** How long the services poll at their normal rate after a block, while it passes from one service to the next. */
 const ACTIVE_MS = 3_000;

@@ -5,12 +5,12 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
+import type { NetworkAccess } from "../client/network-access.ts";
 import { authorityFolder, fogFolder, sealFolder } from "../data-directory.ts";
-import { devnetAccount } from "../devnet-accounts.ts";
 import type { DevnetOptions } from "../devnet-options.ts";
 import { DevnetError } from "../error.ts";
-import type { NetworkAccess } from "../network-access.ts";
-import type { NetworkPlan } from "../plan-types.ts";
+import { devnetAccount } from "../ledger/devnet-accounts.ts";
+import type { NetworkPlan } from "../plan/plan-types.ts";
 import { DevnetFog } from "./devnet-fog.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "./fog-accounts.ts";
 

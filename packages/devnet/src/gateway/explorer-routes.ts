@@ -1,14 +1,14 @@
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import type { Explorer, KnownNode } from "@mobilecoin-ts/explorer-api";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
+import type { NetworkAccess } from "../client/network-access.ts";
 import { explorerFolder } from "../data-directory.ts";
-import { DEVNET_FEE_VIEW_KEY } from "../devnet-accounts.ts";
-import type { DevnetNodeStatus } from "../devnet-node-status.ts";
-import type { NetworkAccess } from "../network-access.ts";
-import { DEVNET_CHAIN_ID, readNetworkPlan } from "../network-file.ts";
-import { peerResponderId } from "../network-plan.ts";
-import type { NetworkPlan, NodePlan } from "../plan-types.ts";
-import { readTokens } from "../tokens-file.ts";
+import { DEVNET_FEE_VIEW_KEY } from "../ledger/devnet-accounts.ts";
+import type { DevnetNodeStatus } from "../nodes/devnet-node-status.ts";
+import { DEVNET_CHAIN_ID, readNetworkPlan } from "../plan/network-file.ts";
+import { peerResponderId } from "../plan/network-plan.ts";
+import type { NetworkPlan, NodePlan } from "../plan/plan-types.ts";
+import { readTokens } from "../plan/tokens-file.ts";
 
 const POLL_INTERVAL_MS = 100;
 

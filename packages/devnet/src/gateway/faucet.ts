@@ -1,9 +1,9 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { SdkError, Wallet } from "@mobilecoin-ts/sdk";
-import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "../devnet-accounts.ts";
+import type { NetworkAccess } from "../client/network-access.ts";
 import type { SeenBlocks } from "../fog/seen-blocks.ts";
-import type { NetworkAccess } from "../network-access.ts";
-import type { NetworkPlan } from "../plan-types.ts";
+import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "../ledger/devnet-accounts.ts";
+import type { NetworkPlan } from "../plan/plan-types.ts";
 import { mintTokens } from "./mint-tokens.ts";
 
 /** The ledger polling interval, in milliseconds. It is short because a local network produces blocks immediately. */

@@ -14,10 +14,10 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { DevnetError } from "../error.ts";
-import { DEVNET_CHAIN_ID } from "../network-file.ts";
-import { clientResponderId } from "../network-plan.ts";
-import type { NodePlan } from "../plan-types.ts";
-import { governorKeyFile } from "../tokens-file.ts";
+import { DEVNET_CHAIN_ID } from "../plan/network-file.ts";
+import { clientResponderId } from "../plan/network-plan.ts";
+import type { NodePlan } from "../plan/plan-types.ts";
+import { governorKeyFile } from "../plan/tokens-file.ts";
 
 /**
  * The amount to mint at a time, and the total limit of each mint configuration, in the token's smallest unit. These

@@ -2,11 +2,11 @@ import type { FogInfo } from "@mobilecoin-ts/account";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { findToken } from "@mobilecoin-ts/sdk/internal/values";
 import { fogUrisOf, readFogTrust } from "../fog/fog-access.ts";
-import { DEVNET_CHAIN_ID } from "../network-file.ts";
-import { clientResponderId } from "../network-plan.ts";
-import type { NetworkPlan } from "../plan-types.ts";
-import { readTokens } from "../tokens-file.ts";
-import { readTrustedEnclave } from "../trusted-enclave.ts";
+import { DEVNET_CHAIN_ID } from "../plan/network-file.ts";
+import { clientResponderId } from "../plan/network-plan.ts";
+import type { NetworkPlan } from "../plan/plan-types.ts";
+import { readTokens } from "../plan/tokens-file.ts";
+import { readTrustedEnclave } from "../plan/trusted-enclave.ts";
 
 /**
  * Returns the network description that apps need to connect to a local network with Fog. The description stays valid as

@@ -1,11 +1,11 @@
 import { formatNetwork } from "@mobilecoin-ts/sdk";
-import type { DevnetNodeStatus } from "../devnet-node-status.ts";
+import { NetworkAccess } from "../client/network-access.ts";
 import type { DevnetFog } from "../fog/devnet-fog.ts";
 import { SeenBlocks } from "../fog/seen-blocks.ts";
 import { portOf } from "../fog/service-urls.ts";
-import { NetworkAccess } from "../network-access.ts";
-import { markOwnCall } from "../node-faults.ts";
-import type { NetworkPlan } from "../plan-types.ts";
+import type { DevnetNodeStatus } from "../nodes/devnet-node-status.ts";
+import { markOwnCall } from "../nodes/node-faults.ts";
+import type { NetworkPlan } from "../plan/plan-types.ts";
 import { ExplorerRoutes } from "./explorer-routes.ts";
 import { Faucet } from "./faucet.ts";
 import { servedNetwork } from "./served-network.ts";

@@ -5,8 +5,8 @@ import { reasonOf, sleep } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { Devnet } from "../devnet.ts";
 import { DevnetError } from "../error.ts";
-import { isAlive } from "../node-file.ts";
 import { isPortTaken } from "../ports.ts";
+import { isAlive } from "../state/node-file.ts";
 import { dataFolderIn, type NetworkProcessOptions, type NetworkProcessReply } from "./start-network.ts";
 
 /** The interval between checks that the owner is alive, in milliseconds. */

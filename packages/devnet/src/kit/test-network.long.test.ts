@@ -7,7 +7,7 @@ import { systemRandom } from "@mobilecoin-ts/curve";
 import { connectNetwork, type NetworkConnection, Wallet, type WalletOptions } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { newestLedgerFolder } from "../connect-devnet.ts";
+import { newestLedgerFolder } from "../client/connect-devnet.ts";
 import { dataFolderIn } from "./start-network.ts";
 import { TestNetwork } from "./test-network.ts";
 import { folderForWorkerOf } from "./use-devnet.ts";

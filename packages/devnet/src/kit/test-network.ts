@@ -1,12 +1,12 @@
 import { type AccountKey, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { type AmountLike, localNetwork, type Network, parseAmount } from "@mobilecoin-ts/sdk";
-import { commandDevnet, devnetStatus } from "../command-devnet.ts";
+import { commandDevnet, devnetStatus } from "../control/command-devnet.ts";
+import { DEFAULT_SNAPSHOT_NAME, type MineOptions, type NetworkRules } from "../control/network-command.ts";
 import { DevnetError } from "../error.ts";
 import { DEVNET_FOG_ACCOUNT_COUNT, devnetFogAccount } from "../fog/fog-accounts.ts";
 import { FOG_FAULTS, type FogFault } from "../fog/fog-fault.ts";
-import { DEFAULT_SNAPSHOT_NAME, type MineOptions, type NetworkRules } from "../network-command.ts";
-import { readNetworkPlan } from "../network-file.ts";
-import type { ProposalRefusal } from "../node-faults.ts";
+import type { ProposalRefusal } from "../nodes/node-faults.ts";
+import { readNetworkPlan } from "../plan/network-file.ts";
 
 /** The default amount for `fund`: 1000 MOB. */
 const DEFAULT_AMOUNT = 1_000n * 10n ** 12n;

@@ -2,9 +2,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { devnetStatus } from "../command-devnet.ts";
+import { devnetStatus } from "../control/command-devnet.ts";
 import { DevnetError } from "../error.ts";
-import { findNode } from "../node-file.ts";
+import { findNode } from "../state/node-file.ts";
 import { dataFolderIn, startNetwork } from "./start-network.ts";
 import { TestNetwork } from "./test-network.ts";
 

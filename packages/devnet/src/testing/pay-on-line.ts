@@ -5,8 +5,8 @@
 import { createInterface } from "node:readline";
 import { Wallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
-import { connectDevnet } from "../connect-devnet.ts";
-import { devnetAccount } from "../devnet-accounts.ts";
+import { connectDevnet } from "../client/connect-devnet.ts";
+import { devnetAccount } from "../ledger/devnet-accounts.ts";
 
 const [dataDir = ""] = process.argv.slice(2);
 await using connection = await connectDevnet(dataDir);

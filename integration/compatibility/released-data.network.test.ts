@@ -1,0 +1,66 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type AccountKey, accountKeyOfKeyFile, parseKeyFile } from "@mobilecoin-ts/account";
+import { parseSigStruct } from "@mobilecoin-ts/attestation";
+import { Devnet } from "@mobilecoin-ts/devnet";
+import { LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
+import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
+import { formatTokenAmount, parseTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readIdentities } from "../../apps/cli/src/files/trust-files.ts";
+import { describeReleases, extractArchive } from "./released.ts";
+
+describeReleases("network and ledger reader data", (released) => {
+  let directory: string;
+  beforeAll(() => {
+    directory = mkdtempSync(join(tmpdir(), "released-"));
+    for (const archive of ["devnet-data.tar", "reader-data.tar"]) {
+      extractArchive(released, archive, directory);
+    }
+  });
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+  test("the network starts, and its accounts keep their balances and can pay", async () => {
+    const dataDir = join(directory, "data");
+    const account = (name: string): AccountKey =>
+      accountKeyOfKeyFile(parseKeyFile(readFileSync(join(dataDir, "accounts", `${name}.json`), "utf8")));
+    const css = join(dataDir, "consensus-enclave.css");
+    const trustFile = join(dataDir, "trusted-identities.json");
+    // Release 0.1 did not write a SIGSTRUCT.
+    const before = existsSync(css) ? parseSigStruct(new Uint8Array(readFileSync(css))) : undefined;
+    expect(readIdentities(trustFile, "consensus")).toMatchObject([{ kind: "mrEnclave" }]);
+    await using devnet = await Devnet.start(dataDir);
+    const { mrEnclave, mrSigner, isvProdId, isvSvn } = parseSigStruct(new Uint8Array(readFileSync(css)));
+    expect(readIdentities(trustFile, "consensus")).toContainEqual(expect.objectContaining({ mrEnclave }));
+    if (before !== undefined) {
+      // A client that trusts the released enclave's signer must accept this enclave.
+      expect(before).toMatchObject({ mrSigner, isvProdId });
+      expect(isvSvn).toBeGreaterThanOrEqual(before.isvSvn);
+    }
+
+    const wallets = [account("alice"), account("bob")].map(
+      (key) => new Wallet({ account: key, ledger: devnet.ledger }),
+    );
+    const [alice, bob] = wallets as [Wallet, Wallet];
+    const balances = async () => {
+      await Promise.all(wallets.map((wallet) => wallet.sync()));
+      return wallets.map((wallet) => formatTokenAmount(wallet.balances().get(0n) ?? 0n));
+    };
+    expect(await balances()).toEqual(["99.2496 MOB", "8.25 MOB"]);
+    expect(devnet.store.blockCount()).toBe(4n);
+
+    const payment = await alice.send({ to: bob.address, amount: parseTokenAmount("9.2492") });
+    expect(await payment.confirmed()).toBe(4n);
+    expect(await balances()).toEqual(["90 MOB", "17.4992 MOB"]);
+    expect(await verifyLedger(devnet.store)).toMatchObject({ blocks: 5 });
+  });
+
+  test("a synced ledger and a watcher database open", async () => {
+    await using ledger = LedgerStore.open(join(directory, "ledger"));
+    expect(await verifyLedger(ledger)).toMatchObject({ blocks: 4 });
+    await using watcher = new WatcherDb(join(directory, "watcher-db"));
+    expect(watcher.urls.map((url) => watcher.lastSynced(url))).toEqual(watcher.urls.map(() => 3n));
+    expect(watcher.signers().length).toBeGreaterThan(0);
+  });
+});

@@ -1,0 +1,52 @@
+/** Every derivation and memo layout that a release has written to a ledger must be written and read unchanged. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { PAYOUT_LIST, payOut, SCENARIOS } from "../record-release/ledger-scenarios.ts";
+import {
+  createLedger,
+  listUnspent,
+  runScenario,
+  VECTORS_FILE,
+  vectorsSchema,
+} from "../record-release/ledger-vectors.ts";
+import { describeReleases } from "./released.ts";
+
+describeReleases(
+  "on-chain formats",
+  (released) => {
+    const { funding, vectors } = vectorsSchema.parse(
+      JSON.parse(readFileSync(join(released, VECTORS_FILE), "utf8")),
+    );
+
+    for (const { name, prepared, input, written, outputs, result, isResultRandom, unspent } of vectors) {
+      const scenario = SCENARIOS[name];
+      if (scenario === undefined)
+        throw new Error(`the scenario "${name}" of ${released} was renamed or removed`);
+
+      describe(name, () => {
+        test("is written with the same keys and memos", async () => {
+          const now = await runScenario(scenario, [...funding, ...prepared], input);
+          expect(now.outputs).toHaveLength(outputs.length);
+          for (const output of outputs) expect(now.outputs).toContainEqual(expect.objectContaining(output));
+          if (!isResultRandom) expect(now.result).toBe(result);
+        });
+
+        test("is recognized in the release's blocks, and not repeated", async () => {
+          const now = await runScenario(scenario, [...funding, ...prepared, ...written], input);
+          expect([now.result, now.written]).toEqual([result, []]);
+          expect(await listUnspent(now.ledger)).toEqual(unspent);
+        });
+      });
+    }
+
+    test("the memos of a payout identify its run after a row's id has changed", async () => {
+      const { written } = vectors.find(({ name }) => name === "a payout with ids")!;
+      const ledger = createLedger([...funding, ...written]);
+      const edited = PAYOUT_LIST.map((line) => line.replace(/^W-07/, "W-08"));
+      await expect(payOut(ledger, edited)).rejects.toThrow("id or token may have changed");
+      expect(ledger.proposed).toEqual([]);
+    });
+  },
+  VECTORS_FILE,
+);

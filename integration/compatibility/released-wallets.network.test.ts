@@ -1,0 +1,188 @@
+import { mkdtempDisposableSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { Devnet } from "@mobilecoin-ts/devnet";
+import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { createKeyStore } from "@mobilecoin-ts/sdk/internal/key-store";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { z } from "zod";
+import { runCommand } from "../record-release/clients.ts";
+import { describeReleases, extractArchive, readExpected } from "./released.ts";
+
+const ARCHIVE = "wallet-data.tar";
+
+const payoutReport = z.object({ rows: z.array(z.object({ status: z.string(), alreadyPaid: z.boolean() })) });
+
+describeReleases(
+  "SDK stores",
+  (released) => {
+    let directory: string;
+    let devnet: Devnet;
+    let fog: FogAccess & AsyncDisposable;
+    const { wallets, journal, payout, stopped, keyStore, saved } = readExpected(released);
+
+    beforeAll(async () => {
+      directory = mkdtempSync(join(tmpdir(), "released-"));
+      extractArchive(released, ARCHIVE, directory);
+      devnet = await Devnet.start(join(directory, "net"), {
+        fog: true,
+        walletService: false,
+        anyPorts: true,
+      });
+      fog = await devnet.connectFog();
+    });
+
+    afterAll(async () => {
+      await fog[Symbol.asyncDispose]();
+      await devnet.close();
+      rmSync(directory, { recursive: true, force: true });
+    });
+
+    describe.each([
+      ["fileStore", fileStore],
+      ["lmdbStore", lmdbStore],
+    ] as const)("%s", (name, openStore) => {
+      test.each(["its store", "no store", "no store and no Fog"])(
+        "does not pay the same idempotency key twice with %s",
+        async (how) => {
+          const { mnemonic, balance, paidKey: idempotencyKey, paidPicoMob, payee } = wallets[name];
+          const store = how === "its store" ? openStore(join(directory, name)) : memoryStore();
+          const account = AccountKey.fromMnemonic(mnemonic, 0, devnet.fog?.info);
+          const wallet = await openWallet({
+            account,
+            store,
+            network: how.endsWith("Fog") ? devnet.ledger : fog,
+          });
+          const blockCount = devnet.store.blockCount();
+          const invoice = { to: payee, amount: BigInt(paidPicoMob) };
+          if (how === "its store") {
+            expect(wallet.snapshot.balance().total).toBe(BigInt(balance));
+            expect((await wallet.payments()).payments).toMatchObject([{ id: idempotencyKey }]);
+          }
+          await expect(wallet.pay({ ...invoice, amount: 1n }, { idempotencyKey })).rejects.toMatchObject({
+            code: "IdempotencyKeyReused",
+          });
+          const payment = await wallet.pay(invoice, { idempotencyKey, changeTo: 3n });
+          expect(payment.status.state).toBe("paid");
+          const [output] = await payment.outputs();
+          expect(devnet.store.txOutIndexByPublicKey(output!.publicKey)).toBeDefined();
+          const found = await wallet.findPayment({ outputPublicKey: output!.publicKey });
+          expect(found?.payment.id).toBe(idempotencyKey);
+          expect(found?.attempt?.state).toBe(how === "its store" ? "paid" : undefined);
+          expect((await wallet.sync()).balance().total).toBe(BigInt(balance));
+          expect([wallet.rebuilt, devnet.store.blockCount()]).toEqual([[], blockCount]);
+          await wallet.close();
+          await store.close();
+        },
+      );
+    });
+
+    if (payout === undefined) return;
+    test("a half-finished payout resumes, and pays each row exactly once", async () => {
+      const { file, account, run, rows } = payout;
+      const words = ["payout", join(directory, file), "--from", account, "--run", run, "--json"];
+      const resume = async () =>
+        payoutReport.parse(JSON.parse(await runCommand([...words, "--data-dir", devnet.dataDir]))).rows;
+      const listReceived = () =>
+        Array.fromAsync(rows, async ({ mnemonic }) => {
+          await using recipient = await openWallet({
+            account: AccountKey.fromMnemonic(mnemonic),
+            network: devnet.ledger,
+          });
+          return (await recipient.sync()).unspent.map(({ amount }) => String(amount.value));
+        });
+
+      expect(await listReceived()).toEqual(rows.map(({ isPaid, picoMob }) => (isPaid ? [picoMob] : [])));
+      expect(await resume()).toEqual(rows.map(({ isPaid }) => ({ status: "paid", alreadyPaid: isPaid })));
+      rmSync(join(devnet.dataDir, "wallets"), { recursive: true });
+      expect(await resume()).toEqual(rows.map(() => ({ status: "paid", alreadyPaid: true })));
+      expect(await listReceived()).toEqual(rows.map(({ picoMob }) => [picoMob]));
+    });
+
+    if (journal === undefined) return;
+    const openJournal = async () => {
+      const store = fileStore(join(directory, "journal"));
+      onTestFinished(() => store.close());
+      return openWallet({
+        account: AccountKey.fromMnemonic(journal.mnemonic),
+        store,
+        network: devnet.ledger,
+      });
+    };
+
+    test("a cancelled payment is listed with its cancellation, and cannot be retried", async () => {
+      const { idempotencyKey, picoMob } = journal.cancelled;
+      await using wallet = await openJournal();
+      expect((await wallet.payment(idempotencyKey))?.isCancelled).toBe(true);
+      expect((await wallet.payments()).payments.map(({ cancels }) => cancels)).toContain(idempotencyKey);
+      const retry = wallet.pay({ to: journal.payee, amount: BigInt(picoMob) }, { idempotencyKey });
+      await expect(retry).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+      expect(wallet.rebuilt).toEqual([]);
+    });
+
+    test("an interrupted sweep pays its stored amount, and leaves a later deposit", async () => {
+      const { idempotencyKey, picoMob } = journal.sweep;
+      await using wallet = await openJournal();
+      const payment = await wallet.sweep(journal.payee, { idempotencyKey });
+      await payment.confirmed();
+      expect(payment.amount).toBe(BigInt(picoMob));
+      expect((await wallet.sync()).balance().total).toBeGreaterThan(0n);
+    });
+
+    if (stopped === undefined) return;
+    test("a payment with an unfinished cancel request stays stopped, and can be cancelled", async () => {
+      const { mnemonic, payee, idempotencyKey, picoMob } = stopped;
+      const store = fileStore(join(directory, "stopped"));
+      onTestFinished(() => store.close());
+      const account = AccountKey.fromMnemonic(mnemonic);
+      await using wallet = await openWallet({ account, store, network: devnet.ledger });
+      expect(await wallet.payment(idempotencyKey)).toMatchObject({
+        isCancelRequested: true,
+        outcome: "unknown",
+      });
+      const retry = wallet.pay({ to: payee, amount: BigInt(picoMob) }, { idempotencyKey });
+      await expect(retry).rejects.toMatchObject({ data: { isCancelRequested: true } });
+      expect(await wallet.cancel(idempotencyKey)).toMatchObject({ isCancelled: true, outcome: "unpaid" });
+      expect(wallet.rebuilt).toEqual([]);
+    });
+
+    if (keyStore === undefined) return;
+    test("the browser key store's record opens with its password", async () => {
+      const store = memoryStore();
+      await store.update("keyring", () => hexToBytes(keyStore.keyring));
+      expect(await createKeyStore(store).load(keyStore.password)).toBe(keyStore.phrase);
+    });
+
+    if (saved === undefined) return;
+    test("Fog's database keeps the lease record of its ingress key", async () => {
+      using copy = mkdtempDisposableSync(join(tmpdir(), "released-"));
+      extractArchive(released, ARCHIVE, copy.path);
+      await using database = await RecoveryDatabase.embedded({ folder: join(copy.path, "net/fog/database") });
+      const [record] = await database.ingressKeyRecords();
+      const lease = await database.coordination.watchLease(record!.ingressPublicKey, "backup:1");
+      expect(lease).toMatchObject({ state: "unleased", nextBlock: record!.lastScannedBlock! + 1n });
+    });
+
+    test("a saved call keeps its payee and its limits, and notices a replacement", async () => {
+      const { mnemonic, payee, idempotencyKey, picoMob } = saved;
+      const store = fileStore(join(directory, "saved"));
+      onTestFinished(() => store.close());
+      const account = AccountKey.fromMnemonic(mnemonic);
+      await using wallet = await openWallet({ account, store, network: devnet.ledger });
+      const { payees = [], options, merges } = (await wallet.readSavedCall(idempotencyKey))?.repetition ?? {};
+      expect([payees[0]?.paymentRequestId, options?.maxFee, merges]).toEqual([7n, BigInt(picoMob), 1]);
+      const savesCall = { merges: 0, onSaved() {} };
+      await (await wallet.pay(payees)).confirmed();
+      const retry = wallet.pay(payees, { idempotencyKey, savesCall: { ...savesCall, isRetry: true } });
+      await expect(retry).rejects.toMatchObject({ data: { reason: "replaced" } });
+      const payment = await wallet.pay(payees, { ...options, idempotencyKey, savesCall });
+      await payment.confirmed();
+      expect([String(payment.recipients), payment.amount]).toEqual([payee, BigInt(picoMob)]);
+    });
+  },
+  ARCHIVE,
+);

@@ -1,0 +1,135 @@
+import { execFile } from "node:child_process";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { createDevnet } from "@mobilecoin-ts/devnet/testing";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { packagesOf } from "../../scripts/checks/layers.ts";
+import { pointAtDevnet } from "../../testkit/package/quick-start.ts";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+// The directory is inside the repository so that the examples' imports resolve to the workspace.
+const directory = join(root, ".state/examples");
+
+const NATIVE_LIBRARIES = new URL(
+  "../../packages/wallet/sdk/src/react-native/testing/install-libraries.ts",
+  import.meta.url,
+);
+
+interface Page {
+  readonly name: string;
+  readonly examples: readonly string[];
+}
+
+const guides = [
+  guide("sdk", ["packages/wallet/sdk/README.md"], ["alice", "bob"]),
+  ...["receive", "send", "gifts", "swaps"].map((name) =>
+    guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"]),
+  ),
+  guide("bot", ["docs/sdk/bot.md"], ["bot", "ann"]),
+  guide("history", ["docs/sdk/history.md"], []),
+  guide(
+    "react-native",
+    ["docs/sdk/react-native.md", "docs/reference/react-native.md"],
+    ["wallet"],
+    `import "${NATIVE_LIBRARIES}";`,
+  ),
+];
+/** The pages whose examples are independent programs. */
+const independent: readonly Page[] = [
+  ...["browser", "ledger", "local-ledger", "offline-signing", "recover", "release", "testing"].map(
+    (name) => `sdk/${name}`,
+  ),
+  ...["low-level-wallet", "networks", "payments", "wallets"].map((name) => `reference/${name}`),
+].map((page) => ({ name: page.replace("/", "-"), examples: examplesOf(`docs/${page}.md`) }));
+const readmes: readonly Page[] = packagesOf(root)
+  .filter(({ layer, name }) => layer !== "apps" && name !== "sdk")
+  .map(({ name, folder: own }) => ({ name, examples: examplesOf(join(own, "README.md")) }));
+const pages = [...readmes, ...guides, ...independent];
+
+const fileOf = (name: string, index: number) => join(directory, `${name}-${index}.ts`);
+const urlOf = (name: string, index: number) => pathToFileURL(fileOf(name, index)).href;
+
+/** Returns a page's TypeScript examples, in order. */
+function examplesOf(page: string): string[] {
+  const text = readFileSync(join(root, page), "utf8");
+  return [...text.matchAll(/```ts\n([\s\S]*?)```/g)].map((match) => match[1]!);
+}
+
+/** Joins a guide's examples into one program, as a reader would, and closes the wallets that they leave open. */
+function guide(name: string, files: readonly string[], openWallets: readonly string[], setup = ""): Page {
+  const cleanup = openWallets.map((wallet) => `await ${wallet}.close();`);
+  return { name, examples: [[setup, ...files.flatMap(examplesOf), ...cleanup].join("\n")] };
+}
+
+/**
+ * The pages for app developers, where comments show an example's output. On other pages, comments are only
+ * explanations.
+ */
+const EXACT = ["client", "devnet", ...[...guides, ...independent].map(({ name }) => name)];
+
+function promisedOutput(example: string): string[] {
+  return [...example.matchAll(/console\.log\(.*\/\/ (.+)$/gm)].map((match) => match[1]!);
+}
+
+interface Outcome {
+  readonly failure?: string;
+  readonly printed: readonly string[];
+}
+
+/**
+ * Runs programs sequentially in one process, because most take longer to start than to run. Rejects if the process does
+ * not exit cleanly.
+ *
+ * @returns Each program's outcome, by URL.
+ */
+async function run(urls: readonly string[], cwd: string): Promise<Readonly<Record<string, Outcome>>> {
+  const program = `
+    import { writeFileSync } from "node:fs";
+    import { format } from "node:util";
+    const outcomes = {};
+    for (const url of ${JSON.stringify(urls)}) {
+      const printed = [];
+      console.log = (...values) => printed.push(format(...values));
+      outcomes[url] = { printed };
+      await import(url).catch((error) => { outcomes[url].failure = error?.stack ?? String(error); });
+    }
+    writeFileSync("outcomes.json", JSON.stringify(outcomes));`;
+  await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", program], { cwd });
+  return JSON.parse(readFileSync(join(cwd, "outcomes.json"), "utf8"));
+}
+
+describe("documentation examples", () => {
+  const cwd = mkdtempSync(join(tmpdir(), "examples-"));
+  let outcomes: Readonly<Record<string, Outcome>>;
+
+  beforeAll(async () => {
+    await using devnet = await createDevnet();
+    const { url } = devnet;
+    mkdirSync(directory, { recursive: true });
+    copyFileSync(join(root, "package.json"), join(cwd, "package.json"));
+    for (const { name, examples } of pages) {
+      for (const [index, example] of examples.entries()) {
+        const onNetwork = pointAtDevnet(example, url)
+          .replaceAll("http://localhost:3100", new URL(url).origin)
+          .replaceAll("http://127.0.0.1:3101", new URL(url).origin)
+          .replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');
+        writeFileSync(fileOf(name, index), onNetwork);
+      }
+    }
+    const urls = pages.flatMap(({ name, examples }) => examples.map((_, index) => urlOf(name, index)));
+    outcomes = await run(urls, cwd);
+  });
+  afterAll(() => rmSync(cwd, { recursive: true, force: true }));
+
+  test.each(pages)("the examples in $name run", ({ name, examples }) => {
+    expect(examples.length).toBeGreaterThan(0);
+    for (const [index, example] of examples.entries()) {
+      const { failure, printed } = outcomes[urlOf(name, index)]!;
+      expect(failure).toBeUndefined();
+      if (EXACT.includes(name)) expect(printed).toEqual(expect.arrayContaining(promisedOutput(example)));
+    }
+  });
+});

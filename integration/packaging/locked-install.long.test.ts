@@ -1,0 +1,125 @@
+/** Runs the Containerfile's installation steps in a temporary directory, which needs no container engine. */
+import { execFile } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { LOCK_FILE, readLockfile } from "../../scripts/package/locked-dependencies.ts";
+import { readManifest } from "../../scripts/package/workspace.ts";
+import { readStages } from "../../testkit/package/containerfile.ts";
+import { buildPackages, onNode, type Tarballs } from "../../testkit/package/installed-package.ts";
+
+const root = join(import.meta.dirname, "../..");
+const run = promisify(execFile);
+const env = { ...onNode(dirname(process.execPath)), npm_config_prefer_offline: "true" };
+const { version, dependencies = {} } = readManifest(root);
+const PACKAGE = "lib/node_modules/mobilecoin-ts";
+
+let directory: string;
+let tarballs: Tarballs;
+/** A copy of the image's `/usr/local`, as in Containerfile.sgx. */
+let prefix: string;
+
+beforeAll(async () => {
+  directory = mkdtempSync(join(tmpdir(), "locked-install-"));
+  tarballs = await buildPackages();
+  const image = join(directory, "image");
+  await runRecipe(image);
+  prefix = join(directory, "local");
+  renameSync(join(image, "usr/local"), prefix);
+});
+
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
+
+/** Runs the `COPY` and `RUN` instructions, except for `useradd`, with `image` in place of the root directory. */
+async function runRecipe(image: string): Promise<void> {
+  mkdirSync(join(image, "root/.npm"), { recursive: true });
+  const options = { cwd: image, env: { ...env, npm_config_prefix: join(image, "usr/local") } };
+  for (const { keyword, text } of readStages(join(root, "deploy/container/Containerfile")).flat()) {
+    if (keyword === "COPY") {
+      const [source = "", target = ""] = text.split(" ");
+      const isPackage = source === `dist/${basename(tarballs.whole)}`;
+      cpSync(isPackage ? tarballs.whole : join(root, source), join(image, target));
+    } else if (keyword === "RUN") {
+      for (const command of text.split(" && ").filter((command) => !command.startsWith("useradd ")))
+        await run("sh", ["-ec", command.replaceAll(" /", " ./")], options);
+    }
+  }
+}
+
+/** Installs as the manual does, into npm's global prefix. */
+function install(tarball: string) {
+  return run("sh", ["deploy/install.sh", tarball], { cwd: root, env: { ...env, npm_config_prefix: prefix } });
+}
+
+async function runCommand(...args: string[]): Promise<string> {
+  return (await run(join(prefix, "bin/mobilecoin"), args, { cwd: directory, env })).stdout;
+}
+
+function expectLockedVersions(): void {
+  const { packages } = readLockfile(join(root, "package-lock.json"));
+  const cwd = join(prefix, PACKAGE);
+  const paths = globSync("**/node_modules/{[!@]*,@*/*}/package.json", { cwd }).map(dirname);
+  expect(paths).toEqual(
+    expect.arrayContaining(Object.keys(dependencies).map((name) => `node_modules/${name}`)),
+  );
+  expect(paths.map((path) => `${path} ${readManifest(join(cwd, path)).version}`)).toEqual(
+    paths.map((path) => `${path} ${packages[path]?.version}`),
+  );
+  expect(paths.filter((path) => packages[path]?.dev)).toEqual([]);
+  console.info(`${paths.length} installed packages match package-lock.json`);
+}
+
+test("the image has exactly the versions in package-lock.json", expectLockedVersions);
+
+test("the image's command creates a ledger and measures an enclave", async () => {
+  expect(await runCommand("--version")).toContain(version);
+  await runCommand("account", "new", "treasury", "--data-dir", "accounts");
+  const address = await runCommand("account", "address", "treasury", "--data-dir", "accounts");
+  await runCommand("network", "new-origin", "ledger", "--pay", address.trim());
+  expect(readdirSync(join(directory, "ledger"))).toContain("data.mdb");
+  expect(await runCommand("enclave", "measure", "--program", "consensus")).toMatch(/[0-9a-f]{64}/);
+});
+
+test("the manual's command replaces an earlier installation", async () => {
+  const leftover = join(prefix, PACKAGE, "leftover");
+  writeFileSync(leftover, "");
+  await install(tarballs.whole);
+  expect(existsSync(leftover)).toBe(false);
+  expectLockedVersions();
+  expect(await runCommand("--version")).toContain(version);
+});
+
+test("a failed installation leaves the earlier one in place", async () => {
+  await expect(install("missing.tgz")).rejects.toThrow("missing.tgz is not a file");
+  await expect(install(tarballs.client)).rejects.toThrow("has no lockfile");
+
+  await run("tar", ["-xzf", tarballs.whole], { cwd: directory });
+  const lockPath = join(directory, "package", LOCK_FILE);
+  const lock = readFileSync(lockPath, "utf8");
+  const { packages } = readLockfile(lockPath);
+  for (const [name, message] of [
+    ["@noble/hashes", "EINTEGRITY"],
+    [`@lmdb/lmdb-${process.platform}-${process.arch}`, "native code of lmdb or esbuild is missing"],
+  ]) {
+    const hash = packages[`node_modules/${name}`]?.integrity ?? "";
+    writeFileSync(lockPath, lock.replace(hash, `sha512-${"A".repeat(86)}==`));
+    await run("tar", ["-czf", "altered.tgz", "package"], { cwd: directory });
+    await expect(install(join(directory, "altered.tgz"))).rejects.toThrow(message);
+  }
+
+  expect(readdirSync(join(prefix, "lib/node_modules"))).toEqual(["mobilecoin-ts"]);
+  expect(await runCommand("--version")).toContain(version);
+});

@@ -1,0 +1,367 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { AccountKey, decodePrintable, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import { createServiceClient } from "@mobilecoin-ts/client/service";
+import { networkOfPeers } from "@mobilecoin-ts/ledger-sync";
+import { VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
+import { type FogAccess, type LedgerAccess, memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
+import { VerifiedAccess } from "@mobilecoin-ts/sdk/internal";
+import { blockVersion, createTxOut, fakeFogHint, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
+import { startWalletService } from "@mobilecoin-ts/wallet-service";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { fakeArchive, fakePeer } from "../../packages/node/ledger-sync/src/testing/fake-sources.ts";
+import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { connectVerified } from "../../testkit/network/verified-blocks.ts";
+import { TestFog } from "../fog/test-fog.ts";
+
+const MOB = 10n ** 12n;
+const PATIENTLY = { interval: 20, timeout: 60_000 };
+const apiKey = "the shop's admin key";
+
+/** Returns a function that starts a service on one new store. */
+function createStore() {
+  const folder = mkdtempSync(join(tmpdir(), "verified-blocks-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return async (network: FogAccess | LedgerAccess) => {
+    const service = await startWalletService({
+      folder,
+      network,
+      apiKey,
+      passphrase: "test",
+      scryptCostLog2: 4,
+      port: 0,
+    });
+    const { engine, url } = service;
+    const listDeposits = async () => {
+      await engine.networkState();
+      await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
+      return (await engine.reads.deposits()).map(({ amount }) => amount.value);
+    };
+    return { ...service, listDeposits, api: createServiceClient({ url, apiKey }) };
+  };
+}
+
+async function setUp() {
+  const network = await MemoryFogNetwork.create();
+  network.validates = true;
+  const stranger = AccountKey.random().defaultSubaddress;
+  network.fund(stranger, Array<bigint>(40).fill(1n));
+  const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  /** Adds a block whose output Fog view records as 500 MOB for the recipient. A real payment keeps its public key. */
+  const forge = (recipient: PublicAddress, realValue?: bigint) => {
+    const txPrivateKey = accountKey.viewPrivateKey;
+    const create = (value: bigint, to: PublicAddress) =>
+      createTxOut({
+        blockVersion: blockVersion(4),
+        amount: { value, tokenId: 0n },
+        recipient: to,
+        eFogHint: network.hintFor(to),
+        txPrivateKey,
+      }).txOut;
+    const { view } = network;
+    const append = view.append.bind(view);
+    view.append = (_, time) => append([create(500n * MOB, recipient)], time);
+    network.append([realValue === undefined ? create(1n, stranger) : create(realValue, recipient)]);
+    view.append = append;
+  };
+  return {
+    network,
+    stranger,
+    accountKey,
+    forge,
+    verified: connectVerified(network, network.fog),
+    start: createStore(),
+  };
+}
+
+function withholdRecords({ view }: MemoryFogNetwork): void {
+  const append = view.append.bind(view);
+  view.append = (outputs, time) =>
+    append(
+      outputs.map((txOut) => ({ ...txOut, eFogHint: fakeFogHint() })),
+      time,
+    );
+}
+
+/** Returns the request for a withdrawal of 1 MOB. */
+function describeWithdrawal(account_id: string, address: PublicAddress, idempotency_key = "refund") {
+  const recipient_public_address = encodePrintable({ kind: "publicAddress", address });
+  return { account_id, idempotency_key, recipient_public_address, amount: "1 MOB" } as const;
+}
+
+test.for([
+  ["verified blocks", "open"],
+  ["Fog", "paid"],
+])("over %s, an invoice with an invented payment is %s", async ([source, expected]) => {
+  const { network, accountKey, forge, verified, start } = await setUp();
+  await using service = await start(source === "Fog" ? network.fog : verified);
+  const { id: account_id } = await service.engine.importAccount({ accountKey });
+  await service.listDeposits();
+  const { invoices } = service.api;
+  const order = async (idempotency_key: string) => {
+    const { id, address } = await invoices.create({
+      account_id,
+      idempotency_key,
+      amount: "500 MOB",
+      expires_in: 900,
+    });
+    const decoded = decodePrintable(address);
+    if (!("address" in decoded)) throw new Error("the invoice has no address");
+    return { address: decoded.address, readState: async () => (await invoices.get(id)).state };
+  };
+  const unpaid = await order("order-1");
+  const paid = await order("order-2");
+  forge(unpaid.address);
+  network.fund(paid.address, [500n * MOB]);
+  await expect.poll(paid.readState, PATIENTLY).toBe("paid");
+  await expect.poll(unpaid.readState, PATIENTLY).toBe(expected);
+});
+
+test("a store with a true history adopts verified blocks, repeats nothing, and pays with Fog's rings", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+  for (const [i, access] of [network.fog, verified, verified].entries()) {
+    await using service = await start(access);
+    const { id } = service.engine.accounts[0] ?? (await service.engine.importAccount({ accountKey }));
+    expect(await service.listDeposits()).toEqual([10n * MOB]);
+    for (const idempotency_key of ["refund-0", `refund-${i}`])
+      await service.api.withdrawals.settle(describeWithdrawal(id, stranger, idempotency_key));
+    expect((await network.networkState()).blockCount).toBe(BigInt(3 + i));
+  }
+});
+
+test.for([
+  ["an invented deposit", undefined],
+  ["a false amount for a real key", MOB],
+] as const)("a store is rejected after a run over Fog that added %s", async ([, realValue]) => {
+  const { network, accountKey, forge, verified, start } = await setUp();
+  {
+    await using service = await start(verified);
+    await service.engine.importAccount({ accountKey });
+  }
+  forge(accountKey.defaultSubaddress, realValue);
+  {
+    await using service = await start(network.fog);
+    expect(await service.listDeposits()).toEqual([500n * MOB]);
+  }
+  await verified.networkState();
+  for (let attempt = 0; attempt < 2; attempt++)
+    await expect(start(verified)).rejects.toThrow("contradict 1 of");
+});
+
+test("a lookup is found, absent in its range, or unknown, whatever Fog responds", async () => {
+  const { network, stranger, verified } = await setUp();
+  network.fund(stranger, [1n]);
+  const { publicKey } = network.newest;
+  network.fund(stranger, [1n]);
+  expect(await verified.txOutIndex(publicKey)).toBe(40n);
+  for (const hint of [undefined, 2n, 99n]) {
+    network.fog.findTxOutBlock = async () => hint;
+    expect(await verified.findVerified("output", publicKey, { from: 0n })).toBe(1n);
+    expect(await verified.findVerified("output", publicKey, { from: 2n })).toBeUndefined();
+    await expect(verified.txOutIndex(publicKey)).rejects.toThrow("does not prove its absence");
+  }
+  network.fog.findTxOutBlock = () => Promise.reject(new Error("Fog is down"));
+  expect(await verified.findVerified("output", publicKey, { from: 0n })).toBe(1n);
+});
+
+test("a forged record in a real Fog database is a deposit only without verified blocks", async () => {
+  const { network, accountKey } = await setUp();
+  await using servers = await TestFog.start(Array.from({ length: 5 }, () => AccountKey.random()));
+  const blocks = servers.addWithForgery(1, accountKey, 500n * MOB);
+  await using connection = servers.connect();
+  const nodes = {
+    lastBlockInfo: async () => ({ blockIndex: 1n, blockVersion: 2, minimumFees: network.minimumFees }),
+    propose: network.propose.bind(network),
+  };
+  const fog = new FogNetwork({
+    ...connection,
+    consensus: nodes,
+    reports: { resolverFor: network.fogResolver.bind(network) },
+  });
+  const chain = new VerifiedChain({
+    network: networkOfPeers(["node:1"]),
+    peers: [fakePeer("node:1", blocks)],
+    archives: [fakeArchive("archive", blocks)],
+    signal: new AbortController().signal,
+  });
+  const listDeposits = async (access: FogAccess | LedgerAccess) => {
+    await using service = await createStore()(access);
+    await service.engine.importAccount({ accountKey });
+    return await service.listDeposits();
+  };
+  expect(await listDeposits(fog)).toEqual([500n * MOB]);
+  expect(await listDeposits(new VerifiedAccess({ chain, nodes, fog }))).toEqual([]);
+});
+
+test("an import whose Fog withholds a cancellation's input reports an unknown outcome, not a conflict", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  withholdRecords(network);
+  network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+  await using first = await start(verified);
+  const { id: account_id } = await first.engine.importAccount({ accountKey });
+  const request = describeWithdrawal(account_id, stranger);
+  await first.listDeposits();
+  await first.api.withdrawals.settle(request, { cancel: true });
+
+  await using second = await createStore()(verified);
+  await second.engine.importAccount({ accountKey }, { firstBlockIndex: 2n });
+  await second.listDeposits();
+  const stop = new AbortController();
+  let message = "";
+  const settling = second.api.withdrawals.settle(request, {
+    signal: stop.signal,
+    onRetry(error) {
+      message = error.message;
+      stop.abort();
+    },
+  });
+  await expect(settling).rejects.toThrow();
+  expect(message).toContain("lower first_block_index");
+});
+
+test.for([
+  ["an invented record", undefined, [10n * MOB]],
+  ["a false amount for a real key", 2n * MOB, [10n * MOB, 2n * MOB]],
+] as const)(
+  "an import's earlier history comes from the named blocks, despite %s",
+  async ([, realValue, deposits]) => {
+    const { network, stranger, accountKey, forge, verified, start } = await setUp();
+    network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+    await using first = await start(verified);
+    const original = await first.engine.importAccount({ accountKey });
+    await first.listDeposits();
+    await first.api.withdrawals.settle(describeWithdrawal(original.id, stranger));
+    forge(accountKey.defaultSubaddress, realValue);
+    for (let i = 0; i < 40; i++) network.fund(stranger, [1n]);
+    const { blockCount } = await network.networkState();
+    await first.listDeposits();
+
+    network.fog.findTxOutBlock = async () => undefined;
+    const readContents = vi.spyOn(network, "readContents");
+    const startSecond = createStore();
+    for (const isRestart of [false, true]) {
+      await using second = await startSecond(connectVerified(network, network.fog));
+      if (!isRestart) await second.engine.importAccount({ accountKey }, { firstBlockIndex: blockCount + 0n });
+      expect(await second.listDeposits()).toEqual(deposits);
+      const [balance, expected] = [second.engine.account(original.id), original].map((one) =>
+        one.balances().get(0n),
+      );
+      expect(balance?.unspent).toBe(expected?.unspent);
+      await second.api.withdrawals.settle(describeWithdrawal(original.id, stranger));
+    }
+    expect((await network.networkState()).blockCount).toBe(blockCount);
+    expect(readContents).toHaveBeenCalledWith(3n);
+    expect(readContents).not.toHaveBeenCalledWith(4n);
+
+    await using recovered = await startSecond(verified);
+    await recovered.engine.account(original.id).recover();
+    expect(recovered.engine.account(original.id).coverage).toEqual({ kind: "fromBlock", firstBlock: 1n });
+  },
+);
+
+test("an import without a first block proves no absence until it is recovered", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  withholdRecords(network);
+  network.fund(accountKey.defaultSubaddress, [MOB / 2n]);
+  network.fund(stranger, [1n]);
+  await using service = await start(verified);
+  await service.listDeposits();
+  // Only the choice of the starting block sees a long chain, which would take minutes to build.
+  const heights = vi
+    .spyOn(verified, "heights")
+    .mockResolvedValue({ blockCount: MAX_TOMBSTONE_BLOCKS + 2n, txOutCount: 42n });
+  const importing = service.engine.importAccount({ accountKey });
+  while (heights.mock.calls.length === 0) await Promise.resolve();
+  heights.mockRestore();
+  const account = await importing;
+  const terms = {
+    account_id: account.id,
+    idempotency_key: "order",
+    amount: "1 MOB",
+    expires_in: 900,
+  } as const;
+
+  expect(await service.listDeposits()).toEqual([]);
+  expect(account.coverage).toEqual({ kind: "fromBlock", firstBlock: 2n });
+  expect(await account.mayLand("refund")).toBe(true);
+  await expect(service.api.invoices.create(terms)).rejects.toThrow("may have been paid from block 0");
+
+  await account.recover();
+  expect(await service.listDeposits()).toEqual([MOB / 2n]);
+  expect(await account.mayLand("refund")).toBe(false);
+  expect(await service.api.invoices.create(terms)).toMatchObject({ state: "open" });
+});
+
+test("an adoption waits for the archive, and scans the deposits before the account's first block", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [10n * MOB]);
+  network.fund(stranger, [1n]);
+  {
+    await using service = await start(network.fog);
+    await service.engine.importAccount({ accountKey }, { firstBlockIndex: 2n });
+    expect(await service.listDeposits()).toEqual([10n * MOB]);
+  }
+  vi.spyOn(verified, "heights").mockResolvedValueOnce({ blockCount: 1n, txOutCount: 40n });
+  await using service = await start(verified);
+  expect(await service.listDeposits()).toEqual([10n * MOB]);
+  const [account] = service.engine.accounts;
+  expect(account?.coverage).toEqual({ kind: "fromBlock", firstBlock: 1n });
+  expect(account?.balances().get(0n)?.unspent).toBe(10n * MOB);
+});
+
+test("an archive that lacks the newest block delays only that block", async () => {
+  const { network, accountKey, verified, start } = await setUp();
+  for (const value of [MOB, 2n * MOB]) network.fund(accountKey.defaultSubaddress, [value]);
+  await verified.networkState();
+  const read = network.readContents.bind(network);
+  const lagging = vi
+    .spyOn(network, "readContents")
+    .mockImplementation((index) => read(index < 2n ? index : 0n));
+  await using service = await start(verified);
+  await service.engine.importAccount({ accountKey });
+  await expect.poll(() => service.engine.reads.deposits(), PATIENTLY).toHaveLength(1);
+  expect(service.engine.syncStatus.state).toBe("ledgerBehind");
+  lagging.mockRestore();
+  expect(await service.listDeposits()).toEqual([MOB, 2n * MOB]);
+});
+
+test("an output on an unknown subaddress does not make the store grow with the chain", async () => {
+  const { network, stranger, accountKey, verified } = await setUp();
+  network.fund(accountKey.subaddress(50_000n), [MOB]);
+  const stored = memoryStore();
+  const sizes = new Map<string, number>();
+  const store: Store = {
+    ...stored,
+    update: (key, change) =>
+      stored.update(key, (old) => {
+        const value = change(old);
+        sizes.set(key, value?.length ?? 0);
+        return value;
+      }),
+  };
+  await using wallet = await openWallet({ account: accountKey, network: verified, store });
+  const keyImageBytes = 20 * 500 * 32;
+  for (let block = 0; block < 20; block++) {
+    const amount = { value: 1n, tokenId: 0n };
+    const { txOut } = createTxOut({
+      blockVersion: blockVersion(4),
+      amount,
+      recipient: stranger,
+      eFogHint: fakeFogHint(),
+      txPrivateKey: AccountKey.random().viewPrivateKey,
+    });
+    network.append(
+      [txOut],
+      Array.from({ length: 500 }, () => crypto.getRandomValues(new Uint8Array(32))),
+    );
+  }
+  await verified.networkState();
+  expect((await wallet.sync()).blockCount).toBe(22n);
+  await wallet.save();
+  const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
+  expect(size).toBeGreaterThan(0);
+  expect(size).toBeLessThan(keyImageBytes / 3);
+});
