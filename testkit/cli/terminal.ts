@@ -35,7 +35,12 @@ export interface Step {
 
 /** Returns the shell blocks of the Markdown file at `page`, in order. */
 export function stepsOf(page: string): Step[] {
-  const blocks = readFileSync(page, "utf8").matchAll(/^( *)```sh( server)?\n([\s\S]*?)^ *```$/gm);
+  return parseSteps(readFileSync(page, "utf8"));
+}
+
+/** Returns the shell blocks of a Markdown string, in order. */
+export function parseSteps(markdown: string): Step[] {
+  const blocks = markdown.matchAll(/^( *)```sh( server)?\n([\s\S]*?)^ *```$/gm);
   return [...blocks].map(([, indent = "", kind, commands = ""]) => ({
     isServer: kind !== undefined,
     commands: commands.replaceAll(new RegExp(`^${indent}`, "gm"), ""),
@@ -55,6 +60,8 @@ export class Terminal {
     };
     this.#shell.stdout?.setEncoding("utf8").on("data", take);
     this.#shell.stderr?.setEncoding("utf8").on("data", take);
+    // An unset variable under `set -u` exits the shell without running the trap.
+    this.#shell.on("exit", () => take("@@ failed: the shell exited\n"));
     this.#write(`trap 'echo "@@ failed: $BASH_COMMAND"' ERR`);
   }
 
@@ -74,14 +81,19 @@ export class Terminal {
     this.#write(isServer ? `( ${commands} ) &` : `${commands}\necho "${end}"`);
     await expect
       .poll(() => this.#output)
-      .toMatch(isServer ? /Ctrl-C|error:/ : new RegExp(`${end}|@@ failed`));
-    expect(this.#output).not.toMatch(/@@ failed|error:/);
+      .toMatch(isServer ? /Ctrl-C|error:|unbound variable/ : new RegExp(`${end}|@@ failed`));
+    expect(this.#output).not.toMatch(/@@ failed|error:|unbound variable/);
   }
 
   /** Kills the shell and its background jobs. */
   close(): void {
     const { pid } = this.#shell;
-    if (pid !== undefined) process.kill(-pid, "SIGKILL");
+    try {
+      if (pid !== undefined) process.kill(-pid, "SIGKILL");
+    } catch (error) {
+      // The process group no longer exists if the shell has exited without background jobs.
+      if (!(error instanceof Error && "code" in error && error.code === "ESRCH")) throw error;
+    }
   }
 }
 

@@ -1,0 +1,67 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "vitest";
+import { parseSteps, type Step, Terminal } from "./terminal.ts";
+
+const MANUAL = join(import.meta.dirname, "../../docs/operators");
+
+export interface Procedure {
+  /** The variables in the procedure's `| Input | Value |` table. */
+  readonly inputs: readonly string[];
+  readonly steps: readonly Step[];
+}
+
+function findSection(page: string, anchor: string): string | undefined {
+  return page.split(/^(?=## )/m).find((section) => {
+    const title = /^#+ (.*)/.exec(section)?.[1]?.toLowerCase();
+    return title?.replace(/[^\w -]/g, "").replaceAll(" ", "-") === anchor;
+  });
+}
+
+/** Reads a page of the operator manual, or the `##` section at `page.md#anchor`. Throws if it has no commands. */
+export function readProcedure(link: string): Procedure {
+  const [path = "", anchor] = link.split("#");
+  const page = readFileSync(join(MANUAL, path), "utf8");
+  const text = anchor === undefined ? page : (findSection(page, anchor) ?? "");
+  const steps = parseSteps(text);
+  if (steps.length === 0) throw new Error(`${link} does not exist or has no commands`);
+
+  const table = /^\| Input \|.*\n(\|.*\n)+/m.exec(text)?.[0] ?? "";
+  return { inputs: [...table.matchAll(/^\| `(\w+)` \|/gm)].map(([, name = ""]) => name), steps };
+}
+
+/** Follows each procedure in a new `set -eu` shell. Servers that a procedure starts run until disposal. */
+export class Operator implements Disposable {
+  readonly #directory: string;
+  readonly #env: NodeJS.ProcessEnv;
+  readonly #terminals: Terminal[] = [];
+
+  /** `env` describes the machine, such as its `PATH`. The shells inherit no other variables. */
+  constructor(directory: string, env: NodeJS.ProcessEnv) {
+    this.#directory = directory;
+    this.#env = { HOME: directory, NODE_COMPILE_CACHE: join(directory, "compile-cache"), ...env };
+  }
+
+  /**
+   * Runs a procedure, and returns its terminal. `adapt` can replace system paths and ports. Fails if a command
+   * fails, or if `inputs` differs from the procedure's list.
+   */
+  async follow(
+    procedure: Procedure,
+    inputs: Readonly<Record<string, string>> = {},
+    adapt: (commands: string) => string = (commands) => commands,
+  ): Promise<Terminal> {
+    expect(Object.keys(inputs).sort()).toEqual(procedure.inputs.toSorted());
+    const terminal = new Terminal(this.#directory, { ...this.#env, ...inputs });
+    this.#terminals.push(terminal);
+
+    await terminal.run({ isServer: false, commands: "set -eu" });
+    for (const { isServer, commands } of procedure.steps)
+      await terminal.run({ isServer, commands: adapt(commands) });
+    return terminal;
+  }
+
+  [Symbol.dispose](): void {
+    for (const terminal of this.#terminals) terminal.close();
+  }
+}
