@@ -1,4 +1,4 @@
-import { type AccountKey, encodePrintable, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { type AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import {
@@ -44,11 +44,6 @@ export class Gift implements Amount {
   get code(): string {
     return codeOf(requireSpendKey(this.#account), this.#output);
   }
-}
-
-/** Returns whether an output funds one of the account's gifts. Such outputs are sent to the gift code subaddress. */
-export function isGift({ subaddressIndex }: WalletTxOut): boolean {
-  return subaddressIndex === GIFT_CODE_SUBADDRESS;
 }
 
 /** Returns the gift that an output funds. Throws the store's errors. */

@@ -38,3 +38,6 @@ export interface ScannedBlock {
   /** The time at which the block was signed, in Unix seconds, if known. */
   readonly signedAt: bigint | undefined;
 }
+
+/** The outputs of one block. */
+export type BlockOutputs = Pick<ScannedBlock, "firstTxOutIndex" | "outputs">;

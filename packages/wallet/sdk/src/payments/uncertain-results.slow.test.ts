@@ -8,11 +8,11 @@ import {
 } from "@mobilecoin-ts/transaction/offline";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
-import { isGift } from "../gifts/gift.ts";
 import type { ClaimOptions } from "../gifts/gifts.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
+import { isGift } from "../sync/wallet-tx-out.ts";
 import { legacyKey, outputTo } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";

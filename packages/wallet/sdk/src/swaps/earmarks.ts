@@ -7,11 +7,10 @@ import {
 import { f, message } from "@mobilecoin-ts/wire";
 import { readLegacyOffers } from "../compat/swaps.ts";
 import { SdkError } from "../error.ts";
-import { isGift } from "../gifts/gift.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { AccountSource } from "../sync/account-source.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { isGift, type WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { hasExpired, OfferLog, readTombstone } from "./offer-log.ts";
 
 /** The record kind for the single record that lists the account's offers. */

@@ -1,12 +1,11 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
-import type { LedgerHeights, ScannedBlock } from "../network/scanned-block.ts";
+import type { BlockOutputs, LedgerHeights, ScannedBlock } from "../network/scanned-block.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type { ExternalSubaddresses } from "./external-subaddresses.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import type { OwnedOutputs } from "./owned-outputs.ts";
-import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 
 export interface SyncOptions {

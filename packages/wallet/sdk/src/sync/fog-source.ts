@@ -3,6 +3,7 @@ import { type CallOptions, FogAccount, type FogAccountOptions } from "@mobilecoi
 import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { fogUnavailable } from "../network/call-failure.ts";
+import type { BlockOutputs } from "../network/scanned-block.ts";
 import type { ContentPiece } from "../store/content-pieces.ts";
 import type {
   AccountSource,
@@ -19,7 +20,7 @@ import { FogOutputs } from "./fog-outputs.ts";
 import type { IndexRange } from "./index-ranges.ts";
 import { isLockOutput } from "./lock-output.ts";
 import { unusableState } from "./output-record.ts";
-import { type BlockOutputs, readFogBlock } from "./read-block.ts";
+import { readFogBlock } from "./read-block.ts";
 import {
   encodeContinuation,
   FIRST_FILTERED_TOKEN_ID,

@@ -4,7 +4,7 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { missingBlock } from "../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../network/ledger-access.ts";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import type { BlockOutputs, ScannedBlock } from "../network/scanned-block.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
 import { checkHere, InlineChecker, type OutputChecker } from "../scan/output-checker.ts";
 import { ThreadChecker } from "../scan/thread-checker.ts";
@@ -14,7 +14,6 @@ import type { AccountSource, ServiceHeights, SourceSyncOptions } from "./account
 import { applyEarlierHistory } from "./earlier-history.ts";
 import type { Spending, Spends } from "./key-image-log.ts";
 import { otherLedger } from "./ledger-binding.ts";
-import type { BlockOutputs } from "./read-block.ts";
 import type { Subaddresses } from "./subaddress-book.ts";
 import type { WalletState } from "./wallet-state.ts";
 

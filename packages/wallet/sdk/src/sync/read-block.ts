@@ -4,9 +4,6 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
 import type { ScannedBlock } from "../network/scanned-block.ts";
 
-/** The outputs of one block. */
-export type BlockOutputs = Pick<ScannedBlock, "firstTxOutIndex" | "outputs">;
-
 /**
  * Downloads one block from Fog ledger.
  *

@@ -1,4 +1,4 @@
-import { type AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { type AccountKey, CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import {
   type BlockIndex,
   decryptMemo,
@@ -99,4 +99,9 @@ export function readMemo(payload: Uint8Array, subaddressIndex: bigint): Memo | u
 /** Returns whether a memo payload summarizes an outgoing payment, as that of change does. Any sender can write one. */
 export function isDestinationMemo(memoPayload: Uint8Array): boolean {
   return "totalOutlay" in (readMemo(memoPayload, CHANGE_SUBADDRESS) ?? {});
+}
+
+/** Returns whether an output funds one of the account's gifts. Such outputs are sent to the gift code subaddress. */
+export function isGift({ subaddressIndex }: WalletTxOut): boolean {
+  return subaddressIndex === GIFT_CODE_SUBADDRESS;
 }

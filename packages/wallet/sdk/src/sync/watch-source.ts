@@ -4,6 +4,7 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { fogUnavailable, missingBlock } from "../network/call-failure.ts";
+import type { BlockOutputs } from "../network/scanned-block.ts";
 import { checkedBlocks } from "../scan/checked-blocks.ts";
 import type {
   AccountSource,
@@ -15,7 +16,7 @@ import type {
 import { fogBlocks } from "./fog-blocks.ts";
 import type { FogSourceServices } from "./fog-source.ts";
 import type { Spending } from "./key-image-log.ts";
-import { type BlockOutputs, readFogBlock } from "./read-block.ts";
+import { readFogBlock } from "./read-block.ts";
 import { findFirstScanned, recoveryIsBehind, scanFogBlocks } from "./recovery-scan.ts";
 import { joinPieces } from "./stored-state.ts";
 import { WalletState } from "./wallet-state.ts";

@@ -2,6 +2,7 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { listLegacyLocks } from "../compat/legacy-lock.ts";
 import type { HistoryOptions, HistoryPage } from "../history/entry.ts";
 import { readHistory } from "../history/history.ts";
+import { callListener } from "../payments/call-listener.ts";
 import type { KeyState } from "../payments/evidence/key-evidence.ts";
 import { KeyEvidence } from "../payments/evidence/key-evidence.ts";
 import { readSyncedKey } from "../payments/evidence/synced-key.ts";
@@ -14,7 +15,6 @@ import type { PreparedPayment } from "../payments/prepared-payment.ts";
 import { readSavedCall, type SavedCall } from "../payments/saved-calls.ts";
 import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import { AccountMethods } from "./account-methods.ts";
-import { callListener } from "./payment-feed.ts";
 import type { WalletCore } from "./wallet-core.ts";
 
 export interface PaymentPageOptions {

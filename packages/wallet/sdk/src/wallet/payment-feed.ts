@@ -1,3 +1,4 @@
+import { callListener } from "../payments/call-listener.ts";
 import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentRecord } from "../payments/journal/state.ts";
 import type { Payment } from "../payments/payment.ts";
@@ -112,15 +113,4 @@ export class PaymentFeed {
     }
     return attempt?.built;
   }
-}
-
-/**
- * Runs an application's listener and ignores its errors. If such an error reached the pipeline, a stored payment would
- * be reported as failed.
- */
-export function callListener(listener: () => unknown): void {
-  try {
-    // A listener on another thread reports its errors through a promise.
-    Promise.resolve(listener()).catch(() => {});
-  } catch {}
 }

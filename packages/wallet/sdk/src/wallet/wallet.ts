@@ -3,7 +3,6 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
-import { isGift } from "../gifts/gift.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { requireSameCopy } from "../package-copy.ts";
 import { amountWithToken, readValue } from "../payments/arguments.ts";
@@ -25,7 +24,7 @@ import { AccountSync } from "../sync/account-sync.ts";
 import { type ActivityEntry, activityOf } from "../sync/activity.ts";
 import { openSource } from "../sync/open-source.ts";
 import type { Subaddresses } from "../sync/subaddress-book.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { isGift, type WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 export interface WalletOptions {
   readonly account: AccountKey;

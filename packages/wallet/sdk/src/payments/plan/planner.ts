@@ -3,7 +3,6 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
-import { isGift } from "../../gifts/gift.ts";
 import { NO_BLOCKS } from "../../network/block-range.ts";
 import { needsOtherFog } from "../../network/fog-keys.ts";
 import type {
@@ -13,7 +12,7 @@ import type {
   PrefetchOptions,
 } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
-import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
+import { isGift, type UnverifiedTxOut, type WalletTxOut } from "../../sync/wallet-tx-out.ts";
 import { requireFitsOutput } from "../arguments.ts";
 import { insufficientFunds, outputReserved, spentByAnother } from "../errors.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
