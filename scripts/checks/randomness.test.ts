@@ -29,7 +29,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/ledger-sync/src/sync/ledger-sync.ts": 1,
   "packages/node/ledger-sync/src/sync/verified-chain.ts": 1,
   "packages/wallet/sdk/src/files/directory-lock.ts": 1,
-  "packages/wallet/sdk/src/network/connect/network-services.ts": 1,
+  "packages/wallet/sdk/src/connect/network-services.ts": 1,
 };
 
 /** The draws in commands, servers and stores that have no direct test. */

@@ -77,10 +77,10 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/protocol/attestation/src/files/development-authority-files.ts": 2,
   "packages/protocol/attestation/src/verify/clock.ts": 1,
   "packages/protocol/fog/src/report-resolver.ts": 1,
-  "packages/wallet/sdk/src/network/connect/network-services.ts": 1,
+  "packages/wallet/sdk/src/connect/network-services.ts": 1,
   "packages/wallet/sdk/src/network/signed-network.ts": 1,
   "packages/wallet/sdk/src/network/wrong-clock.ts": 1,
-  "packages/wallet/sdk/src/scan/plan-scan.ts": 1,
+  "packages/wallet/sdk/src/restore/plan-scan.ts": 1,
   "packages/wallet/client/src/service/verify-webhook.ts": 1,
   "packages/wallet/service/src/api/rest/webhooks/signature.ts": 1,
 

@@ -1,13 +1,6 @@
 /** The model of `Pipeline`, `Tracker` and `cancelPayment`: the calls that an application makes, and their results. */
 import { requireSent } from "../../packages/wallet/sdk/src/payments/cancel.ts";
 import {
-  beingCancelled,
-  keyCancelled,
-  keyContested,
-  notSendable,
-} from "../../packages/wallet/sdk/src/payments/errors.ts";
-import type { Intent } from "../../packages/wallet/sdk/src/payments/intent.ts";
-import {
   findOutcome,
   isCancelled,
   needsTransaction,
@@ -15,7 +8,15 @@ import {
   requireNotDiscarded,
   requireSameTerms,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
-import { readOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
+import {
+  beingCancelled,
+  keyCancelled,
+  keyContested,
+  notSendable,
+} from "../../packages/wallet/sdk/src/payments/model/errors.ts";
+import { readOutcome } from "../../packages/wallet/sdk/src/payments/model/outcome.ts";
+import { UNKNOWN_TERMS } from "../../packages/wallet/sdk/src/payments/model/terms.ts";
+import type { Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
 import { runSpendingCall } from "../../packages/wallet/sdk/src/payments/spending-call.ts";
 import {
   isStale,
@@ -28,7 +29,6 @@ import {
   hasEnded,
   isAnswered,
 } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
-import { UNKNOWN_TERMS } from "../../packages/wallet/sdk/src/payments/terms.ts";
 import { distrustIfInherited, planDraft, storeDraft } from "./drafter.ts";
 import { REQUESTS, type Request } from "./requests.ts";
 import { expectSdkError, type Step, UNAVAILABLE } from "./step.ts";

@@ -1,16 +1,21 @@
 /** The model of `Drafter`. A draft takes two steps: it checks the key and selects a lock, and later stores a transaction. */
-import { keyCancelled, keyContested, keyReused } from "../../packages/wallet/sdk/src/payments/errors.ts";
-import type { Intent } from "../../packages/wallet/sdk/src/payments/intent.ts";
+
 import {
   liveAttempts,
   type PaymentRecord,
   requireSameTerms,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
 import {
+  keyCancelled,
+  keyContested,
+  keyReused,
+} from "../../packages/wallet/sdk/src/payments/model/errors.ts";
+import {
   type Draft,
   type DraftRequest,
   isWanted,
 } from "../../packages/wallet/sdk/src/payments/plan/drafter.ts";
+import type { Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
 import { findSpend, listFound } from "./ledger.ts";
 import { findRequest, REQUESTS } from "./requests.ts";
 import { type Step, UNAVAILABLE } from "./step.ts";

@@ -18,7 +18,7 @@ import {
   resolveRecord,
   transition,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
-import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/terms.ts";
+import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/model/terms.ts";
 import type { ValueTable } from "./canonical.ts";
 import { type Synced, SyncedLedger } from "./ledger.ts";
 import { ACCOUNT } from "./requests.ts";

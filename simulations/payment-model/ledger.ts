@@ -1,6 +1,7 @@
 /** The modelled ledger: its consensus rules, and what a wallet that has synced some of its blocks can learn from it. */
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockIndex, Tx, TxOut } from "@mobilecoin-ts/transaction";
+import type { Coverage } from "../../packages/wallet/sdk/src/account/state/coverage.ts";
 import type { SdkError } from "../../packages/wallet/sdk/src/error.ts";
 import { missingBlock } from "../../packages/wallet/sdk/src/network/call-failure.ts";
 import type {
@@ -8,7 +9,6 @@ import type {
   LedgerView,
   OwnedView,
 } from "../../packages/wallet/sdk/src/payments/evidence/ledger-reader.ts";
-import type { Coverage } from "../../packages/wallet/sdk/src/sync/coverage.ts";
 import { NETWORK } from "./transactions.ts";
 import type { Block } from "./world.ts";
 

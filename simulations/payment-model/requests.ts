@@ -1,11 +1,11 @@
 /** The account under test, and the payments that scenarios can request from it. */
 import { AccountKey } from "@mobilecoin-ts/account";
-import { historyMemos, type Intent } from "../../packages/wallet/sdk/src/payments/intent.ts";
 import {
   cancellationIdOf,
   cancellationTermsOf,
   type NamedTerms,
-} from "../../packages/wallet/sdk/src/payments/terms.ts";
+} from "../../packages/wallet/sdk/src/payments/model/terms.ts";
+import { historyMemos, type Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
 
 const createAccount = (seed: number) =>
   AccountKey.random((length) => Uint8Array.from({ length }, (_, i) => seed + i));

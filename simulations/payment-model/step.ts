@@ -8,10 +8,10 @@ import {
   type PaymentRecord,
   resolveRecord,
 } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
-import type { PaymentOutcome } from "../../packages/wallet/sdk/src/payments/outcome.ts";
+import type { PaymentOutcome } from "../../packages/wallet/sdk/src/payments/model/outcome.ts";
+import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/model/terms.ts";
 import { reduce } from "../../packages/wallet/sdk/src/payments/submit/reducer.ts";
 import { hasEnded } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";
-import type { NamedTerms } from "../../packages/wallet/sdk/src/payments/terms.ts";
 import { applyEvent, type Evidence, findPayment, rejectUnknownPayment, type Target } from "./evidence.ts";
 import { isValid, type Synced } from "./ledger.ts";
 import { findRequest, REQUESTS, type Request } from "./requests.ts";

@@ -3,9 +3,9 @@
  * effect in each step of the model, so that other processes and the ledger can act between any two effects.
  */
 import type { Tx } from "@mobilecoin-ts/transaction";
-import type { Intent } from "../../packages/wallet/sdk/src/payments/intent.ts";
 import type { PaymentEvent, PaymentRecord } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
 import type { Draft } from "../../packages/wallet/sdk/src/payments/plan/drafter.ts";
+import type { Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
 import type { Effect, SubmissionEvent } from "../../packages/wallet/sdk/src/payments/submit/effects.ts";
 import type { Response } from "../../packages/wallet/sdk/src/payments/submit/proposal.ts";
 import { type Decision, reduce } from "../../packages/wallet/sdk/src/payments/submit/reducer.ts";

@@ -11,8 +11,8 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import type { Attempt } from "../../packages/wallet/sdk/src/payments/journal/attempt.ts";
+import { legsOf } from "../../packages/wallet/sdk/src/payments/model/terms.ts";
 import { lockLayoutOf } from "../../packages/wallet/sdk/src/payments/plan/lock-layout.ts";
-import { legsOf } from "../../packages/wallet/sdk/src/payments/terms.ts";
 import { createAttempt, createTx } from "../../packages/wallet/sdk/src/testing/attempts.ts";
 import { ACCOUNT, REQUESTS, type Request, STRANGER } from "./requests.ts";
 import type { Build, Transaction } from "./world.ts";

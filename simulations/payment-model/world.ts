@@ -1,8 +1,8 @@
 /** The state of the model. All of it is immutable data, so the search can compare and fork it. */
 import type { BlockIndex, Tx, TxOut } from "@mobilecoin-ts/transaction";
-import type { Intent } from "../../packages/wallet/sdk/src/payments/intent.ts";
 import type { PaymentRecord } from "../../packages/wallet/sdk/src/payments/journal/state.ts";
 import type { DraftRequest } from "../../packages/wallet/sdk/src/payments/plan/drafter.ts";
+import type { Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
 import type { LockChoice } from "../../packages/wallet/sdk/src/payments/plan/lock-layout.ts";
 import type { Effect } from "../../packages/wallet/sdk/src/payments/submit/effects.ts";
 import type { SubmissionState } from "../../packages/wallet/sdk/src/payments/submit/submission-state.ts";

@@ -21,7 +21,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
     violates: "paidTwice",
     edits: [
       {
-        file: `${SDK}/payments/lock.ts`,
+        file: `${SDK}/payments/model/lock.ts`,
         find: "this.#id = id;",
         replace: 'this.#id = id + (terms.changeSubaddress ?? "");',
       },
@@ -141,7 +141,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
     name: "empty-key",
     violates: "emptyKeyAccepted",
     features: ["emptyKey"],
-    edits: [{ file: `${SDK}/payments/arguments.ts`, find: 'key !== "" && ', replace: "" }],
+    edits: [{ file: `${SDK}/payments/model/arguments.ts`, find: 'key !== "" && ', replace: "" }],
   },
   {
     // A Fog wallet claims to see all of the account's funds.
@@ -149,7 +149,11 @@ export const MUTATIONS: readonly WalletMutation[] = [
     violates: "hiddenFunds",
     features: ["nonFogFunds"],
     edits: [
-      { file: `${SDK}/sync/fog-outputs.ts`, find: '{ kind: "fogOnly" }', replace: '{ kind: "allBlocks" }' },
+      {
+        file: `${SDK}/sync/fog/fog-outputs.ts`,
+        find: '{ kind: "fogOnly" }',
+        replace: '{ kind: "allBlocks" }',
+      },
     ],
   },
   {
@@ -350,7 +354,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
     violates: "falseVoid",
     features: ["cancels"],
     edits: [
-      { file: `${SDK}/payments/terms.ts`, find: "return cancels ?? id;", replace: "return id;" },
+      { file: `${SDK}/payments/model/terms.ts`, find: "return cancels ?? id;", replace: "return id;" },
       {
         file: `${SDK}/payments/cancel.ts`,
         find: "blockIndexOf(await pipeline.ended(intent.id, waiting));",

@@ -2,7 +2,7 @@
 import { MAX_PARTITIONS } from "@mobilecoin-ts/fog-shards";
 import { findUnstripedPartitions } from "../../../packages/fog/shards/src/server/stripe-advice.ts";
 import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";
-import { POLL_INTERVAL_MS } from "../../../packages/wallet/sdk/src/sync/app-activity.ts";
+import { POLL_INTERVAL_MS } from "../../../packages/wallet/sdk/src/sync/schedule/app-activity.ts";
 import type { Deployment, Sync } from "./model.ts";
 
 export const COLD_SYNC: Sync = {

@@ -1,7 +1,7 @@
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { createTxOut, fakeFogHint, formatMemo, type TxPrefix } from "@mobilecoin-ts/transaction";
-import { PaymentKeys } from "../../../packages/wallet/sdk/src/payments/lock.ts";
+import { PaymentKeys } from "../../../packages/wallet/sdk/src/payments/model/lock.ts";
 import { type Invoices, isGift } from "../actors/invoices.ts";
 import { oldChangeKey, oldLegKey } from "../actors/old-release.ts";
 import { isCancellation, paysExactly, sumOf, type TransferIntent } from "../oracle/intent.ts";

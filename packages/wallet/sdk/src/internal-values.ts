@@ -7,10 +7,10 @@ export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { isDevnet } from "./network/is-devnet.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
-export { isKeyError, readKeyRejection } from "./payments/key-errors.ts";
 export { decideOutcome, readStoredOutcome, type UnknownReason } from "./payments/key-outcome.ts";
-export { createIdempotencyKey } from "./payments/random-key.ts";
-export { RunningCalls } from "./payments/running-calls.ts";
+export { isKeyError, readKeyRejection } from "./payments/model/key-errors.ts";
+export { createIdempotencyKey } from "./payments/model/random-key.ts";
+export { RunningCalls } from "./payments/submit/running-calls.ts";
 export {
   describesPayment,
   findIntended,

@@ -1,3 +1,4 @@
+export type { ExternalSubaddresses } from "./account/subaddresses/external-subaddresses.ts";
 export { isCancellationEntry } from "./history/entry.ts";
 export { openStatement, type Statement } from "./history/statement.ts";
 export { formatStatement, type toMovementJson } from "./history/statement-format.ts";
@@ -6,11 +7,12 @@ export type { RequestTotal } from "./messages/request-total.ts";
 export { type BlockRange, findLifetime, findReplacementRange, NO_BLOCKS } from "./network/block-range.ts";
 export { VerifiedAccess } from "./network/verified-access.ts";
 export { requireLock } from "./payments/cancel.ts";
-export { markStopped } from "./payments/errors.ts";
 export { isSameOutput } from "./payments/evidence/attempt-evidence.ts";
-export { listLocks } from "./payments/lock.ts";
 export { isMoveId } from "./payments/merge.ts";
-export { openOutput } from "./payments/outputs.ts";
+export { markStopped } from "./payments/model/errors.ts";
+export { listLocks } from "./payments/model/lock.ts";
+export { openOutput } from "./payments/model/outputs.ts";
+export { cancellationIdOf, canonicalLeg } from "./payments/model/terms.ts";
 export {
   type Conditions,
   computeMaxPayment,
@@ -20,5 +22,3 @@ export {
   planSplits,
 } from "./payments/plan/output-planner.ts";
 export { fetchRings, stateForRings } from "./payments/plan/rings.ts";
-export { cancellationIdOf, canonicalLeg } from "./payments/terms.ts";
-export type { ExternalSubaddresses } from "./sync/external-subaddresses.ts";

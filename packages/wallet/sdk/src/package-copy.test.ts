@@ -1,7 +1,7 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { describe, expect, test } from "vitest";
+import { connectNetwork } from "./connect/connect-network.ts";
 import { threadSigner } from "./files/thread-signer.ts";
-import { connectNetwork } from "./network/connect/connect-network.ts";
 import { testnet } from "./network/testnet.ts";
 import { MemoryLedger } from "./testing/memory-ledger.ts";
 import { MOB } from "./testing/people.ts";

@@ -3,8 +3,8 @@ import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/inte
 import type { ErrorData } from "@mobilecoin-ts/runtime";
 import { expect, test } from "vitest";
 import { SdkError, type SdkErrorCode } from "../error.ts";
-import { insufficientFunds, keyCancelled } from "../payments/errors.ts";
-import { withOutcome } from "../payments/outcome.ts";
+import { insufficientFunds, keyCancelled } from "../payments/model/errors.ts";
+import { withOutcome } from "../payments/model/outcome.ts";
 import { describeError } from "./describe-error.ts";
 
 const MESSAGE = "Fog view at insecure-fog-view://localhost:5200/ is not responding";

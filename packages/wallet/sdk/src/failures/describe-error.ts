@@ -5,7 +5,7 @@
 import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 import { formatAmount } from "../amounts.ts";
 import { isCodedError, SdkError, type SdkErrorCode } from "../error.ts";
-import { findErrorOutcome } from "../payments/outcome.ts";
+import { findErrorOutcome } from "../payments/model/outcome.ts";
 import { type ClassifiedCode, findFailureReason, type SdkFailureReason } from "./failure-reason.ts";
 
 const UNEXPECTED = "Something went wrong.";

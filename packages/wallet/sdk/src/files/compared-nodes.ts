@@ -2,7 +2,7 @@ import { createClient } from "@connectrpc/connect";
 import { callOptions } from "@mobilecoin-ts/connection";
 import { blockFromApi, type ComparedNode } from "@mobilecoin-ts/ledger";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import type { NetworkServices } from "../network/connect/network-services.ts";
+import type { NetworkServices } from "../connect/network-services.ts";
 
 /** Returns a client for the block headers of each of a network's consensus nodes. */
 export function openComparedNodes(services: NetworkServices): readonly ComparedNode[] {

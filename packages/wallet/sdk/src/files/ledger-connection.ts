@@ -3,14 +3,10 @@ import { ChainCheck } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
+import { type ConnectOptions, connectNetwork, type NetworkConnection } from "../connect/connect-network.ts";
+import { MAX_RESPONSE_BYTES } from "../connect/http-transport.ts";
+import { NetworkServices } from "../connect/network-services.ts";
 import { SdkError } from "../error.ts";
-import {
-  type ConnectOptions,
-  connectNetwork,
-  type NetworkConnection,
-} from "../network/connect/connect-network.ts";
-import { MAX_RESPONSE_BYTES } from "../network/connect/http-transport.ts";
-import { NetworkServices } from "../network/connect/network-services.ts";
 import type {
   LedgerAccess,
   LedgerHeights,

@@ -2,7 +2,7 @@ import { Worker } from "node:worker_threads";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import type { ScannedBlock } from "../scan/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { Wallet } from "../wallet/wallet.ts";

@@ -8,7 +8,7 @@ import type {
   ProposeOutcome,
   ProvenTxOut,
 } from "../network/ledger-access.ts";
-import type { LocalLedger, ScannedBlock } from "../network/scanned-block.ts";
+import type { LocalLedger, ScannedBlock } from "../scan/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { nodeThreads } from "./node-threads.ts";
 

@@ -4,7 +4,7 @@
  * with a node's block headers. Outputs that the headers do not cover are used only if an input needs them (`fetchRings`).
  */
 import type { BlockCount } from "@mobilecoin-ts/transaction";
-import type { LedgerHeights } from "../network/scanned-block.ts";
+import type { LedgerHeights } from "../scan/scanned-block.ts";
 
 /** Fog ledger can be ahead of a node. Each of the first blocks that the node lacks allows this many more outputs. */
 const LEAD_OUTPUTS_PER_BLOCK = 64n;

@@ -4,7 +4,7 @@
  */
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NetworkState } from "../network/ledger-access.ts";
-import type { LedgerHeights } from "../network/scanned-block.ts";
+import type { LedgerHeights } from "../scan/scanned-block.ts";
 
 /**
  * Returns whether there are enough headers to select a root. Fog influences which headers are requested, so it could

@@ -8,9 +8,9 @@ import {
   giftCodeShortHash,
   recoverSharedSecret,
 } from "@mobilecoin-ts/transaction";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
-import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 /** A gift that the account created, as of the wallet's last sync. */
 export class Gift implements Amount {

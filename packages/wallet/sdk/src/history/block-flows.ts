@@ -1,6 +1,6 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
-import type { AccountBlock } from "../sync/account-blocks.ts";
+import type { AccountBlock } from "../account/archive/account-blocks.ts";
 import type { HistoryEntry } from "./entry.ts";
 
 /** Some of the outputs that an account received and spent in one block. */

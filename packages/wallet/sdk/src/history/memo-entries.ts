@@ -1,8 +1,8 @@
 import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { hasChangeMemo, type MemoReader, type MemoReading, readChangeMemo } from "../account/activity.ts";
+import { isGift, type UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { sumOf } from "../payments/plan/inputs.ts";
-import { hasChangeMemo, type MemoReader, type MemoReading, readChangeMemo } from "../sync/activity.ts";
-import { isGift, type UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { type Flows, locateEntry } from "./block-flows.ts";
 import type { HistoryEntry, HistoryKind } from "./entry.ts";
 

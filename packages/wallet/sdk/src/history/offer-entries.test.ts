@@ -2,7 +2,7 @@ import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { openOutput } from "../payments/outputs.ts";
+import { openOutput } from "../payments/model/outputs.ts";
 import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";

@@ -1,12 +1,12 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { TxOut } from "@mobilecoin-ts/transaction";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { openOutput } from "../payments/outputs.ts";
+import { openOutput } from "../payments/model/outputs.ts";
 import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import { hasExpired, type OfferLog } from "../swaps/offer-log.ts";
 import { satisfiesRules } from "../swaps/swap-state.ts";
 import { termsOf } from "../swaps/swap-terms.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import {
   type Explanation,
   type Flows,

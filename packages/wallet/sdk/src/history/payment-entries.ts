@@ -1,11 +1,11 @@
 import { CHANGE_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
 import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { type MemoReader, readChangeMemo } from "../account/activity.ts";
 import type { AttemptSummary } from "../payments/journal/attempt.ts";
 import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
-import type { PaymentOutput } from "../payments/outputs.ts";
+import type { PaymentOutput } from "../payments/model/outputs.ts";
 import { sumOf } from "../payments/plan/inputs.ts";
-import { type MemoReader, readChangeMemo } from "../sync/activity.ts";
 import { type Explanation, type Flows, locateEntry, selectFlows, sumFlows } from "./block-flows.ts";
 import type { HistoryCounterparty, HistoryEntry } from "./entry.ts";
 import { readMemoEntries } from "./memo-entries.ts";

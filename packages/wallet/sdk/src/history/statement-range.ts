@@ -1,6 +1,6 @@
+import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
-import { readBlock } from "../scan/plan-scan.ts";
-import type { OwnedOutputs } from "../sync/owned-outputs.ts";
+import { readBlock } from "../restore/plan-scan.ts";
 
 /** The inclusive bounds of a statement. Each is a block index or a UTC date, such as `2026-01-31`. */
 export interface StatementRange {

@@ -2,9 +2,10 @@
  * A statement's balances come from the account's outputs, and its movements come from the history. The two are compared
  * after the last movement, so a statement that ends without an error adds up exactly.
  */
+
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import type { Token } from "../network/network.ts";
-import type { OwnedOutputs } from "../sync/owned-outputs.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
 import { type RangeOptions, resolveRange } from "./statement-range.ts";
 

@@ -7,12 +7,12 @@ import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes, readU64le, u64le, utf8 } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { paymentRequestIdOf } from "../account/activity.ts";
 import { SdkError } from "../error.ts";
+import { readContact } from "../payments/contacts.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { findReceiptOutput, readReceipt } from "../payments/receipts.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { paymentRequestIdOf } from "../sync/activity.ts";
-import { readContact } from "./contacts.ts";
 import { isPaidBy } from "./sender.ts";
 
 /** The record kind for the network's block count at the store's first sync. */

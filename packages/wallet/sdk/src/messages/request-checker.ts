@@ -8,14 +8,14 @@ import {
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
+import { paymentRequestIdOf, readChangeMemo } from "../account/activity.ts";
+import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
+import { isOwnAddress, readContact } from "../payments/contacts.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { deriveRequestKey } from "../payments/lock.ts";
+import { deriveRequestKey } from "../payments/model/lock.ts";
 import { viewKeyOf } from "../signing/account-keys.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
-import { paymentRequestIdOf, readChangeMemo } from "../sync/activity.ts";
-import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
-import { isOwnAddress, readContact } from "./contacts.ts";
 import { type RequestTotal, readSent, sumRequestPayments } from "./request-total.ts";
 import { isPaidBy } from "./sender.ts";
 

@@ -12,14 +12,14 @@ import {
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
+import { MemoReader, readChangeMemo, statedPayment } from "../account/activity.ts";
+import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { readBlockEntries } from "../history/block-entries.ts";
 import { includesKey, sumFlows } from "../history/block-flows.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { readRequestId } from "../payments/journal/request-id.ts";
 import { findOutcome } from "../payments/journal/state.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
-import { MemoReader, readChangeMemo, statedPayment } from "../sync/activity.ts";
-import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 
 /** @internal The account's payments to a request, without their fees. */
 export interface RequestTotal {

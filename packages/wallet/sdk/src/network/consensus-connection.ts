@@ -10,10 +10,10 @@ import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { type BlockIndex, membershipElementFromApi, type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
+import type { LedgerHeights } from "../scan/scanned-block.ts";
 import { nodeUnavailable } from "./call-failure.ts";
-import { isMethodRejected } from "./connect/http-response.ts";
+import { isMethodRejected } from "./http/http-response.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
-import type { LedgerHeights } from "./scanned-block.ts";
 
 /**
  * The retry delays for a lagging node, in milliseconds. They apply if the node does not yet have all of a transaction's

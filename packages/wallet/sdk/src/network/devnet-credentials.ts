@@ -1,6 +1,6 @@
 /** Lets the web wallet and the command line use a devnet whose Fog service requires credentials. Apps use their own backend. */
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
-import type { Credentials } from "./connect/credentials.ts";
+import type { Credentials } from "./http/credentials.ts";
 
 const NONE: Credentials = { username: "", password: "" };
 const TIMEOUT_MS = 5_000;

@@ -1,8 +1,8 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { ScannedBlock } from "../scan/scanned-block.ts";
 import { missingBlock } from "./call-failure.ts";
 import type { LedgerAccess, PaymentAccess } from "./ledger-access.ts";
-import type { ScannedBlock } from "./scanned-block.ts";
 
 /**
  * Looks up other accounts' outputs. It queries the network if such lookups are supported, and scans the blocks

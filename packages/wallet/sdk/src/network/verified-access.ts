@@ -6,11 +6,11 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { type Clock, LruMap, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import type { LedgerHeights, ScannedBlock } from "../scan/scanned-block.ts";
 import type { BlockRange } from "./block-range.ts";
 import { missingBlock } from "./call-failure.ts";
 import type { ConsensusConnection } from "./consensus-connection.ts";
 import type { FogAccess, KeyKind, LedgerAccess, NetworkState, NetworkStateOptions } from "./ledger-access.ts";
-import type { LedgerHeights, ScannedBlock } from "./scanned-block.ts";
 
 /** How long scans share one poll of the nodes, in milliseconds. */
 const HEIGHTS_LIFETIME_MS = 1_000;

@@ -1,6 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { expect, test } from "vitest";
-import { serviceError } from "./connect/service-error.ts";
+import { serviceError } from "../connect/service-error.ts";
 
 test.each([
   ["CERT_NOT_YET_VALID", "behind"],

@@ -7,10 +7,10 @@ import { wallClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { type CallLease, type CallRecord, updateCallRecord } from "./call-records.ts";
-import { keyReused } from "./errors.ts";
-import { isReusedInLedger, readKeyRejection } from "./key-errors.ts";
+import { keyReused } from "./model/errors.ts";
+import { isReusedInLedger, readKeyRejection } from "./model/key-errors.ts";
+import { canonicalTerms, type NamedTerms } from "./model/terms.ts";
 import { LEASE_MS } from "./submit/leases.ts";
-import { canonicalTerms, type NamedTerms } from "./terms.ts";
 
 function readTime(): bigint {
   return BigInt(Math.floor(wallClock.now()));

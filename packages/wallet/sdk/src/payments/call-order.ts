@@ -6,9 +6,9 @@ import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { type CallRecord, findCallRecord, listCallRecords } from "./call-records.ts";
 import type { PaymentContext } from "./context.ts";
-import type { Intent } from "./intent.ts";
 import { readRequestId } from "./journal/request-id.ts";
-import { canonicalTerms } from "./terms.ts";
+import { canonicalTerms } from "./model/terms.ts";
+import type { Intent } from "./plan/intent.ts";
 
 /** The record kind. The record's id is the result of `identifyRequest`. */
 const ORDER = "payment call order";

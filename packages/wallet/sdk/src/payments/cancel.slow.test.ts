@@ -8,7 +8,7 @@ import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
-import { createIdempotencyKey } from "./random-key.ts";
+import { createIdempotencyKey } from "./model/random-key.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };

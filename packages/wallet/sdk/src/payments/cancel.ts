@@ -7,21 +7,21 @@
  */
 import { abortable } from "@mobilecoin-ts/runtime";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
+import { withChangeIndex } from "../account/subaddresses/change-index.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { withChangeIndex } from "../sync/change-index.ts";
-import { readValue } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
-import { keyContested, markStopped, outcomeUnknown, sweepKeyReused } from "./errors.ts";
 import { KeyEvidence, type KeyState } from "./evidence/key-evidence.ts";
-import { historyMemos, type Intent } from "./intent.ts";
 import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
-import { isKeyError } from "./key-errors.ts";
+import { readValue } from "./model/arguments.ts";
+import { keyContested, markStopped, outcomeUnknown, sweepKeyReused } from "./model/errors.ts";
+import { isKeyError } from "./model/key-errors.ts";
+import type { WaitOptions } from "./model/prepared-payment.ts";
+import { cancellationIdOf, cancellationTermsOf, dependsOnKey } from "./model/terms.ts";
 import type { PayOptions } from "./payee.ts";
-import type { WaitOptions } from "./prepared-payment.ts";
+import { historyMemos, type Intent } from "./plan/intent.ts";
 import { endCancellation, findCancellation, saveCancellation } from "./saved-cancellations.ts";
 import { blockIndexOf } from "./submit/result.ts";
-import { cancellationIdOf, cancellationTermsOf, dependsOnKey } from "./terms.ts";
 
 export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">, WaitOptions {
   /** @internal Whether to return as soon as a node has accepted the cancellation. */

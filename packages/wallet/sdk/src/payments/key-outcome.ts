@@ -3,8 +3,8 @@
  * wallet service, the hooks and the apps supply its inputs and word its reason. A key is `unpaid` only if no input leaves
  * a way for it to be in the ledger. This module must not import cryptography, because pages load it.
  */
-import { readKeyRejection } from "./key-errors.ts";
-import type { PaymentOutcome } from "./outcome.ts";
+import { readKeyRejection } from "./model/key-errors.ts";
+import type { PaymentOutcome } from "./model/outcome.ts";
 import type { PaymentProgress } from "./status.ts";
 
 export type KeyOutcome =

@@ -1,19 +1,19 @@
 import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transaction";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
-import { type AmountLike, amountWithToken, readValue } from "./arguments.ts";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "./context.ts";
-import { insufficientFunds, outputReserved } from "./errors.ts";
-import type { Intent } from "./intent.ts";
 import type { PaymentRecord } from "./journal/state.ts";
+import { type AmountLike, amountWithToken, readValue } from "./model/arguments.ts";
+import { insufficientFunds, outputReserved } from "./model/errors.ts";
+import type { FeeOptions, WaitOptions } from "./model/prepared-payment.ts";
+import type { PaymentTerms } from "./model/terms.ts";
 import type { Payment } from "./payment.ts";
 import { sumOf } from "./plan/inputs.ts";
+import type { Intent } from "./plan/intent.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
 import { type Conditions, planMerges } from "./plan/output-planner.ts";
 import { requireAcceptableFee } from "./plan/planner.ts";
-import type { FeeOptions, WaitOptions } from "./prepared-payment.ts";
-import type { PaymentTerms } from "./terms.ts";
 
 export interface MergeGoal {
   /** The amount to be paid once merging is complete, excluding the fee for that payment. */

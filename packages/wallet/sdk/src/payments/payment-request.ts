@@ -3,7 +3,7 @@ import { readU64le } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 import type { TokenSource } from "../tokens.ts";
-import { type AmountLike, amountWithToken, requireFitsOutput } from "./arguments.ts";
+import { type AmountLike, amountWithToken, requireFitsOutput } from "./model/arguments.ts";
 
 export interface PaymentRequestOptions {
   /** The amount to request. If it is omitted, the payer chooses it. */

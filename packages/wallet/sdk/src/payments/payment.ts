@@ -4,19 +4,19 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import { signingRequestOf } from "../signing/signer-files.ts";
 import type { AttemptSummary } from "./journal/attempt.ts";
 import { findAttemptState } from "./journal/payment-keys-index.ts";
 import { outputsOf, type PaymentSummary, requireSameTerms } from "./journal/state.ts";
-import type { PaymentOutcome } from "./outcome.ts";
-import type { PaymentOutput } from "./outputs.ts";
+import type { PaymentOutcome } from "./model/outcome.ts";
+import type { PaymentOutput } from "./model/outputs.ts";
+import type { WaitOptions } from "./model/prepared-payment.ts";
+import type { PaymentTerms } from "./model/terms.ts";
 import type { Pipeline } from "./pipeline.ts";
-import type { WaitOptions } from "./prepared-payment.ts";
 import { type PaidOutput, type PaymentReceipt, paidOutputsOf, receiptsOf } from "./receipts.ts";
+import { signingRequestOf } from "./signer-files.ts";
 import { runSpendingCall } from "./spending-call.ts";
 import { describeProgress, type PaymentStatus } from "./status.ts";
 import { blockIndexOf } from "./submit/result.ts";
-import type { PaymentTerms } from "./terms.ts";
 
 /** One of the transactions that were built for a payment. The ledger accepts at most one of them. */
 export interface PaymentAttempt {

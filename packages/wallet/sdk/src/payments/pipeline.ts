@@ -1,22 +1,13 @@
 import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
+import type { SyncOptions } from "../account/account-source.ts";
 import { SdkError } from "../error.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import type { SyncOptions } from "../sync/account-source.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 import { findCallRecord } from "./call-records.ts";
-import {
-  beingCancelled,
-  keyCancelled,
-  keyReused,
-  notSendable,
-  outcomeUnknown,
-  outputReserved,
-} from "./errors.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
 import { SeriesLocks } from "./evidence/series.ts";
 import { Settler } from "./evidence/settler.ts";
-import { hasRequestedMemos, type Intent } from "./intent.ts";
 import { externalAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
 import {
@@ -31,12 +22,28 @@ import {
   requireSameTerms,
   requireSendable,
 } from "./journal/state.ts";
-import { isKeyError } from "./key-errors.ts";
+import {
+  beingCancelled,
+  keyCancelled,
+  keyReused,
+  notSendable,
+  outcomeUnknown,
+  outputReserved,
+} from "./model/errors.ts";
+import { isKeyError } from "./model/key-errors.ts";
+import type { PreparedPayment, SubmitOptions, WaitOptions } from "./model/prepared-payment.ts";
+import {
+  cancellationIdOf,
+  dependsOnKey,
+  type NamedTerms,
+  type RepeatOptions,
+  UNKNOWN_TERMS,
+} from "./model/terms.ts";
 import { type BuildContext, hasOutdatedFees } from "./plan/build.ts";
 import { Drafter } from "./plan/drafter.ts";
+import { hasRequestedMemos, type Intent } from "./plan/intent.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";
 import { Reservations } from "./plan/reservations.ts";
-import type { PreparedPayment, SubmitOptions, WaitOptions } from "./prepared-payment.ts";
 import { runStoppable } from "./stoppable-call.ts";
 import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
 import {
@@ -49,13 +56,6 @@ import {
 import type { SubmissionState, SubmissionTask } from "./submit/submission-state.ts";
 import { Tracker } from "./submit/tracker.ts";
 import { findSweep, findSweepTerms } from "./sweep-records.ts";
-import {
-  cancellationIdOf,
-  dependsOnKey,
-  type NamedTerms,
-  type RepeatOptions,
-  UNKNOWN_TERMS,
-} from "./terms.ts";
 
 /** The default number of blocks after which a transaction expires. */
 export const TOMBSTONE_DISTANCE = 50n;

@@ -11,9 +11,9 @@ import {
 import { describe, expect, test } from "vitest";
 import { ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { Wallet } from "../wallet/wallet.ts";
-import { deriveSeriesLock, PaymentKeys } from "./lock.ts";
-import { createIdempotencyKey } from "./random-key.ts";
-import { canonicalLeg, type Leg, UNKNOWN_TERMS } from "./terms.ts";
+import { deriveSeriesLock, PaymentKeys } from "./model/lock.ts";
+import { createIdempotencyKey } from "./model/random-key.ts";
+import { canonicalLeg, type Leg, UNKNOWN_TERMS } from "./model/terms.ts";
 
 const [alice, bob] = [AccountKey.random(), AccountKey.random()];
 const to = bob.defaultSubaddress;

@@ -12,13 +12,13 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
 import { base64 } from "@scure/base";
+import type { AccountSource } from "../account/account-source.ts";
+import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import type { AccountSource } from "../sync/account-source.ts";
-import type { UnverifiedTxOut } from "../sync/wallet-tx-out.ts";
 import { prefixOf } from "./journal/attempt.ts";
 import { outputsOf, type PaymentRecord } from "./journal/state.ts";
-import { canonicalLeg, type PaymentTerms, payeesOf } from "./terms.ts";
+import { canonicalLeg, type PaymentTerms, payeesOf } from "./model/terms.ts";
 
 /** The wallet internals needed to verify a receipt. */
 interface Recipient {

@@ -12,7 +12,7 @@ import {
   walletOf,
 } from "../testing/people.ts";
 import { Wallet } from "../wallet/wallet.ts";
-import type { FeeOptions } from "./prepared-payment.ts";
+import type { FeeOptions } from "./model/prepared-payment.ts";
 
 const account = AccountKey.random();
 const to = AccountKey.random().defaultSubaddress;

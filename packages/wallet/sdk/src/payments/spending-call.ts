@@ -1,9 +1,9 @@
 import { isCodedError } from "../error.ts";
-import { sweepKeyReused } from "./errors.ts";
 import type { Journal } from "./journal/journal.ts";
-import { isReusedInLedger, readKeyRejection } from "./key-errors.ts";
 import { decideOutcome } from "./key-outcome.ts";
-import { attachOutcome, type ErrorOutcome, findStatedOutcome, withOutcome } from "./outcome.ts";
+import { sweepKeyReused } from "./model/errors.ts";
+import { isReusedInLedger, readKeyRejection } from "./model/key-errors.ts";
+import { attachOutcome, type ErrorOutcome, findStatedOutcome, withOutcome } from "./model/outcome.ts";
 import { describeProgress } from "./status.ts";
 import type { Tracker } from "./submit/tracker.ts";
 

@@ -1,6 +1,6 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { findOutcome, isCancelled, type PaymentSummary, type VoidReason } from "./journal/state.ts";
-import type { PaymentOutcome } from "./outcome.ts";
+import type { PaymentOutcome } from "./model/outcome.ts";
 
 /**
  * The status of a payment in detail. To decide whether to pay again, use `Payment.outcome`. `paid` is final. `void` is also final, unless the caller retries the payment with the same

@@ -2,7 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { PaymentContext } from "./context.ts";
 import { type Attempt, prefixOf } from "./journal/attempt.ts";
 import { liveAttempts } from "./journal/state.ts";
-import { openOutput } from "./outputs.ts";
+import { openOutput } from "./model/outputs.ts";
 import { reportLag } from "./plan/shortfall.ts";
 
 interface SweepFunds {

@@ -1,7 +1,7 @@
 import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
 import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import type { PaymentTerms } from "./terms.ts";
+import type { PaymentTerms } from "./model/terms.ts";
 
 /** The amount that a sweep has fixed for its idempotency key, and the canonical terms of its payment. */
 interface SweepRecord {

@@ -4,8 +4,8 @@ import { expect, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
-import { readOutcome } from "./outcome.ts";
-import type { Quote } from "./plan/quote.ts";
+import { readOutcome } from "./model/outcome.ts";
+import type { Quote } from "./quote.ts";
 
 const alice = AccountKey.random();
 const cold = AccountKey.random().defaultSubaddress;

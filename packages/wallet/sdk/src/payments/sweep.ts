@@ -10,24 +10,24 @@ import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { type AmountLike, amountWithToken } from "./arguments.ts";
 import type { PaymentContext } from "./context.ts";
-import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./errors.ts";
-import type { Intent } from "./intent.ts";
 import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
-import { isReusedInLedger } from "./key-errors.ts";
 import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
+import { type AmountLike, amountWithToken } from "./model/arguments.ts";
+import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./model/errors.ts";
+import { isReusedInLedger } from "./model/key-errors.ts";
+import type { WaitOptions } from "./model/prepared-payment.ts";
+import { canonicalTerms, type RepeatOptions } from "./model/terms.ts";
 import { type Payee, type PayOptions, readTarget } from "./payee.ts";
 import type { Payment } from "./payment.ts";
+import type { Intent } from "./plan/intent.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
 import { planSweep } from "./plan/output-planner.ts";
 import { requireAcceptableFee } from "./plan/planner.ts";
-import { createQuote, type Quote } from "./plan/quote.ts";
-import type { WaitOptions } from "./prepared-payment.ts";
+import { createQuote, type Quote } from "./quote.ts";
 import { runStoppable } from "./stoppable-call.ts";
 import { readSweepFunds } from "./sweep-funds.ts";
 import { findSweep, storeSweep } from "./sweep-records.ts";
-import { canonicalTerms, type RepeatOptions } from "./terms.ts";
 
 export interface SweepOptions
   extends Pick<PayOptions, "idempotencyKey" | "maxFee" | "memos">,

@@ -7,12 +7,12 @@ import {
   type UnsyncedTxo,
 } from "@mobilecoin-ts/transaction/offline";
 import { beforeEach, expect, test, vi } from "vitest";
+import { isGift } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
 import type { ClaimOptions } from "../gifts/gifts.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
-import { isGift } from "../sync/wallet-tx-out.ts";
 import { legacyKey, outputTo } from "../testing/forgery.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -20,7 +20,7 @@ import { openWallet } from "../wallet/open-wallet.ts";
 import { newAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
 import { PAYMENT } from "./journal/journal-index.ts";
-import { idOfSpending } from "./terms.ts";
+import { idOfSpending } from "./model/terms.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };

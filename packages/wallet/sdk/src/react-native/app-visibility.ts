@@ -1,4 +1,4 @@
-import { pageVisibility, type Visibility } from "../sync/app-activity.ts";
+import { pageVisibility, type Visibility } from "../sync/schedule/app-activity.ts";
 import { peers } from "./peers.ts";
 
 /** The visibility of each running schedule's wallet, oldest first. */

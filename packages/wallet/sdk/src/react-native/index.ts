@@ -8,7 +8,7 @@ export { LOCAL_NETWORK } from "../network/local-network-url.ts";
 export { mainnet } from "../network/mainnet.ts";
 export type { Network, Token } from "../network/network.ts";
 export { testnet } from "../network/testnet.ts";
-export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/outcome.ts";
+export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/model/outcome.ts";
 export type { Store } from "../store/store.ts";
 export type { PageSnapshot } from "../worker/page-snapshot.ts";
 export type { FromWorker } from "../worker/page-wallet.ts";

@@ -1,6 +1,6 @@
 import { base64 } from "@scure/base";
 import { SdkError } from "../error.ts";
-import { formatRandomKey } from "../payments/random-key.ts";
+import { formatRandomKey } from "../payments/model/random-key.ts";
 import type { Peers } from "./peer-types.ts";
 import { peers as installedPeers } from "./peers.ts";
 

@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { HttpRequests } from "../network/connect/http-requests.ts";
+import { HttpRequests } from "../network/http/http-requests.ts";
 import { relay, relayedFetch } from "./relayed-fetch.ts";
 
 test("relays bodies, statuses and the cookies that React Native joins into one header", async () => {

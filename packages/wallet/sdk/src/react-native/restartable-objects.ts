@@ -1,5 +1,5 @@
 /** Lets payments and snapshots outlive the engine that returned them. */
-import { findErrorOutcome } from "../payments/outcome.ts";
+import { findErrorOutcome } from "../payments/model/outcome.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { FromWorker } from "../worker/page-wallet.ts";
 import type { ReceivedSnapshot } from "../worker/sent-snapshot.ts";

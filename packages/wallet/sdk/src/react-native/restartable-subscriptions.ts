@@ -1,7 +1,7 @@
 /** Continues the app's event streams and subscriptions in each new engine. */
 import { pause } from "@mobilecoin-ts/runtime";
+import type { AccountOutput } from "../account/state/owned-outputs.ts";
 import type { Payment } from "../payments/payment.ts";
-import type { AccountOutput } from "../sync/owned-outputs.ts";
 import type { ReceivedWatcher, ServedWallet } from "../worker/served-wallet.ts";
 import { isInterruption, unlessInterrupted } from "./session.ts";
 import type { Instance, Supervisor } from "./supervisor.ts";

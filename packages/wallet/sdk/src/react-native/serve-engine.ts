@@ -1,7 +1,7 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
-import { idempotencyKeyOf } from "../payments/arguments.ts";
+import { idempotencyKeyOf } from "../payments/model/arguments.ts";
 import type { Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
 import { type ChannelEnd, Link } from "../worker/link.ts";

@@ -1,6 +1,6 @@
-import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, KEY_LENGTH } from "./check-outputs.ts";
 import type { OutputChecker } from "./output-checker.ts";
+import type { ScannedBlock } from "./scanned-block.ts";
 
 /** A block and the result of checking its outputs with the view key. */
 export interface CheckedBlock {

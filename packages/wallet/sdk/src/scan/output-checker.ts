@@ -1,8 +1,8 @@
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { sleep } from "@mobilecoin-ts/runtime";
-import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckedOutputs, checkOutputs } from "./check-outputs.ts";
 import { scannableOutputs } from "./scannable-outputs.ts";
+import type { ScannedBlock } from "./scanned-block.ts";
 
 /** The parameters for checking outputs. */
 export interface CheckOptions {

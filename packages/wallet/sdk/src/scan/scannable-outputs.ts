@@ -1,6 +1,6 @@
 import { type ScannableTxOut, scannableTxOutCodec } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import type { ScannedBlock } from "./scanned-block.ts";
 
 interface OutputList<T> {
   readonly outputs: readonly T[];

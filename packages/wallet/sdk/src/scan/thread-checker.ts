@@ -1,8 +1,8 @@
-import type { ScannedBlock } from "../network/scanned-block.ts";
 import { type CheckReply, type CheckRequest, readCheckReply } from "./check-messages.ts";
 import type { CheckedOutputs } from "./check-outputs.ts";
 import { type CheckOptions, checkHere, type OutputChecker } from "./output-checker.ts";
 import { encodeOutputs } from "./scannable-outputs.ts";
+import type { ScannedBlock } from "./scanned-block.ts";
 
 /** The callbacks for a scan thread's events. */
 export interface ScanThreadEvents {

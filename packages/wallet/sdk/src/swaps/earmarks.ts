@@ -5,12 +5,12 @@ import {
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
-import { readLegacyOffers } from "../compat/swaps.ts";
+import type { AccountSource } from "../account/account-source.ts";
+import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import type { AccountSource } from "../sync/account-source.ts";
-import { isGift, type WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { readLegacyOffers } from "./legacy-swaps.ts";
 import { hasExpired, OfferLog, readTombstone } from "./offer-log.ts";
 
 /** The record kind for the single record that lists the account's offers. */

@@ -7,8 +7,8 @@ import {
   txOutCodec,
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
+import { readSyncedBlockCount } from "../account/state/account-records.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { readSyncedBlockCount } from "../sync/account-records.ts";
 
 /** The record kind. A record's id is the hex key image of the offered output. */
 const OFFERED = "offered-output";

@@ -1,6 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { createIdempotencyKey } from "../payments/random-key.ts";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { transactionOf } from "../testing/forgery.ts";
 import { ledgerOfStrangers, MOB, QUICKLY } from "../testing/people.ts";

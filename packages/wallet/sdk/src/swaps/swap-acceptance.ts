@@ -1,11 +1,11 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
-import { deriveLegacySwapId } from "../compat/swaps.ts";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import type { Intent } from "../payments/intent.ts";
 import { requiredOutputsOf, sumOf } from "../payments/plan/inputs.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { Intent } from "../payments/plan/intent.ts";
+import { deriveLegacySwapId } from "./legacy-swaps.ts";
 import type { SwapTerms } from "./swap-terms.ts";
 
 /** Returns an intent that accepts all or part of an offer. The account receives the offered amount minus the fee. */

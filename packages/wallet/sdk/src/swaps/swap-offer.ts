@@ -8,16 +8,16 @@ import {
   SignedContingentInputBuilder,
   usesOwnFog,
 } from "@mobilecoin-ts/transaction";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { insufficientFunds } from "../payments/errors.ts";
+import { insufficientFunds } from "../payments/model/errors.ts";
 import { credentialsOf } from "../payments/plan/inputs.ts";
 import { planMerges } from "../payments/plan/output-planner.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
 import { fetchRings, stateForRings } from "../payments/plan/rings.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 export interface OfferTerms {
   readonly give: Amount;

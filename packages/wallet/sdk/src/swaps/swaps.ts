@@ -6,17 +6,22 @@ import {
   signedContingentInputCodec,
   usesOwnFog,
 } from "@mobilecoin-ts/transaction";
-import { deriveLegacySwapId } from "../compat/swaps.ts";
 import { SdkError } from "../error.ts";
-import { type AmountLike, positiveAmount, readValue, requireFitsOutput } from "../payments/arguments.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { historyMemos, sweepIntent } from "../payments/intent.ts";
+import {
+  type AmountLike,
+  positiveAmount,
+  readValue,
+  requireFitsOutput,
+} from "../payments/model/arguments.ts";
+import type { FeeOptions, WaitOptions } from "../payments/model/prepared-payment.ts";
+import { idOfSpending } from "../payments/model/terms.ts";
 import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
-import type { FeeOptions, WaitOptions } from "../payments/prepared-payment.ts";
-import { idOfSpending } from "../payments/terms.ts";
+import { historyMemos, sweepIntent } from "../payments/plan/intent.ts";
 import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
+import { deriveLegacySwapId } from "./legacy-swaps.ts";
 import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";

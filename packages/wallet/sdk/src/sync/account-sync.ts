@@ -1,18 +1,23 @@
 import { abortable, type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type {
+  AccountSource,
+  RecoverOptions,
+  SourceSyncOptions,
+  SyncOptions,
+} from "../account/account-source.ts";
+import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "../account/state/account-records.ts";
+import { limitCoverage } from "../account/state/coverage.ts";
+import { coversMore } from "../account/state/stored-state.ts";
 import { SdkError } from "../error.ts";
 import type { LedgerHeights } from "../network/ledger-access.ts";
-import type { ScannedBlock } from "../network/scanned-block.ts";
+import type { ScannedBlock } from "../scan/scanned-block.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { signerCall, type TransactionSigner } from "../signing/transaction-signer.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { ACCOUNT_STATE, loadIssued, recordIdOf, saveIssued } from "./account-records.ts";
-import type { AccountSource, RecoverOptions, SourceSyncOptions, SyncOptions } from "./account-source.ts";
-import { limitCoverage } from "./coverage.ts";
-import type { LedgerBinding } from "./ledger-binding.ts";
-import { recoveryIsBehind } from "./recovery-scan.ts";
+import type { LedgerBinding } from "./binding/ledger-binding.ts";
+import { recoveryIsBehind } from "./fog/recovery-scan.ts";
 import { askKeyImages } from "./signer-key-images.ts";
-import { coversMore } from "./stored-state.ts";
 
 /** The minimum time between automatic saves of the synced state, in milliseconds. */
 const SAVE_INTERVAL_MS = 10_000;

@@ -1,11 +1,11 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import type { AccountSource, AccountSourceOptions } from "../account/account-source.ts";
+import { WalletState } from "../account/state/wallet-state.ts";
 import { SdkError } from "../error.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import type { AccountSource, AccountSourceOptions } from "./account-source.ts";
-import { LedgerSource } from "./ledger-source.ts";
-import { WalletState } from "./wallet-state.ts";
+import { LedgerSource } from "./ledger/ledger-source.ts";
 
 export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
   readonly account: AccountKeys;

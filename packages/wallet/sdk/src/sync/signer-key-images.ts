@@ -1,9 +1,9 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { keyImageQueriesFor } from "../account/outputs/unverified-outputs.ts";
+import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import { SdkError } from "../error.ts";
 import type { SignerCallOptions, TransactionSigner } from "../signing/transaction-signer.ts";
-import type { OwnedOutputs } from "./owned-outputs.ts";
-import { keyImageQueriesFor } from "./unverified-outputs.ts";
 
 /**
  * Requests the key images of unverified outputs from a signer.

@@ -1,10 +1,10 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
+import { decodeStoredState, joinPieces, StateEncoder } from "../account/state/stored-state.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { openSource } from "./open-source.ts";
-import { decodeStoredState, joinPieces, StateEncoder } from "./stored-state.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
 

@@ -24,7 +24,7 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import fc from "fast-check";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 
 /** An event in an account's history, for property tests. */
 export type AccountEvent = { readonly tokenId: bigint; readonly value: bigint } & (

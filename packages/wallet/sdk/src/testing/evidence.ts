@@ -2,13 +2,13 @@
 import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import type { Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, createTxOut, fakeFogHint, formatMemo, type TxOut } from "@mobilecoin-ts/transaction";
+import { HistoryArchive } from "../account/archive/history-archive.ts";
+import { WalletState } from "../account/state/wallet-state.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import { OutputLookup } from "../network/output-lookup.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
-import { HistoryArchive } from "../sync/history-archive.ts";
-import { LedgerSource } from "../sync/ledger-source.ts";
-import { WalletState } from "../sync/wallet-state.ts";
+import { LedgerSource } from "../sync/ledger/ledger-source.ts";
 import { MemoryLedger } from "./memory-ledger.ts";
 
 export const payer = AccountKey.random();

@@ -19,7 +19,7 @@ import {
   validateTransaction,
 } from "@mobilecoin-ts/transaction";
 import type { LedgerAccess, NetworkState, ProposeOutcome, ProvenTxOut } from "../network/ledger-access.ts";
-import type { LedgerHeights, ScannedBlock } from "../network/scanned-block.ts";
+import type { LedgerHeights, ScannedBlock } from "../scan/scanned-block.ts";
 
 /** The simulated outcome of a proposal. */
 type Fate =

@@ -1,8 +1,8 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import type { Lock } from "../sync/lock-output.ts";
-import { SpentHistory, type StoredHistory } from "../sync/spent-history.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import { SpentHistory, type StoredHistory } from "../account/archive/spent-history.ts";
+import type { Lock } from "../account/outputs/lock-output.ts";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 
 /**
  * The offset added to synthetic payments' block and output indexes. It keeps them from colliding with real payments.

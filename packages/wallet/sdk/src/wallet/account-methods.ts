@@ -1,5 +1,11 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { RecoverOptions, SyncOptions } from "../account/account-source.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import type { Snapshot } from "../account/snapshot.ts";
+import { type Coverage, limitCoverage } from "../account/state/coverage.ts";
+import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
+import { findSubaddresses, type SubaddressSearchOptions } from "../account/subaddresses/subaddress-search.ts";
 import { ReceiptInbox, type ReceiptMessage, type ReceiptMessageStatus } from "../messages/receipt-inbox.ts";
 import {
   RequestChecker,
@@ -8,21 +14,15 @@ import {
 } from "../messages/request-checker.ts";
 import type { RequestTotal } from "../messages/request-total.ts";
 import type { LedgerHeights } from "../network/ledger-access.ts";
-import type { ScannedBlock } from "../network/scanned-block.ts";
 import {
   type PaymentRequestOptions,
   type RequestedPayment,
   requestPayment,
 } from "../payments/payment-request.ts";
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
+import type { ScannedBlock } from "../scan/scanned-block.ts";
 import { viewKeyOf } from "../signing/account-keys.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
-import type { RecoverOptions, SyncOptions } from "../sync/account-source.ts";
-import { type Coverage, limitCoverage } from "../sync/coverage.ts";
-import type { Snapshot } from "../sync/snapshot.ts";
-import type { Subaddresses } from "../sync/subaddress-book.ts";
-import { findSubaddresses, type SubaddressSearchOptions } from "../sync/subaddress-search.ts";
-import type { UnverifiedTxOut, WalletTxOut } from "../sync/wallet-tx-out.ts";
 import { type EventOptions, eventStream } from "./event-stream.ts";
 import type { WalletWatcher } from "./payment-feed.ts";
 import type { WalletCore } from "./wallet-core.ts";

@@ -1,6 +1,6 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
-import { connectNetwork } from "../network/connect/connect-network.ts";
+import { connectNetwork } from "../connect/connect-network.ts";
 import { testnet } from "../network/testnet.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";

@@ -1,7 +1,7 @@
 import { pause } from "@mobilecoin-ts/runtime";
-import type { SyncOptions } from "../sync/account-source.ts";
-import { type AppActivity, followVisibility, pageVisibility } from "../sync/app-activity.ts";
-import { type ScheduledWallet, SyncScheduler } from "../sync/sync-scheduler.ts";
+import type { SyncOptions } from "../account/account-source.ts";
+import { type AppActivity, followVisibility, pageVisibility } from "../sync/schedule/app-activity.ts";
+import { type ScheduledWallet, SyncScheduler } from "../sync/schedule/sync-scheduler.ts";
 import type { EventHub, WalletEvent } from "./wallet-events.ts";
 
 export interface EventOptions {

@@ -7,7 +7,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import fc from "fast-check";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { accountEvents, effectOf } from "../testing/account-events.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";

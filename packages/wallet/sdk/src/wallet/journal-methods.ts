@@ -1,5 +1,4 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
-import { listLegacyLocks } from "../compat/legacy-lock.ts";
 import type { HistoryOptions, HistoryPage } from "../history/entry.ts";
 import { readHistory } from "../history/history.ts";
 import { callListener } from "../payments/call-listener.ts";
@@ -8,12 +7,13 @@ import { KeyEvidence } from "../payments/evidence/key-evidence.ts";
 import { readSyncedKey } from "../payments/evidence/synced-key.ts";
 import { findMatch, type PaymentQuery } from "../payments/find-payment.ts";
 import type { ChangedPayments } from "../payments/journal/journal-index.ts";
-import { deriveLockKey, listLocks } from "../payments/lock.ts";
+import { listLegacyLocks } from "../payments/model/legacy-lock.ts";
+import { deriveLockKey, listLocks } from "../payments/model/lock.ts";
+import type { PreparedPayment } from "../payments/model/prepared-payment.ts";
+import type { UnsignedPayment } from "../payments/model/unsigned-payment.ts";
 import { findNextStep, type NextStep } from "../payments/next-step.ts";
 import type { Payment, PaymentAttempt } from "../payments/payment.ts";
-import type { PreparedPayment } from "../payments/prepared-payment.ts";
 import { readSavedCall, type SavedCall } from "../payments/saved-calls.ts";
-import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
 import { AccountMethods } from "./account-methods.ts";
 import type { WalletCore } from "./wallet-core.ts";
 

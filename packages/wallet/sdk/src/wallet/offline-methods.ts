@@ -1,15 +1,15 @@
-import type { Intent } from "../payments/intent.ts";
-import type { Payee, PayOptions } from "../payments/payee.ts";
-import type { Payment } from "../payments/payment.ts";
+import type { Snapshot } from "../account/snapshot.ts";
 import {
   answerSignerRequest,
   readSignerRequest,
   type SignerRequest,
   viewKeysFileOf,
-} from "../signing/offline-signer.ts";
-import { acceptSigned, prepareUnsigned, requestKeyImages } from "../signing/offline-signing.ts";
-import { readKeyImages } from "../signing/signer-files.ts";
-import type { Snapshot } from "../sync/snapshot.ts";
+} from "../offline/offline-signer.ts";
+import { acceptSigned, prepareUnsigned, requestKeyImages } from "../offline/offline-signing.ts";
+import type { Payee, PayOptions } from "../payments/payee.ts";
+import type { Payment } from "../payments/payment.ts";
+import type { Intent } from "../payments/plan/intent.ts";
+import { readKeyImages } from "../payments/signer-files.ts";
 import { JournalMethods } from "./journal-methods.ts";
 import type { WalletCore } from "./wallet-core.ts";
 

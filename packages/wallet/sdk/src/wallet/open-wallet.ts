@@ -2,11 +2,9 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import {
-  type ConnectOptions,
-  connectNetwork,
-  NetworkConnection,
-} from "../network/connect/connect-network.ts";
+import type { ExternalSubaddresses } from "../account/subaddresses/external-subaddresses.ts";
+import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
+import { type ConnectOptions, connectNetwork, NetworkConnection } from "../connect/connect-network.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import { requireSameCopy } from "../package-copy.ts";
@@ -15,8 +13,6 @@ import { localSigner, type TransactionSigner } from "../signing/transaction-sign
 import { isMemoryStore, memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
-import type { ExternalSubaddresses } from "../sync/external-subaddresses.ts";
-import type { Subaddresses } from "../sync/subaddress-book.ts";
 import { accountKeysOf, type WalletAccount } from "./account.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
 import { restoreWallet } from "./restore-wallet.ts";

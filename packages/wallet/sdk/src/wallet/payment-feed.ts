@@ -1,11 +1,11 @@
+import type { AccountSource } from "../account/account-source.ts";
+import type { AccountOutput } from "../account/state/owned-outputs.ts";
 import { callListener } from "../payments/call-listener.ts";
 import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentRecord } from "../payments/journal/state.ts";
+import type { PreparedPayment } from "../payments/model/prepared-payment.ts";
+import type { UnsignedPayment } from "../payments/model/unsigned-payment.ts";
 import type { Payment } from "../payments/payment.ts";
-import type { PreparedPayment } from "../payments/prepared-payment.ts";
-import type { UnsignedPayment } from "../payments/unsigned-payment.ts";
-import type { AccountSource } from "../sync/account-source.ts";
-import type { AccountOutput } from "../sync/owned-outputs.ts";
 import type { EventHub } from "./wallet-events.ts";
 
 /** An observer of a wallet's outputs and payments. Its methods are called synchronously, so they must be fast. */

@@ -1,9 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import type { AccountSource } from "../account/account-source.ts";
+import { HistoryArchive } from "../account/archive/history-archive.ts";
+import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../account/state/account-records.ts";
 import { isCodedError } from "../error.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
-import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../sync/account-records.ts";
-import type { AccountSource } from "../sync/account-source.ts";
-import { HistoryArchive } from "../sync/history-archive.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
 import { OpenWallet } from "./opened-wallet.ts";
 import type { OpenedWalletOptions } from "./wallet-core.ts";

@@ -1,6 +1,6 @@
-import type { EnclaveCheck } from "../network/connect/enclave-check.ts";
+import type { Snapshot } from "../account/snapshot.ts";
+import type { EnclaveCheck } from "../connect/enclave-check.ts";
 import type { Payment } from "../payments/payment.ts";
-import type { Snapshot } from "../sync/snapshot.ts";
 
 export type WalletEvent =
   /** The account's funds or sync status (`snapshot.freshness`) changed. */

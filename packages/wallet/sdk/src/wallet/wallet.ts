@@ -3,28 +3,28 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
+import type { AccountSource, SyncOptions } from "../account/account-source.ts";
+import { type ActivityEntry, activityOf } from "../account/activity.ts";
+import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { requireSameCopy } from "../package-copy.ts";
-import { amountWithToken, readValue } from "../payments/arguments.ts";
-import { historyMemos, type Intent } from "../payments/intent.ts";
 import { findOutcome } from "../payments/journal/state.ts";
-import { attachOutcome } from "../payments/outcome.ts";
-import { Pipeline } from "../payments/pipeline.ts";
+import { amountWithToken, readValue } from "../payments/model/arguments.ts";
+import { attachOutcome } from "../payments/model/outcome.ts";
 import type {
   PaymentOptions,
   PreparedPayment,
   SubmittedPayment,
   WaitOptions,
-} from "../payments/prepared-payment.ts";
+} from "../payments/model/prepared-payment.ts";
+import { Pipeline } from "../payments/pipeline.ts";
+import { historyMemos, type Intent } from "../payments/plan/intent.ts";
 import { blockIndexOf, requireAccepted } from "../payments/submit/result.ts";
 import type { Submission } from "../payments/submit/submission.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
-import type { AccountSource, SyncOptions } from "../sync/account-source.ts";
 import { AccountSync } from "../sync/account-sync.ts";
-import { type ActivityEntry, activityOf } from "../sync/activity.ts";
 import { openSource } from "../sync/open-source.ts";
-import type { Subaddresses } from "../sync/subaddress-book.ts";
-import { isGift, type WalletTxOut } from "../sync/wallet-tx-out.ts";
 
 export interface WalletOptions {
   readonly account: AccountKey;

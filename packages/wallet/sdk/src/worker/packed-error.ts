@@ -1,7 +1,7 @@
 import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../error.ts";
-import { attachOutcome, type ErrorOutcome, findErrorOutcome } from "../payments/outcome.ts";
+import { attachOutcome, type ErrorOutcome, findErrorOutcome } from "../payments/model/outcome.ts";
 
 export interface PackedError<Packed> {
   readonly name: string;

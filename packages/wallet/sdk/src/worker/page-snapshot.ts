@@ -1,7 +1,7 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount } from "@mobilecoin-ts/transaction";
-import { attachToken, NO_BALANCE } from "../sync/no-balance.ts";
-import type { Balance, Freshness, Snapshot } from "../sync/snapshot.ts";
+import { attachToken, NO_BALANCE } from "../account/no-balance.ts";
+import type { Balance, Freshness, Snapshot } from "../account/snapshot.ts";
 import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
 
 /**

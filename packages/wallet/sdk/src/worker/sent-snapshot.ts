@@ -1,5 +1,5 @@
-import type { Snapshot } from "../sync/snapshot.ts";
-import type { WalletTxOut } from "../sync/wallet-tx-out.ts";
+import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import type { Snapshot } from "../account/snapshot.ts";
 
 /** An output as the page receives it. It omits the amount commitment's blinding factor. */
 export interface PageTxOut extends Omit<WalletTxOut, "amount"> {

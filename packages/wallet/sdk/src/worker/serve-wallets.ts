@@ -1,10 +1,10 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
+import type { Snapshot } from "../account/snapshot.ts";
 import { localNetwork } from "../network/local-network.ts";
 import type { Network } from "../network/network.ts";
 import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
-import type { Snapshot } from "../sync/snapshot.ts";
 import { type OpenWalletOptions, openWalletWith } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import { EventHub, type WalletEvent } from "../wallet/wallet-events.ts";

@@ -1,5 +1,5 @@
 import { SdkError } from "../error.ts";
-import { followVisibility, pageVisibility, type Visibility } from "../sync/app-activity.ts";
+import { followVisibility, pageVisibility, type Visibility } from "../sync/schedule/app-activity.ts";
 import type { EventOptions } from "../wallet/event-stream.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet } from "./page-wallet.ts";

@@ -6,8 +6,8 @@ import { squatter, transactionOf } from "../../testing/forgery.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import { createIdempotencyKey } from "../model/random-key.ts";
 import type { Payee, PayOptions } from "../payee.ts";
-import { createIdempotencyKey } from "../random-key.ts";
 
 const toAnn = { to: AccountKey.random().defaultSubaddress, amount: MOB };
 const key = { idempotencyKey: "order-1", ...QUICKLY };

@@ -12,12 +12,12 @@ import {
   type TxOut,
   type TxPrefix,
 } from "@mobilecoin-ts/transaction";
+import { hasPaymentTag } from "../../account/outputs/lock-output.ts";
+import { readMemo } from "../../account/outputs/wallet-tx-out.ts";
 import { findReplacementRange } from "../../network/block-range.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
-import { hasPaymentTag } from "../../sync/lock-output.ts";
-import { readMemo } from "../../sync/wallet-tx-out.ts";
 import type { Verdict } from "../journal/state.ts";
-import { openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
+import { openOutput, otherOutput, type RecordedOutput } from "../model/outputs.ts";
 import { isSameOutput } from "./attempt-evidence.ts";
 import type { LedgerView } from "./ledger-reader.ts";
 

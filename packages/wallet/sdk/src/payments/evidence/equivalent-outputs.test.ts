@@ -11,7 +11,7 @@ import {
   payer,
   unrelated,
 } from "../../testing/evidence.ts";
-import { otherOutput } from "../outputs.ts";
+import { otherOutput } from "../model/outputs.ts";
 import { findEquivalentPayment } from "./equivalent-evidence.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 

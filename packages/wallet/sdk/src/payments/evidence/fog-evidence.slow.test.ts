@@ -6,7 +6,7 @@ import { legacyKey, outputTo, squatter, transactionOf } from "../../testing/forg
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
-import { createIdempotencyKey } from "../random-key.ts";
+import { createIdempotencyKey } from "../model/random-key.ts";
 import { KeyEvidence } from "./key-evidence.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 

@@ -13,8 +13,8 @@ import {
   payTerms,
   unrelated,
 } from "../../testing/evidence.ts";
-import { PaymentKeys } from "../lock.ts";
-import { legsOf, type NamedTerms, type PaymentTerms } from "../terms.ts";
+import { PaymentKeys } from "../model/lock.ts";
+import { legsOf, type NamedTerms, type PaymentTerms } from "../model/terms.ts";
 import { KeyEvidence, type KeyQuery } from "./key-evidence.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 

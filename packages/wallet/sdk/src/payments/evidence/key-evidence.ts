@@ -14,20 +14,20 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import { readChangeIndex } from "@mobilecoin-ts/transaction/internal";
+import { type LockTerms, readLockTerms } from "../../account/outputs/lock-output.ts";
+import { readMemo } from "../../account/outputs/wallet-tx-out.ts";
+import { coversAllBlocksThrough } from "../../account/state/coverage.ts";
+import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
+import type { Verdict } from "../journal/state.ts";
 import {
   isLegacyProceeds,
   legacyLockOf,
   listLegacyLocks,
   listLikelyLegacyLocks,
-} from "../../compat/legacy-lock.ts";
-import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
-import { coversAllBlocksThrough } from "../../sync/coverage.ts";
-import { type LockTerms, readLockTerms } from "../../sync/lock-output.ts";
-import { readMemo } from "../../sync/wallet-tx-out.ts";
-import type { Verdict } from "../journal/state.ts";
-import { PaymentKeys, type Stamp } from "../lock.ts";
-import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../outputs.ts";
-import { cancellationTermsOf, dependsOnKey, type Leg, legsOf, type NamedTerms } from "../terms.ts";
+} from "../model/legacy-lock.ts";
+import { PaymentKeys, type Stamp } from "../model/lock.ts";
+import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../model/outputs.ts";
+import { cancellationTermsOf, dependsOnKey, type Leg, legsOf, type NamedTerms } from "../model/terms.ts";
 import type { BlockContents, LedgerView } from "./ledger-reader.ts";
 
 /**

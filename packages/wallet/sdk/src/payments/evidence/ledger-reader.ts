@@ -1,15 +1,15 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
+import type { AccountSource } from "../../account/account-source.ts";
+import type { HistoryKey } from "../../account/archive/history-chunk.ts";
+import type { LockTerms } from "../../account/outputs/lock-output.ts";
+import type { OwnedOutputs } from "../../account/state/owned-outputs.ts";
 import type { SdkError } from "../../error.ts";
 import { type BlockRange, NO_BLOCKS } from "../../network/block-range.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { FogAccess, PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
-import type { AccountSource } from "../../sync/account-source.ts";
-import type { HistoryKey } from "../../sync/history-chunk.ts";
-import type { LockTerms } from "../../sync/lock-output.ts";
-import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
 
 /** The number of blocks to cache, so that payments in the same block share one download. */
 const CACHED_BLOCKS = 4;

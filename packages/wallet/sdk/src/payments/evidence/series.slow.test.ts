@@ -6,7 +6,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
-import { deriveSeriesLock } from "../lock.ts";
+import { deriveSeriesLock } from "../model/lock.ts";
 
 const bob = AccountKey.fromRootEntropy(new Uint8Array(32).fill(4));
 const plain = AccountKey.fromRootEntropy(new Uint8Array(32).fill(3));

@@ -4,9 +4,9 @@
  * it built the transaction. See "Series" in docs/internals/adr/0009.
  */
 import type { AccountKeys } from "../../signing/account-keys.ts";
-import { seriesUnscanned } from "../errors.ts";
-import { deriveSeriesLock, type LockKeyPair } from "../lock.ts";
-import { openOutput } from "../outputs.ts";
+import { seriesUnscanned } from "../model/errors.ts";
+import { deriveSeriesLock, type LockKeyPair } from "../model/lock.ts";
+import { openOutput } from "../model/outputs.ts";
 import type { LedgerView } from "./ledger-reader.ts";
 
 /** Finds the first free lock of each series. */

@@ -16,9 +16,9 @@ import {
 } from "../../testing/evidence.ts";
 import { Journal } from "../journal/journal.ts";
 import { newRecord, type PaymentRecord } from "../journal/state.ts";
-import { PaymentKeys } from "../lock.ts";
-import { otherOutput } from "../outputs.ts";
-import { type PaymentTerms, payeesOf } from "../terms.ts";
+import { PaymentKeys } from "../model/lock.ts";
+import { otherOutput } from "../model/outputs.ts";
+import { type PaymentTerms, payeesOf } from "../model/terms.ts";
 import { LedgerReader } from "./ledger-reader.ts";
 import { type SettleOptions, Settler } from "./settler.ts";
 

@@ -5,7 +5,7 @@ import type { AccountSync } from "../../sync/account-sync.ts";
 import { type AttemptFailure, prefixOf, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { isOpen, liveAttempts, type PaymentRecord, transition, type Verdict } from "../journal/state.ts";
-import type { NamedTerms } from "../terms.ts";
+import type { NamedTerms } from "../model/terms.ts";
 import { examineAttempt, findEarliest, isExactBuild } from "./attempt-evidence.ts";
 import { findEquivalentPayment } from "./equivalent-evidence.ts";
 import { KeyEvidence, type KeyQuery, type KeyVerdict } from "./key-evidence.ts";

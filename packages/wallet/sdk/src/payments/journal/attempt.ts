@@ -1,9 +1,9 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { keyImagesOf, type Tx, type TxPrefix, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
-import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
-import { otherOutput, type RecordedOutput } from "../outputs.ts";
-import type { PreparedPayment } from "../prepared-payment.ts";
-import type { UnsignedPayment } from "../unsigned-payment.ts";
+import type { OwnedOutputs } from "../../account/state/owned-outputs.ts";
+import { otherOutput, type RecordedOutput } from "../model/outputs.ts";
+import type { PreparedPayment } from "../model/prepared-payment.ts";
+import type { UnsignedPayment } from "../model/unsigned-payment.ts";
 
 export type BuiltTransaction = PreparedPayment | UnsignedPayment;
 

@@ -6,7 +6,7 @@ import { memoryStore } from "../../store/memory-store.ts";
 import { SealedStore } from "../../store/sealed-store.ts";
 import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
 import { Wallet } from "../../wallet/wallet.ts";
-import type { PreparedPayment } from "../prepared-payment.ts";
+import type { PreparedPayment } from "../model/prepared-payment.ts";
 import { newAttempt } from "./attempt.ts";
 import { Journal } from "./journal.ts";
 import { signedCodec } from "./record-fields.ts";

@@ -2,7 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { KeyIndex } from "../../store/key-index.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
-import { outcomeUnknown } from "../errors.ts";
+import { outcomeUnknown } from "../model/errors.ts";
 import type { Attempt, BuiltTransaction } from "./attempt.ts";
 import { JournalIndex, PAYMENT } from "./journal-index.ts";
 import { PaymentKeysIndex } from "./payment-keys-index.ts";

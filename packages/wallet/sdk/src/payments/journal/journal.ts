@@ -3,7 +3,7 @@ import { TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../../error.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
-import type { NamedTerms, RepeatOptions } from "../terms.ts";
+import type { NamedTerms, RepeatOptions } from "../model/terms.ts";
 import type { BuiltTransaction } from "./attempt.ts";
 import type { ChangedPayments } from "./journal-index.ts";
 import { JournalStore } from "./journal-store.ts";

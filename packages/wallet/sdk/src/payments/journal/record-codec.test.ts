@@ -4,8 +4,8 @@ import { f, message } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
 import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
 import { Wallet } from "../../wallet/wallet.ts";
-import type { PreparedPayment } from "../prepared-payment.ts";
-import { UNKNOWN_TERMS } from "../terms.ts";
+import type { PreparedPayment } from "../model/prepared-payment.ts";
+import { UNKNOWN_TERMS } from "../model/terms.ts";
 import { decodeHeader, decodeRecord, encodeRecord } from "./record-codec.ts";
 import { newRecord, transition } from "./state.ts";
 

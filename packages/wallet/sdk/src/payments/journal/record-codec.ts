@@ -1,11 +1,11 @@
 import { publicAddressCodec } from "@mobilecoin-ts/account";
 import { concat } from "@mobilecoin-ts/crypto";
 import { f, message } from "@mobilecoin-ts/wire";
-import { migrateRecord, readVersion1State } from "../../compat/payment-record.ts";
 import { SdkError } from "../../error.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
-import { type PaymentTerms, PURPOSES } from "../terms.ts";
+import { type PaymentTerms, PURPOSES } from "../model/terms.ts";
 import type { Attempt, AttemptSummary } from "./attempt.ts";
+import { migrateRecord, readVersion1State } from "./legacy-record.ts";
 import {
   attemptFactFields,
   decodeStored,

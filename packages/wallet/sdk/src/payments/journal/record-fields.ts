@@ -4,9 +4,9 @@ import { type Amount, TransactionError, type Tx, txCodec } from "@mobilecoin-ts/
 import { decodeUnsignedTx, encodeUnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
 import { SdkError } from "../../error.ts";
-import { type RecordedOutput, ROLES } from "../outputs.ts";
-import type { PreparedPayment } from "../prepared-payment.ts";
-import { inputsOf, type UnsignedPayment } from "../unsigned-payment.ts";
+import { type RecordedOutput, ROLES } from "../model/outputs.ts";
+import type { PreparedPayment } from "../model/prepared-payment.ts";
+import { inputsOf, type UnsignedPayment } from "../model/unsigned-payment.ts";
 import type { BuiltTransaction } from "./attempt.ts";
 
 export const FAILURES = ["expired", "inputSpent", "outputTaken"] as const;

@@ -1,10 +1,10 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { decryptMemo } from "@mobilecoin-ts/transaction";
+import { paymentRequestIdOf } from "../../account/activity.ts";
+import { readMemo } from "../../account/outputs/wallet-tx-out.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
-import { paymentRequestIdOf } from "../../sync/activity.ts";
-import { readMemo } from "../../sync/wallet-tx-out.ts";
-import { openOutput } from "../outputs.ts";
+import { openOutput } from "../model/outputs.ts";
 import { type Attempt, prefixOf } from "./attempt.ts";
 
 /** Returns the request id in the memo of a transaction's change. The journal does not store it anywhere else. */

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { SdkError } from "../../error.ts";
 import { createAttempt, createUnsignedAttempt } from "../../testing/attempts.ts";
-import { otherOutput } from "../outputs.ts";
+import { otherOutput } from "../model/outputs.ts";
 import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
 import {
   failureOf,

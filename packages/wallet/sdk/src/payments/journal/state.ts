@@ -17,10 +17,10 @@ import {
   outputTaken,
   paymentStopped,
   spentByAnother,
-} from "../errors.ts";
-import type { PaymentOutcome } from "../outcome.ts";
-import type { RecordedOutput } from "../outputs.ts";
-import { canonicalTerms, type NamedTerms, type PaymentTerms, type RepeatOptions } from "../terms.ts";
+} from "../model/errors.ts";
+import type { PaymentOutcome } from "../model/outcome.ts";
+import type { RecordedOutput } from "../model/outputs.ts";
+import { canonicalTerms, type NamedTerms, type PaymentTerms, type RepeatOptions } from "../model/terms.ts";
 import type { Attempt, AttemptFailure, AttemptSummary } from "./attempt.ts";
 import { recordAttempts } from "./attempt-history.ts";
 

@@ -8,8 +8,8 @@
  */
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
+import type { WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import type { ProvenTxOut } from "../../network/ledger-access.ts";
-import type { WalletTxOut } from "../../sync/wallet-tx-out.ts";
 
 /** Returns whether a ring with this output can be signed. Consensus accepts outputs whose target key is not a point. */
 export function isUsableMember({ txOut: { targetKey, maskedAmount } }: ProvenTxOut): boolean {

@@ -1,8 +1,8 @@
 import type { Amount } from "@mobilecoin-ts/transaction";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import type { WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../../error.ts";
-import type { WalletTxOut } from "../../sync/wallet-tx-out.ts";
 import { chooseInputs } from "./coin-selection.ts";
 
 const FEE = 4n;

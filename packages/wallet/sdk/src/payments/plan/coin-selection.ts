@@ -1,8 +1,8 @@
 import { MAX_INPUTS, RING_SIZE, selectInputs } from "@mobilecoin-ts/transaction";
+import type { UnverifiedTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
-import type { UnverifiedTxOut } from "../../sync/wallet-tx-out.ts";
-import { insufficientFunds } from "../errors.ts";
+import { insufficientFunds } from "../model/errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 import { countInputSlots, MAX_VALUE, planMerges } from "./output-planner.ts";

@@ -7,9 +7,9 @@ import {
   type TxOut,
   type TxOutGiftCode,
 } from "@mobilecoin-ts/transaction";
+import type { UnverifiedTxOut, WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import type { ProvenTxOut } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
-import type { UnverifiedTxOut, WalletTxOut } from "../../sync/wallet-tx-out.ts";
 
 /**
  * An output that a payment spends: one of the account's outputs, or a gift. If the output's key image is unknown, only

@@ -4,12 +4,12 @@ import { Point, type RandomBytes, type Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, type MemoBuilder, supports, type TxOut } from "@mobilecoin-ts/transaction";
 import { writeChangeIndex } from "@mobilecoin-ts/transaction/internal";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
-import { legacyLockOf } from "../../compat/legacy-lock.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { TransactionSigner } from "../../signing/transaction-signer.ts";
-import { type LockKeyPair, PaymentKeys, TAG_LENGTH } from "../lock.ts";
-import { isRandomKey } from "../random-key.ts";
-import { canonicalLeg, type Leg, lockNameOf } from "../terms.ts";
+import { legacyLockOf } from "../model/legacy-lock.ts";
+import { type LockKeyPair, PaymentKeys, TAG_LENGTH } from "../model/lock.ts";
+import { isRandomKey } from "../model/random-key.ts";
+import { canonicalLeg, type Leg, lockNameOf } from "../model/terms.ts";
 import type { PaymentPlan } from "./planner.ts";
 
 export interface LockChoice {

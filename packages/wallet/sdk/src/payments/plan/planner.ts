@@ -1,6 +1,7 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
+import { isGift, type UnverifiedTxOut, type WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
 import { NO_BLOCKS } from "../../network/block-range.ts";
@@ -12,18 +13,17 @@ import type {
   PrefetchOptions,
 } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
-import { isGift, type UnverifiedTxOut, type WalletTxOut } from "../../sync/wallet-tx-out.ts";
-import { requireFitsOutput } from "../arguments.ts";
-import { insufficientFunds, outputReserved, spentByAnother } from "../errors.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
-import type { Intent } from "../intent.ts";
 import { type Attempt, spentKeyImages } from "../journal/attempt.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
-import { isRandomKey } from "../random-key.ts";
-import { isSameOrCancels, lockNameOf } from "../terms.ts";
+import { requireFitsOutput } from "../model/arguments.ts";
+import { insufficientFunds, outputReserved, spentByAnother } from "../model/errors.ts";
+import { isRandomKey } from "../model/random-key.ts";
+import { isSameOrCancels, lockNameOf } from "../model/terms.ts";
 import { chooseInputs } from "./coin-selection.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
+import type { Intent } from "./intent.ts";
 import { randomBelow } from "./mixins.ts";
 import type { Conditions } from "./output-planner.ts";
 import type { Reservations } from "./reservations.ts";

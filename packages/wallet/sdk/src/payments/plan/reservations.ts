@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
-import type { OwnedOutputs } from "../../sync/owned-outputs.ts";
-import type { WalletTxOut } from "../../sync/wallet-tx-out.ts";
+import type { WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
+import type { OwnedOutputs } from "../../account/state/owned-outputs.ts";
 import { type BuiltTransaction, spentKeyImages } from "../journal/attempt.ts";
 import type { Journal } from "../journal/journal.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";

@@ -1,8 +1,8 @@
 /** The messages between a submission's reducer and its driver. Each effect results in one event. */
 import type { Tx } from "@mobilecoin-ts/transaction";
-import type { Intent } from "../intent.ts";
 import type { PaymentEvent, PaymentRecord } from "../journal/state.ts";
 import type { Draft } from "../plan/drafter.ts";
+import type { Intent } from "../plan/intent.ts";
 import type { Response } from "./proposal.ts";
 import type { Failure } from "./submission-state.ts";
 

@@ -6,8 +6,8 @@
  */
 import { type CodedError, growingPause } from "@mobilecoin-ts/runtime";
 import { isCodedError, SdkError } from "../../error.ts";
-import { outcomeUnknown, rejected } from "../errors.ts";
 import { holdsTicket, liveAttempts, type PaymentRecord } from "../journal/state.ts";
+import { outcomeUnknown, rejected } from "../model/errors.ts";
 import type { Draft } from "../plan/drafter.ts";
 import type { Effect, Setback, SubmissionEvent } from "./effects.ts";
 import type { Response } from "./proposal.ts";

@@ -1,8 +1,8 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { keyImagesOf, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
-import type { Intent } from "../intent.ts";
 import type { PaymentRecord } from "../journal/state.ts";
+import type { Intent } from "../plan/intent.ts";
 import { minimumFeeOf, type PaymentPlan } from "../plan/planner.ts";
 
 /** Returns whether an intent specifies a fee, inputs or a tombstone block that the newest transaction does not have. */

@@ -1,9 +1,15 @@
 /** Translates the state in which a submission stopped into the result of the call that ran it. */
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
-import { discarded, discardedWhileWaiting, outcomeUnknown, rejected, rejectedWithoutKey } from "../errors.ts";
 import { failureOf, type PaymentRecord, requireSameTerms } from "../journal/state.ts";
-import type { PaymentTerms } from "../terms.ts";
+import {
+  discarded,
+  discardedWhileWaiting,
+  outcomeUnknown,
+  rejected,
+  rejectedWithoutKey,
+} from "../model/errors.ts";
+import type { PaymentTerms } from "../model/terms.ts";
 import { hasEnded, type SubmissionState } from "./submission-state.ts";
 
 /** Returns whether a payment is paid, void or undecided. */

@@ -5,9 +5,9 @@
 import type { CodedError } from "@mobilecoin-ts/runtime";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { NetworkState } from "../../network/ledger-access.ts";
-import type { Intent } from "../intent.ts";
 import type { PaymentRecord } from "../journal/state.ts";
-import type { RepeatOptions } from "../terms.ts";
+import type { RepeatOptions } from "../model/terms.ts";
+import type { Intent } from "../plan/intent.ts";
 
 /**
  * The maximum number of times that a transaction is rebuilt because of a rejection or an output key collision. Without

@@ -2,13 +2,13 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, pause } from "@mobilecoin-ts/runtime";
 import { isCodedError } from "../../error.ts";
-import { outcomeUnknown } from "../errors.ts";
-import type { Intent } from "../intent.ts";
-import type { WaitOptions } from "../prepared-payment.ts";
-import { RunningCalls } from "../running-calls.ts";
-import { canonicalTerms, type PaymentTerms } from "../terms.ts";
+import { outcomeUnknown } from "../model/errors.ts";
+import type { WaitOptions } from "../model/prepared-payment.ts";
+import { canonicalTerms, type PaymentTerms } from "../model/terms.ts";
+import type { Intent } from "../plan/intent.ts";
 import { Leases } from "./leases.ts";
 import { isStale } from "./result.ts";
+import { RunningCalls } from "./running-calls.ts";
 import { type StepOptions, Submission, type SubmissionContext } from "./submission.ts";
 import { isAnswered, type SubmissionTask } from "./submission-state.ts";
 

@@ -8,7 +8,7 @@ import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 import { Journal } from "../journal/journal.ts";
-import { readOutcome } from "../outcome.ts";
+import { readOutcome } from "../model/outcome.ts";
 import { Drafter } from "../plan/drafter.ts";
 
 const shop = AccountKey.random();

@@ -1,0 +1,126 @@
+import type { AccountKey } from "@mobilecoin-ts/account";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { BlockOutputs, LedgerHeights, ScannedBlock } from "../scan/scanned-block.ts";
+import type { ContentPiece } from "../store/content-pieces.ts";
+import type { OwnedOutputs } from "./state/owned-outputs.ts";
+import type { ExternalSubaddresses } from "./subaddresses/external-subaddresses.ts";
+import type { IndexRange } from "./subaddresses/index-ranges.ts";
+import type { Subaddresses } from "./subaddresses/subaddress-book.ts";
+
+export interface SyncOptions {
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (progress: { readonly blocks: bigint; readonly of: bigint }) => void;
+}
+
+export interface RecoverOptions extends SyncOptions {
+  /**
+   * The first block to scan, such as the result of `planScan`. By default, a scan continues the previous one, or starts at
+   * the wallet's `firstBlock`. The first block of a completed scan repeats that scan, and an earlier block restarts any
+   * scan. A later block skips ahead, unless a scan has completed. A wallet that already scans blocks to sync never starts
+   * before its own `firstBlock`: reopen it with an earlier one instead.
+   */
+  readonly firstBlock?: BlockIndex | undefined;
+}
+
+/** The stored facts that a source needs in order to apply a recovery scan. */
+export interface RecoveryContext {
+  /** Returns, for each key image, whether a paid payment has spent it. */
+  arePaid(keyImages: readonly Uint8Array[]): Promise<readonly boolean[]>;
+  /** Records a completed recovery, and returns a count above `known` and above that of any other wallet on the store. */
+  countRecovery(known: bigint): Promise<bigint>;
+}
+
+export interface SourceSyncOptions extends SyncOptions {
+  /** @internal */
+  readonly recovery?: RecoveryContext | undefined;
+  /** Called between batches of scanned blocks. The scan continues once the result has resolved. */
+  readonly throttle?: (() => Promise<void>) | undefined;
+}
+
+/** The account-related subset of `WalletOptions`. */
+export interface AccountSourceOptions {
+  readonly account: AccountKey;
+  readonly subaddresses: Iterable<Subaddresses>;
+  readonly gapLimit: bigint | undefined;
+  readonly stored: Uint8Array | undefined;
+  /**
+   * The first block that can contain the account's outputs. If the wallet syncs through Fog, only the recovery scan
+   * uses this value.
+   */
+  readonly firstBlock?: bigint | undefined;
+  /**
+   * The subaddresses that callers asked to track in earlier sessions with this store. They are grouped by whether the
+   * session used Fog or scanned a ledger.
+   */
+  readonly issued?: { readonly overFog: readonly IndexRange[]; readonly overLedger: readonly IndexRange[] };
+  /** @internal */
+  readonly external?: ExternalSubaddresses | undefined;
+}
+
+/** The latest block counts reported by the services that the wallet uses. */
+export interface ServiceHeights {
+  readonly ledger: BlockCount;
+  /** The block count of Fog view, if the wallet uses it. */
+  readonly view?: BlockCount;
+  /** The highest block count that any server has reported. */
+  readonly known: BlockCount;
+}
+
+/** The source that a wallet uses to find its account's outputs. */
+export interface AccountSource {
+  /** The account's outputs as of the last `sync`. */
+  readonly outputs: OwnedOutputs;
+  readonly heights: ServiceHeights;
+  /** The polling interval while waiting for a payment, in milliseconds. */
+  readonly pollInterval: number;
+  /** Whether `sync` honors `ledgerCheck`. If it does not, the wallet completes the check before it calls `sync`. */
+  readonly awaitsLedgerCheck?: boolean;
+  /**
+   * Fetches new outputs and spends. It is never called concurrently.
+   *
+   * @param ledgerCheck Rejects if the stored state belongs to another ledger. Until it resolves, the source must not
+   * apply a response, or send search keys or key images.
+   */
+  sync(options: SourceSyncOptions, ledgerCheck?: Promise<void>): Promise<void>;
+  /**
+   * Applies the next block, which the caller has read from this source's ledger. Returns false, and changes nothing, if
+   * a `sync` is needed instead. It is never called during a `sync`.
+   */
+  applyBlock?(block: ScannedBlock, heights: LedgerHeights): boolean;
+  /**
+   * Scans blocks for outputs that `sync` cannot find, and returns the block count reached. The next `sync` replaces
+   * the outputs of those blocks. This method can run concurrently with `sync`. It is omitted by sources that already read every
+   * block.
+   */
+  recover?(options: RecoverOptions): Promise<BlockCount>;
+  /**
+   * @internal Rereads the unverified blocks that `sync` has read, and can run concurrently with it. Returns a function
+   * that replaces the outputs, and which is never called during a `sync`.
+   */
+  prepareRepair?(options: RecoverOptions): Promise<(context: RecoveryContext | undefined) => Promise<void>>;
+  /** Returns all outputs in a synced block. The wallet uses them to check that a payment reached its payees. */
+  readBlock?(index: BlockIndex): Promise<BlockOutputs>;
+  /**
+   * Adds key images for outputs that had none. Any spends are recorded in the same step, so a spent output never
+   * appears unspent. Only sources that do not see each block's key images need this method.
+   */
+  verify?(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void>;
+  /**
+   * Checks whether the key images supplied since the last `sync` have been spent. Only sources that do not detect those
+   * spends themselves need this method.
+   */
+  learnSpent?(): Promise<void>;
+  /**
+   * Tracks these subaddresses from now on.
+   *
+   * @throws RangeError if an index is not an unsigned 64-bit integer, or there are too many subaddresses.
+   */
+  lookAt(subaddresses: Subaddresses): void;
+  /**
+   * Serializes the state so that a later session can resume from it. Returns undefined if the source persists nothing.
+   */
+  store(): Uint8Array | undefined;
+  /** Returns the same data as `store`, split into pieces. Intended for sources with a large state. */
+  storedPieces?(): readonly ContentPiece[];
+}

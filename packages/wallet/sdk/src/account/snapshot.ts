@@ -1,0 +1,292 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
+import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
+import type { AccountSource, ServiceHeights } from "./account-source.ts";
+import { type ActivityEntry, activityOf } from "./activity.ts";
+import { attachToken, NO_BALANCE } from "./no-balance.ts";
+import type { UnverifiedTxOut, WalletTxOut } from "./outputs/wallet-tx-out.ts";
+import { type Coverage, limitCoverage } from "./state/coverage.ts";
+
+/** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
+const LAG_LIMIT = 2n;
+
+/** Describes how up to date a snapshot and the wallet's services are. */
+export interface Freshness extends ServiceHeights {
+  /**
+   * How many blocks the snapshot is behind. It is measured against the highest block count that any server has
+   * reported. Over Fog, that includes the consensus nodes, whose response can arrive after the sync has finished.
+   */
+  readonly behind: bigint;
+  readonly isLagging: boolean;
+  /** The kind of `Snapshot.coverage`. With `fogOnly`, the account may have more funds even if `behind` is 0. */
+  readonly coverage: Coverage["kind"];
+}
+
+/** An account's balance of one token, in smallest units. */
+export interface Balance {
+  /** The sum of all unspent outputs at the snapshot's block. */
+  readonly total: bigint;
+  /**
+   * The amount available for new payments. It excludes outputs that are reserved for pending payments, gifts or offers.
+   */
+  readonly spendable: bigint;
+  /**
+   * The total value of received outputs whose spent status is unknown. It is not included in `total`. It is nonzero
+   * only for a view-only wallet, until a signer supplies the key images.
+   */
+  readonly unverified: bigint;
+}
+
+interface SnapshotOptions {
+  readonly blockCount: BlockCount;
+  readonly coverage: Coverage;
+  readonly revision: number;
+  readonly untrackedSubaddresses: readonly string[];
+  /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
+  readonly outputs: () => readonly WalletTxOut[];
+  readonly isPaged: boolean;
+  readonly unspent: readonly WalletTxOut[];
+  /** The ids of the tokens that occur in `outputs`. */
+  readonly tokenIds: readonly bigint[];
+  readonly unverified: readonly UnverifiedTxOut[];
+  readonly heights: ServiceHeights;
+  /** The outputs that are available for new payments. */
+  readonly spendable: ReadonlySet<WalletTxOut>;
+  readonly activity: (
+    outputs: readonly WalletTxOut[],
+    unverified: readonly UnverifiedTxOut[],
+    contacts: ReadonlyMap<string, PublicAddress>,
+  ) => readonly ActivityEntry[];
+}
+
+/** An immutable view of an account's funds at one block. Get one from `wallet.sync()` or `wallet.snapshot`. */
+export class Snapshot {
+  /**
+   * The block count to which the wallet was synced. The snapshot reflects the ledger through block `blockCount - 1`.
+   */
+  readonly blockCount: BlockCount;
+  readonly freshness: Freshness;
+  /**
+   * Which of the account's incoming payments this snapshot includes. Check it before presenting a zero balance as
+   * final.
+   */
+  readonly coverage: Coverage;
+  /**
+   * The subaddresses that the wallet has seen in use but does not track, as hex spend public keys. If there are any, the
+   * balance may be too low, so offer the user `OpenWallet.searchSubaddresses`. Any sender can add a key to this list.
+   */
+  readonly untrackedSubaddresses: readonly string[];
+  /** The received outputs that may or may not be spent, oldest first. See `Balance.unverified`. */
+  readonly unverified: readonly UnverifiedTxOut[];
+  /** The balances by token id. */
+  readonly balances: ReadonlyMap<bigint, Balance>;
+  readonly #options: SnapshotOptions;
+
+  constructor(options: SnapshotOptions) {
+    const { blockCount, coverage, unspent, unverified, heights } = options;
+    this.#options = options;
+    this.blockCount = blockCount;
+    this.coverage = limitCoverage(coverage, blockCount);
+    this.untrackedSubaddresses = options.untrackedSubaddresses;
+    this.unverified = unverified;
+    const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
+    this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };
+    this.balances = balancesOf(sharesOf(unspent, options), options.tokenIds);
+  }
+
+  /**
+   * A counter that changes whenever the account receives or spends an output, even if its balances stay the same. Use it
+   * to decide whether to reload the history. Compare it only between snapshots from `sync` on the same open wallet.
+   */
+  get revision(): number {
+    return this.#options.revision;
+  }
+
+  /** The unspent outputs, oldest first, including those that are reserved for payments, gifts or offers. */
+  get unspent(): readonly WalletTxOut[] {
+    return this.#options.unspent;
+  }
+
+  /**
+   * All outputs received in the blocks that this snapshot covers, oldest first. The first access decodes the account's
+   * spent history.
+   *
+   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
+   */
+  get outputs(): readonly WalletTxOut[] {
+    return this.#options.outputs();
+  }
+
+  /**
+   * Returns the balance of a token, which is zero if the account has never received it. `tokenId` defaults to 0 (MOB).
+   */
+  balance(tokenId = 0n): Balance {
+    return this.balances.get(tokenId) ?? NO_BALANCE;
+  }
+
+  /**
+   * Returns the balance like `balance`, but as amounts with their token, for `formatAmount` or a payment.
+   *
+   * @example
+   * ```ts
+   * const { total, spendable } = snapshot.amounts();
+   * console.log(`${formatAmount(spendable)} of ${formatAmount(total)} available`);
+   * ```
+   */
+  amounts(tokenId = 0n): Readonly<Record<keyof Balance, Amount>> {
+    return attachToken(this.balance(tokenId), tokenId);
+  }
+
+  /**
+   * Returns the balances of each subaddress that has received an output, by subaddress index and then by token id.
+   * If the history is paged, subaddresses and tokens whose outputs are all spent are omitted.
+   *
+   * @example
+   * ```ts
+   * for (const [index, balances] of snapshot.balancesBySubaddress()) {
+   *   console.log(index, formatAmount({ value: balances.get(0n)?.total ?? 0n, tokenId: 0n }));
+   * }
+   * ```
+   */
+  balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, Balance>> {
+    const bySubaddress = Map.groupBy(
+      sharesOf(this.#options.isPaged ? this.unspent : this.outputs, this.#options),
+      ([{ subaddressIndex }]) => subaddressIndex,
+    );
+    return new Map(
+      [...bySubaddress]
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([index, shares]) => [index, balancesOf(shares)]),
+    );
+  }
+
+  /**
+   * Returns the received and sent payments, oldest first. A counterparty is named if `contacts` contains its address.
+   *
+   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
+   * @deprecated Use `OpenWallet.history`, which also identifies swaps, burns and self-transfers, marks incomplete entries
+   * and reads one page at a time.
+   */
+  activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
+    return this.#options.activity(this.outputs, this.unverified, contacts);
+  }
+
+  /**
+   * Returns received payments, grouped by the payment request id in their memos. The payer chooses that id, so check
+   * each entry's token, amount and `subaddressIndex` against the request.
+   *
+   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
+   * @example
+   * ```ts
+   * const amount = parseAmount("3.5 MOB");
+   * const request = wallet.paymentRequest({ amount });
+   * // After the customer has paid:
+   * const entries = (await wallet.sync()).paidRequests().get(request.id) ?? [];
+   * const isPaid = entries.some(
+   *   (entry) => entry.kind === "received" && entry.subaddressIndex === 0n && entry.tokenId === amount.tokenId && entry.amount >= amount.value,
+   * );
+   * ```
+   */
+  paidRequests(): ReadonlyMap<bigint, readonly ActivityEntry[]> {
+    const paid = new Map<bigint, ActivityEntry[]>();
+    for (const entry of this.activity()) {
+      const { kind, paymentRequestId: id } = entry;
+      if (kind === "received" && id !== undefined) paid.set(id, [...(paid.get(id) ?? []), entry]);
+    }
+    return paid;
+  }
+
+  /**
+   * Returns the account's snapshot at an earlier block count.
+   *
+   * @throws RangeError if `blockCount` is negative or greater than this snapshot's.
+   * @throws SdkError `HistoryPaged` for an earlier block count, if the wallet was opened with `history: "paged"`.
+   * @example
+   * ```ts
+   * const previous = snapshot.at(snapshot.blockCount - 1n);
+   * console.log("Change in the last block:", snapshot.balance().total - previous.balance().total);
+   * ```
+   */
+  at(blockCount: BlockCount): Snapshot {
+    if (blockCount < 0n || blockCount > this.blockCount) {
+      throw new RangeError(`expected a block count between 0 and ${this.blockCount}, got ${blockCount}`);
+    }
+    if (blockCount === this.blockCount) return this;
+    const outputs = this.outputs
+      .filter((output) => output.blockIndex < blockCount)
+      .map((output) =>
+        output.spentIn === undefined || output.spentIn < blockCount
+          ? output
+          : { ...output, spentIn: undefined, spentAt: undefined },
+      );
+    const unverified = this.unverified.filter((output) => output.blockIndex < blockCount);
+    return new Snapshot({
+      ...this.#options,
+      ...{ blockCount, unverified, outputs: () => outputs },
+      unspent: outputs.filter(({ spentIn }) => spentIn === undefined),
+      tokenIds: outputs.map(({ amount }) => amount.tokenId),
+    });
+  }
+}
+
+/**
+ * Captures the current state of an account. `isReserved` returns true for unspent outputs that are currently
+ * unavailable for payments.
+ */
+export function takeSnapshot(
+  account: AccountKeys,
+  source: AccountSource,
+  isReserved: (output: WalletTxOut) => boolean,
+  consensusHeight = 0n,
+): Snapshot {
+  const { blockCount, coverage, revision, tokenIds, unverified } = source.outputs;
+  const untracked = [
+    ...source.outputs.listUnclaimed().map(({ spendPublicKey }) => spendPublicKey),
+    ...source.outputs.unqueried.map((index) => viewKeyOf(account).subaddressSpendPublicKey(index).encode()),
+  ];
+  return new Snapshot({
+    ...{ blockCount, coverage, revision, tokenIds, unverified },
+    untrackedSubaddresses: [...new Set(untracked.map((key) => bytesToHex(key)))],
+    heights:
+      source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
+    outputs: source.outputs.captureOutputs(),
+    isPaged: source.outputs.history.isPaged,
+    unspent: source.outputs.unspent(),
+    spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),
+    activity: (some, others, contacts) => activityOf(account, some, contacts, others),
+  });
+}
+
+/** An output and its contribution to the balance of its token. */
+type Share = readonly [output: UnverifiedTxOut, balance: Balance];
+
+function sharesOf(
+  outputs: readonly WalletTxOut[],
+  { unverified, spendable }: SnapshotOptions,
+): readonly Share[] {
+  return [
+    ...outputs.map((output): Share => {
+      const { value } = output.amount;
+      const total = output.spentIn === undefined ? value : 0n;
+      return [output, { total, spendable: spendable.has(output) ? value : 0n, unverified: 0n }];
+    }),
+    ...unverified.map((output): Share => [output, { ...NO_BALANCE, unverified: output.amount.value }]),
+  ];
+}
+
+function balancesOf(
+  shares: readonly Share[],
+  tokenIds: readonly bigint[] = [],
+): ReadonlyMap<bigint, Balance> {
+  const balances = new Map(tokenIds.map((tokenId) => [tokenId, NO_BALANCE]));
+  for (const [{ amount }, share] of shares) {
+    const sum = balances.get(amount.tokenId) ?? NO_BALANCE;
+    balances.set(amount.tokenId, {
+      total: sum.total + share.total,
+      spendable: sum.spendable + share.spendable,
+      unverified: sum.unverified + share.unverified,
+    });
+  }
+  return balances;
+}

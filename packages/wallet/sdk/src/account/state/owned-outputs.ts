@@ -1,0 +1,463 @@
+import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/transaction";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import { SdkError } from "../../error.ts";
+import {
+  type AccountBlock,
+  type BlockQuery,
+  readAccountBlocks,
+  sortOldestFirst,
+} from "../archive/account-blocks.ts";
+import type { Entries, HistoryKey } from "../archive/history-chunk.ts";
+import { entriesOf, SpentHistory, type StoredHistory } from "../archive/spent-history.ts";
+import { isLockOutput, type Lock, readLockTerms } from "../outputs/lock-output.ts";
+import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "../outputs/wallet-tx-out.ts";
+import { IndexRanges } from "../subaddresses/index-ranges.ts";
+import type { Coverage } from "./coverage.ts";
+import { ChangeKeys, type StoredChangeKeys } from "./legacy-change-keys.ts";
+
+/** An account's output in its current state. */
+export type AccountOutput =
+  | { readonly state: "owned"; readonly output: WalletTxOut }
+  /** The output's key image is unknown, so the wallet cannot tell whether the output has been spent. */
+  | { readonly state: "unverified"; readonly output: UnverifiedTxOut }
+  /** The output belongs to a subaddress that the wallet does not track. */
+  | { readonly state: "unclaimed"; readonly output: FoundTxOut };
+
+/** The part of the stored state that all sources share. */
+export interface StoredOutputs {
+  /** The unspent outputs. In a state saved by release 0.2, this list also contains spent outputs and locks. */
+  readonly outputs: readonly WalletTxOut[];
+  readonly unclaimed: readonly UnclaimedTxOut[];
+  readonly history: StoredHistory;
+  readonly tokenIds: readonly bigint[];
+  readonly changeKeys: StoredChangeKeys;
+}
+
+/**
+ * An account's outputs as of a given block count. To save time, spent outputs stay encoded. Only `outputs`,
+ * `balancesBySubaddress` and `watch` decode all of them. If the history is paged, call `load` before looking up a key.
+ */
+export abstract class OwnedOutputs {
+  /**
+   * @internal The subaddresses that the caller has asked to track. Those that the wallet tracks automatically (see
+   * `GAP_LIMIT`) are not included.
+   */
+  readonly issued: IndexRanges = new IndexRanges();
+  /** @internal */
+  readonly history: SpentHistory;
+  readonly #view: ViewAccountKey;
+  /** The unspent outputs, keyed by hex key image. */
+  readonly #unspent = new Map<string, WalletTxOut>();
+  /** The unspent outputs, keyed by hex public key. */
+  readonly #unspentByPublicKey = new Map<string, WalletTxOut>();
+  /** The outputs sent to subaddresses that the wallet does not track, keyed by hex public key. */
+  readonly #unclaimed = new Map<string, UnclaimedTxOut>();
+  /**
+   * The block index of each output whose key image is unknown, keyed by hex public key. Zero-value outputs are
+   * omitted.
+   */
+  readonly #untracked = new Map<string, BlockIndex>();
+  /** The lowest block in `#untracked`; undefined if it must be recomputed. */
+  #firstUntracked: BlockIndex | undefined;
+  readonly #tokenIds: Set<bigint>;
+  readonly #changeKeys: ChangeKeys;
+  /** A cache of subaddress spend public keys, by index. */
+  readonly #spendKeys = new Map<bigint, Uint8Array>();
+  readonly #watchers = new Set<(output: AccountOutput) => void>();
+  readonly #removalWatchers = new Set<() => void>();
+  #revision = 0;
+  #captured: (() => readonly WalletTxOut[]) | undefined;
+
+  /** Restores everything in `stored` except `unclaimed`, which the subclass adds. */
+  constructor(view: ViewAccountKey, { outputs, history, tokenIds, changeKeys }: StoredOutputs) {
+    this.#view = view;
+    this.history = new SpentHistory(history.chunks, history.archived);
+    this.#tokenIds = new Set(tokenIds);
+    this.#changeKeys = new ChangeKeys(changeKeys);
+    for (const lock of history.locks) this.putLock(lock);
+    for (const output of [...history.spent, ...outputs]) if (!this.takeLock(output)) this.put(output);
+  }
+
+  /** The block count to which this state is synced. */
+  abstract get blockCount(): BlockCount;
+
+  /** Describes which of the account's incoming payments this state covers. */
+  abstract get coverage(): Coverage;
+
+  /** A counter that increases whenever the owned outputs, the unverified outputs or the coverage change. */
+  get revision(): number {
+    return this.#revision;
+  }
+
+  /** @internal The number of unspent outputs. */
+  get unspentCount(): number {
+    return this.#unspent.size;
+  }
+
+  /** The ids of all tokens that the account has received, including those in spent outputs. */
+  get tokenIds(): readonly bigint[] {
+    return [...this.#tokenIds];
+  }
+
+  /** Outputs whose key images are unknown, oldest first. They may have been spent, and are not part of `outputs`. */
+  get unverified(): readonly UnverifiedTxOut[] {
+    return [];
+  }
+
+  /** @internal Whether an account with a spend key has unverified outputs, whose spends the next sync looks up. */
+  get hasUnchecked(): boolean {
+    return false;
+  }
+
+  /** Adds the key images of unverified outputs. @throws SdkError `ForeignAnswer` if the key images are inconsistent. */
+  verify(_keyImages: readonly SyncedTxo[]): void {}
+
+  /** All outputs ever received, oldest first. */
+  get outputs(): readonly WalletTxOut[] {
+    return this.captureOutputs()();
+  }
+
+  /**
+   * Returns a function that provides `outputs` as it is now. The spent outputs are not decoded until that function is
+   * first called.
+   */
+  captureOutputs(): () => readonly WalletTxOut[] {
+    if (this.history.isPaged) return rejectPaged;
+    if (this.#captured === undefined) {
+      const history = this.history.stored;
+      const unspent = [...this.#unspent.values()];
+      let all: readonly WalletTxOut[] | undefined;
+      this.#captured = () => {
+        all ??= sortOldestFirst([...entriesOf(history).flatMap(({ spent }) => spent), ...unspent]);
+        return all;
+      };
+    }
+    return this.#captured;
+  }
+
+  /** Returns the unspent outputs, oldest first, optionally filtered by token. */
+  unspent(tokenId?: bigint): WalletTxOut[] {
+    const unspent = [...this.#unspent.values()];
+    return sortOldestFirst(
+      unspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId),
+    );
+  }
+
+  /**
+   * Returns the outputs that can still be spent. These are unspent at `blockCount`, and not known to be spent in any
+   * later block.
+   */
+  spendable(tokenId?: bigint): WalletTxOut[] {
+    return this.unspent(tokenId);
+  }
+
+  /** Returns the sum of the unspent outputs by token id, in smallest units. */
+  balances(): ReadonlyMap<bigint, bigint> {
+    return sumByToken(this.unspent());
+  }
+
+  /** Returns the balances of each subaddress that ever received an output, by subaddress index. */
+  balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, bigint>> {
+    const outputs = Map.groupBy(this.outputs, ({ subaddressIndex }) => subaddressIndex);
+    return new Map(
+      [...outputs]
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([index, own]) => [index, sumByToken(own.filter(({ spentIn }) => spentIn === undefined))]),
+    );
+  }
+
+  /**
+   * @internal Returns a page of the blocks in which the account received or spent outputs, newest first by default. The
+   * page reflects the state at the time of the call. Throws the store's errors.
+   */
+  readBlocks(query: BlockQuery): Promise<AccountBlock[]> {
+    const to = earlier(query.to ?? this.blockCount, this.blockCount);
+    return readAccountBlocks([...this.#unspent.values(), ...this.unverified], this.history.parts, {
+      ...query,
+      to,
+    });
+  }
+
+  /** @internal Returns the account's part of one block, if it has any. */
+  async readBlock(index: BlockIndex): Promise<AccountBlock | undefined> {
+    return (await this.readBlocks({ from: index, to: index + 1n, limit: 1 }))[0];
+  }
+
+  /** @internal Returns the spent and unspent outputs that match, oldest first. It reads the whole history in parts. */
+  async filter(matches: (output: WalletTxOut) => boolean): Promise<WalletTxOut[]> {
+    const found = this.unspent().filter(matches);
+    for (const part of this.history.parts) found.push(...(await part.readEntries()).spent.filter(matches));
+    return sortOldestFirst(found);
+  }
+
+  /**
+   * @internal Prepares lookups by these key images, public keys and block indexes, and returns this object. If the
+   * history is paged, `find`, `findByPublicKey`, `received`, `blockOf`, `has` and `maySpendIn` throw for other keys.
+   */
+  async load(keys: readonly HistoryKey[]): Promise<this> {
+    await this.history.load(
+      keys,
+      (key) =>
+        typeof key !== "bigint" && (this.findUnspent(key) ?? this.findUnspentByPublicKey(key)) !== undefined,
+    );
+    return this;
+  }
+
+  /** @internal Returns the unspent output with this key image. The key does not need to be loaded. */
+  findUnspent(keyImage: Uint8Array): WalletTxOut | undefined {
+    return this.#unspent.get(bytesToHex(keyImage));
+  }
+
+  /** @internal Returns the unspent output with this public key. The key does not need to be loaded. */
+  findUnspentByPublicKey(publicKey: Uint8Array): WalletTxOut | undefined {
+    return this.#unspentByPublicKey.get(bytesToHex(publicKey));
+  }
+
+  /** Returns the account's output with this key image (32 bytes). */
+  find(keyImage: Uint8Array): WalletTxOut | undefined {
+    return this.findUnspent(keyImage) ?? this.history.findSpent(keyImage, (output) => output.keyImage);
+  }
+
+  /** Returns the account's output with this public key (32 bytes). */
+  findByPublicKey(publicKey: Uint8Array): WalletTxOut | undefined {
+    return (
+      this.findUnspentByPublicKey(publicKey) ??
+      this.history.findSpent(publicKey, ({ txOut }) => txOut.publicKey)
+    );
+  }
+
+  /** Returns the account's output with this public key, whether or not its key image is known. */
+  received(publicKey: Uint8Array): UnverifiedTxOut | undefined {
+    return this.findByPublicKey(publicKey);
+  }
+
+  /**
+   * Returns the block index for the output with this public key. Only outputs that the account's view key can decrypt
+   * are found.
+   */
+  blockOf(publicKey: Uint8Array): BlockIndex | undefined {
+    const block = this.#lookUp(publicKey)?.blockIndex;
+    return block !== undefined && block < this.blockCount ? block : undefined;
+  }
+
+  /** Returns whether an output with this public key is recorded, in any state and any block. */
+  has(publicKey: Uint8Array): boolean {
+    return this.#lookUp(publicKey) !== undefined;
+  }
+
+  /** @internal Returns the output with this public key, if it belongs to a subaddress that the wallet does not know. */
+  findUnclaimed(publicKey: Uint8Array): UnclaimedTxOut | undefined {
+    return this.#unclaimed.get(bytesToHex(publicKey));
+  }
+
+  /** @internal Returns the outputs of nonzero value that belong to subaddresses that the wallet does not know. */
+  listUnclaimed(): UnclaimedTxOut[] {
+    return [...this.#unclaimed.values()].filter(({ amount }) => amount.value > 0n);
+  }
+
+  /** @internal The subaddresses that have received change, but that Fog is not queried for. */
+  get unqueried(): readonly bigint[] {
+    return [];
+  }
+
+  /** @internal Works like `has` for owned, unclaimed and lock outputs, but ignores the archived part of the history. */
+  hasInMemory(publicKey: Uint8Array): boolean {
+    const known = this.findUnspentByPublicKey(publicKey) ?? this.#unclaimed.get(bytesToHex(publicKey));
+    return (known ?? this.history.findInMemory(publicKey)) !== undefined;
+  }
+
+  /** @internal Returns the first block that contains one of the account's outputs, or `limit` if that is earlier. */
+  findFirstBlock(limit: bigint): bigint {
+    const { isPaged, stored } = this.history;
+    const outputs = [...[...this.all()].map(({ output }) => output), ...stored.spent];
+    const chunks = isPaged ? [...stored.archived, ...stored.chunks] : [];
+    return [
+      ...outputs.map(({ blockIndex }) => blockIndex),
+      ...chunks.map(({ span }) => span?.first ?? 0n),
+    ].reduce(earlier, limit);
+  }
+
+  #lookUp(publicKey: Uint8Array): { readonly blockIndex: BlockIndex } | undefined {
+    return (
+      this.received(publicKey) ??
+      this.#unclaimed.get(bytesToHex(publicKey)) ??
+      this.history.findLock(publicKey)
+    );
+  }
+
+  /**
+   * Returns whether the account may have spent an output in this block. Returns false only if the account is known to
+   * have spent nothing. Any earlier output whose key image is unknown counts as a possible spend.
+   */
+  maySpendIn(blockIndex: BlockIndex): boolean {
+    if (this.history.hasSpendIn(blockIndex)) return true;
+    if (this.#untracked.size === 0) return false;
+    this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
+    return this.#firstUntracked < blockIndex;
+  }
+
+  /**
+   * Returns the spend public key of each subaddress that may have received change. The standard change subaddress is
+   * not included.
+   */
+  changeSpendKeys(): Iterable<Uint8Array> {
+    return this.#changeKeys.stored.keys;
+  }
+
+  /** Replays all outputs to `watcher`, then reports each change synchronously. Returns an unsubscribe function. */
+  watch(watcher: (output: AccountOutput) => void): () => void {
+    for (const output of this.all()) watcher(output);
+    this.#watchers.add(watcher);
+    return () => this.#watchers.delete(watcher);
+  }
+
+  /** @internal Calls `watcher` whenever a recovery removes outputs or spends. Returns an unsubscribe function. */
+  watchRemovals(watcher: () => void): () => void {
+    this.#removalWatchers.add(watcher);
+    return () => this.#removalWatchers.delete(watcher);
+  }
+
+  /** @internal Removes the outputs with these hex public keys, given the current history. Locks are never removed. */
+  remove(publicKeys: ReadonlySet<string>, history: readonly Entries[]): void {
+    if (publicKeys.size === 0) return;
+    for (const publicKey of publicKeys) {
+      const output = this.#unspentByPublicKey.get(publicKey);
+      if (output !== undefined) this.#unspent.delete(bytesToHex(output.keyImage));
+      this.#unspentByPublicKey.delete(publicKey);
+      this.#unclaimed.delete(publicKey);
+      this.#untracked.delete(publicKey);
+    }
+
+    const isKept = ({ txOut }: WalletTxOut) => !publicKeys.has(bytesToHex(txOut.publicKey));
+    const kept = history.map(({ spent, locks }) => ({ spent: spent.filter(isKept), locks }));
+    if (!history.every(({ spent }) => spent.every(isKept))) this.history.rewrite(kept);
+
+    this.#tokenIds.clear();
+    for (const { amount } of [...kept.flatMap(({ spent }) => spent), ...this.#unspent.values()])
+      this.#tokenIds.add(amount.tokenId);
+    this.#firstUntracked = undefined;
+    this.#captured = undefined;
+    this.revise();
+    for (const watcher of this.#removalWatchers) watcher();
+  }
+
+  protected *all(): Generator<AccountOutput> {
+    for (const output of this.history.isPaged ? this.unspent() : this.outputs)
+      yield { state: "owned", output };
+    for (const output of this.unverified) yield { state: "unverified", output };
+    for (const output of this.#unclaimed.values()) yield { state: "unclaimed", output };
+  }
+
+  protected get storedOutputs(): StoredOutputs {
+    return {
+      outputs: [...this.#unspent.values()],
+      unclaimed: [...this.#unclaimed.values()],
+      history: this.history.stored,
+      tokenIds: this.tokenIds,
+      changeKeys: this.#changeKeys.stored,
+    };
+  }
+
+  protected revise(): void {
+    this.#revision++;
+  }
+
+  /**
+   * Records a lock output, which marks an idempotency key as used. Locks are not listed with the other outputs. Only
+   * `blockOf` reports them.
+   */
+  protected putLock({ publicKey, blockIndex, terms }: Lock): void {
+    this.history.addLock({
+      publicKey: publicKey.slice(),
+      blockIndex,
+      terms: terms && { ...terms, tag: terms.tag.slice() },
+    });
+  }
+
+  /** Records the output if it is a lock (see `isLockOutput`), and returns whether it was one. */
+  protected takeLock(output: UnverifiedTxOut): boolean {
+    if (!isLockOutput(output)) return false;
+    const { txOut, blockIndex, amount, memoPayload } = output;
+    this.putLock({
+      publicKey: txOut.publicKey,
+      blockIndex,
+      terms: readLockTerms(amount.tokenId, memoPayload),
+    });
+    return true;
+  }
+
+  protected putUnverified(output: UnverifiedTxOut): void {
+    this.#unclaimed.delete(bytesToHex(output.txOut.publicKey));
+    this.#noteChange(output);
+    this.revise();
+    this.#putUntracked({ state: "unverified", output });
+  }
+
+  protected putUnclaimed(output: UnclaimedTxOut): void {
+    this.#unclaimed.set(bytesToHex(output.txOut.publicKey), output);
+    this.#changeKeys.note(decryptMemo(output.txOut.eMemo, output.sharedSecret), () => output.spendPublicKey);
+    this.#putUntracked({ state: "unclaimed", output });
+  }
+
+  /** Adds an owned output, or replaces an unspent output with its spent form. */
+  protected put(output: WalletTxOut): void {
+    const keyImage = bytesToHex(output.keyImage);
+    const publicKey = bytesToHex(output.txOut.publicKey);
+    this.#unclaimed.delete(publicKey);
+    if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
+    this.#tokenIds.add(output.amount.tokenId);
+    this.#noteChange(output);
+    if (output.spentIn === undefined) {
+      this.#unspent.set(keyImage, output);
+      this.#unspentByPublicKey.set(publicKey, output);
+    } else {
+      this.#unspent.delete(keyImage);
+      this.#unspentByPublicKey.delete(publicKey);
+      this.history.addSpent(output, output.spentIn);
+    }
+    this.#captured = undefined;
+    this.revise();
+    this.#notify({ state: "owned", output });
+  }
+
+  #putUntracked(known: AccountOutput): void {
+    const { txOut, blockIndex, amount } = known.output;
+    if (amount.value > 0n) {
+      this.#untracked.set(bytesToHex(txOut.publicKey), blockIndex);
+      if (blockIndex < (this.#firstUntracked ?? 0n)) this.#firstUntracked = blockIndex;
+    }
+    this.#notify(known);
+  }
+
+  #noteChange({ subaddressIndex: index, memoPayload }: UnverifiedTxOut): void {
+    if (index === CHANGE_SUBADDRESS) return;
+    this.#changeKeys.note(memoPayload, () => {
+      const key = this.#spendKeys.get(index) ?? this.#view.subaddressSpendPublicKey(index).encode();
+      this.#spendKeys.set(index, key);
+      return key;
+    });
+  }
+
+  #notify(output: AccountOutput): void {
+    for (const watcher of this.#watchers) watcher(output);
+  }
+}
+
+function rejectPaged(): never {
+  throw new SdkError(
+    "HistoryPaged",
+    'spent outputs are not in memory, because the wallet was opened with history: "paged"; use snapshot.unspent or wallet.history',
+  );
+}
+
+function earlier(a: bigint, b: bigint): bigint {
+  return a < b ? a : b;
+}
+
+function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
+  const sums = new Map<bigint, bigint>();
+  for (const { amount } of outputs) sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
+  return sums;
+}

@@ -1,0 +1,133 @@
+import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { MemoryLedger } from "../../testing/memory-ledger.ts";
+import { WalletState } from "./wallet-state.ts";
+
+const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
+const stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(8));
+
+async function read(ledger: MemoryLedger, state = new WalletState(account)): Promise<WalletState> {
+  const { blockCount } = await ledger.networkState();
+  for await (const block of ledger.blocks(state.blockCount, blockCount)) state.apply(block);
+  return state;
+}
+
+const received = (state: WalletState) => state.outputs.map(({ subaddressIndex }) => subaddressIndex);
+
+describe("an account's output set", () => {
+  test("is retained in one dedicated buffer per output", async () => {
+    const ledger = new MemoryLedger();
+    ledger.fund(account.subaddress(0n), [1n]);
+    const { txOut, blockIndex } = (await read(ledger)).outputs[0]!;
+    const { commitment, maskedTokenId } = txOut.maskedAmount!;
+    const fields = [
+      commitment,
+      maskedTokenId,
+      txOut.targetKey,
+      txOut.publicKey,
+      txOut.eFogHint,
+      txOut.eMemo!,
+    ];
+    expect(new Set(fields.map(({ buffer }) => buffer)).size).toBe(1);
+    expect(commitment.buffer.byteLength).toBe(fields.reduce((sum, { length }) => sum + length, 0));
+    const [block] = await Array.fromAsync(ledger.blocks(blockIndex, blockIndex + 1n));
+    expect(block?.outputs).toContainEqual(txOut);
+  });
+
+  test("covers the first hundred subaddresses, and the hundred after each one that was paid", async () => {
+    const ledger = new MemoryLedger();
+    for (const index of [99n, 199n, 300n]) ledger.fund(account.subaddress(index), [index]);
+    expect(received(await read(ledger))).toEqual([99n, 199n]);
+    ledger.fund(account.subaddress(200n), [200n]);
+    expect(received(await read(ledger))).toEqual([99n, 199n, 300n, 200n]);
+  });
+
+  test("covers explicitly tracked subaddresses, whether they are added early or late", async () => {
+    const ledger = new MemoryLedger();
+    const indices = [5000n, 99_999n, 2n ** 62n];
+    for (const index of indices) ledger.fund(account.subaddress(index), [index]);
+    const late = await read(ledger);
+    expect(late.outputs).toEqual([]);
+    for (const index of indices.toReversed()) late.lookAt(index);
+    const early = await read(
+      ledger,
+      new WalletState(account, [2n ** 62n, { from: 4_900n, to: 5_001n }, 99_999n]),
+    );
+    expect(received(early)).toEqual(indices);
+    expect(late.outputs).toEqual(early.outputs);
+    expect([...late.balancesBySubaddress()]).toEqual(indices.map((index) => [index, new Map([[0n, index]])]));
+  });
+
+  test("does not depend on the order of payments and spends", async () => {
+    const indices = [0n, 50n, 120n, 150n, 240n, 330n, 2000n];
+    const index = fc.constantFrom(...indices);
+    const blocks = fc.array(fc.record({ index, spends: fc.boolean() }), { maxLength: 8 });
+    await fc.assert(
+      fc.asyncProperty(blocks, async (blocks) => {
+        const ledger = new MemoryLedger();
+        const tracking = new WalletState(account, indices);
+        for (const { index, spends } of blocks) {
+          ledger.fund(account.subaddress(index), [1n + index]);
+          await read(ledger, tracking);
+          // Spent by another device, which knows all subaddresses.
+          const [oldest] = tracking.unspent();
+          if (spends && oldest !== undefined) ledger.append([], [oldest.keyImage]);
+        }
+        await read(ledger, tracking);
+        const restored = await read(ledger);
+        const seen = new Set(received(restored));
+        expect(restored.outputs).toEqual(
+          tracking.outputs.filter(({ subaddressIndex }) => seen.has(subaddressIndex)),
+        );
+        // The tracked set depends on which subaddresses were paid, not on when.
+        const isWithinGapLimit = (at: bigint) =>
+          at < 100n || [...seen].some((used) => used < at && at <= used + 100n);
+        expect([...new Set(received(tracking))].filter(isWithinGapLimit)).toEqual([...seen]);
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test("includes every token", async () => {
+    const ledger = new MemoryLedger();
+    const tokenId = 2n ** 64n - 1n;
+    for (const index of [7n, 150n]) ledger.fund(account.subaddress(index), [1n], tokenId);
+    expect((await read(ledger, new WalletState(account, [150n]))).balances().get(tokenId)).toBe(2n);
+  });
+
+  test("is reported by subaddress, including change", async () => {
+    const ledger = new MemoryLedger();
+    const fund = (address: PublicAddress, value: bigint, tokenId = 0n) =>
+      ledger.fund(address, [value], tokenId);
+    fund(account.subaddress(3n), 5n);
+    fund(account.subaddress(CHANGE_SUBADDRESS), 1n);
+    fund(account.subaddress(3n), 7n, 1n);
+    fund(stranger.subaddress(3n), 9n);
+    fund(account.subaddress(0n), 2n);
+    const state = await read(ledger);
+    ledger.append([], [state.outputs.at(-1)!.keyImage]);
+    expect([...(await read(ledger, state)).balancesBySubaddress()]).toEqual([
+      [0n, new Map()],
+      [
+        3n,
+        new Map([
+          [0n, 5n],
+          [1n, 7n],
+        ]),
+      ],
+      [CHANGE_SUBADDRESS, new Map([[0n, 1n]])],
+    ]);
+  });
+
+  test("rejects invalid subaddress ranges", () => {
+    for (const wrong of [-1n, 2n ** 64n, { from: 2n, to: 1n }, { from: 0n, to: 10_000_001n }]) {
+      expect(() => new WalletState(account, [wrong])).toThrow(RangeError);
+    }
+  });
+
+  test("applies blocks in order only", () => {
+    const block = { index: 1n, firstTxOutIndex: 0n, outputs: [], keyImages: [], signedAt: undefined };
+    expect(() => new WalletState(account).apply(block)).toThrow(RangeError);
+  });
+});

@@ -1,0 +1,133 @@
+/**
+ * Validates the arguments of payments, gifts and swaps at run time, because JavaScript callers have no type checking.
+ */
+
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import type { Amount } from "@mobilecoin-ts/transaction";
+import { parseAmount } from "../../amounts.ts";
+import { SdkError } from "../../error.ts";
+import type { TokenSource } from "../../tokens.ts";
+
+/**
+ * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of
+ * `parseAmount`. A bare bigint is also accepted: it counts smallest units of the token that the call otherwise uses, so
+ * the SDK cannot detect that it was meant for another token.
+ */
+export type AmountLike = string | bigint | Amount;
+
+const U64_LIMIT = 1n << 64n;
+
+/**
+ * Validates an amount and returns it with its token id. Zero is allowed.
+ *
+ * @param tokenId The token that the caller specified separately, if any.
+ * @throws SdkError `InvalidPayment`.
+ */
+export function amountWithToken(
+  network: TokenSource,
+  input: AmountLike | undefined,
+  tokenId?: bigint,
+  defaultTokenId = 0n,
+): Amount {
+  const amount = toAmount(input, network) ?? { value: input, tokenId };
+  const value = nonNegative(amount.value, "the amount", 'a string such as "12.5 MOB" or ');
+  const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
+  if (token === (tokenId ?? token)) return { value, tokenId: token };
+  throw new SdkError(
+    "InvalidPayment",
+    `the amount is in token ${token}, but tokenId is ${tokenId}; specify only one`,
+  );
+}
+
+/** Works like `amountWithToken`, but also rejects zero. */
+export function positiveAmount(...input: Parameters<typeof amountWithToken>): Amount {
+  const amount = amountWithToken(...input);
+  if (amount.value === 0n) throw new SdkError("InvalidPayment", "the amount must be greater than 0");
+  return amount;
+}
+
+/**
+ * Validates an optional amount that must be in a given token, such as a fee, and returns it in smallest units.
+ *
+ * @throws SdkError `InvalidPayment`.
+ */
+export function readValue(
+  network: TokenSource,
+  input: AmountLike | undefined,
+  tokenId: bigint,
+  name: string,
+): bigint | undefined {
+  const amount = toAmount(input, network);
+  if (!amount) return optionalU64(input, name);
+  if (u64(amount.tokenId, `${name}.tokenId`) === tokenId) return u64(amount.value, name);
+  throw new SdkError(
+    "InvalidPayment",
+    `expected ${name} to be in token ${tokenId}, got token ${amount.tokenId}`,
+  );
+}
+
+/** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
+function toAmount(input: AmountLike | undefined, network: TokenSource): Amount | undefined {
+  if (typeof input !== "string") return typeof input === "object" ? input : undefined;
+  try {
+    return parseAmount(input, network);
+  } catch (cause) {
+    if (!(cause instanceof SdkError)) throw cause;
+    throw new SdkError("InvalidPayment", cause.message, { cause });
+  }
+}
+
+/**
+ * Validates an optional integer.
+ *
+ * @throws SdkError `InvalidPayment` unless the value is undefined or an unsigned 64-bit integer.
+ */
+export function optionalU64(value: unknown, name: string): bigint | undefined {
+  return value === undefined || value === null ? undefined : u64(value, name);
+}
+
+function u64(value: unknown, name: string): bigint {
+  const number = nonNegative(value, name, "");
+  if (number < U64_LIMIT) return number;
+  throw new SdkError("InvalidPayment", `expected ${name} to be less than 2^64`);
+}
+
+function nonNegative(value: unknown, name: string, hint: string): bigint {
+  if (typeof value === "bigint" && value >= 0n) return value;
+  const got = typeof value === "bigint" ? "a negative value" : typeof value;
+  throw new SdkError("InvalidPayment", `expected ${name} to be ${hint}a non-negative bigint, got ${got}`);
+}
+
+/**
+ * Checks that a value fits in an output. Payments check this last, so that `InsufficientFunds` takes precedence.
+ *
+ * @throws SdkError `AmountTooLarge`.
+ */
+export function requireFitsOutput(value: bigint): void {
+  if (value >= U64_LIMIT)
+    throw new SdkError("AmountTooLarge", "the amount exceeds 2^64 - 1 smallest units; split it");
+}
+
+/**
+ * The prefix of randomly generated idempotency keys. It tells any process that the caller did not supply the key. If
+ * such a caller retries, the retry creates a new payment.
+ */
+const GENERATED = "generated-";
+
+export function isGeneratedKey(key: string): boolean {
+  return key.startsWith(GENERATED) && key.length === GENERATED.length + 32;
+}
+
+/** Returns the caller's idempotency key, or a random one. @throws SdkError `InvalidPayment`. */
+export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): string {
+  if (key === undefined || key === null) return GENERATED + bytesToHex(random(16));
+  // Reject lone surrogates. They have no UTF-8 encoding, so two different keys that contain them could derive the same
+  // lock.
+  if (typeof key === "string" && key !== "" && !/\p{Surrogate}/u.test(key)) return key;
+  throw new SdkError(
+    "InvalidPayment",
+    "the idempotency key must be a non-empty string; omit it to get a random key",
+    { data: { outcome: "unpaid" } },
+  );
+}

@@ -1,0 +1,54 @@
+import { RING_SIZE } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import type { Pipeline } from "./pipeline.ts";
+import type { Intent } from "./plan/intent.ts";
+import { requireRingMembers } from "./plan/mixins.ts";
+
+/** The current cost of a payment. All amounts are in smallest units of its token. */
+export interface Quote {
+  readonly tokenId: bigint;
+  readonly amount: bigint;
+  /** The fee of the payment itself. */
+  readonly fee: bigint;
+  /**
+   * The number of merge transactions needed before the payment. Merges are needed if the amount is spread over more
+   * outputs than one payment can spend. Each merge also costs `fee`. See `OpenWallet.merge`.
+   */
+  readonly merges: number;
+  /** The total that leaves the account: the amount plus all fees. */
+  readonly total: bigint;
+}
+
+export function createQuote({ tokenId, amount, fee, merges }: Omit<Quote, "total">): Quote {
+  return { tokenId, amount, fee, merges, total: amount + fee * BigInt(merges + 1) };
+}
+
+/**
+ * Returns the quote for an intent.
+ *
+ * @throws SdkError The same errors as `Wallet.prepare`, except `WouldNeedDefragmentation`.
+ */
+export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: Intent): Promise<Quote> {
+  const { tokenId, amount } = intent.terms;
+  // A quote needs no Fog keys, so the payee's Fog operator does not learn of it.
+  const reads = planner.prefetch(intent, { addresses: [] });
+  await drafter.refresh();
+  const { blockCount } = ledger.owned;
+  try {
+    const { fee, inputs, network } = await planner.plan(intent, { reads });
+    requireRingMembers(inputs.length * RING_SIZE, network.txOutCount);
+    return createQuote({ tokenId, amount, fee, merges: 0 });
+  } catch (cause) {
+    const error = planner.explainShortfall(cause, intent, blockCount);
+    if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
+    return createQuote({ tokenId, amount, fee: error.data.mergeFee, merges: error.data.merges });
+  }
+}
+
+/** The largest amounts of a token that the account can pay, with and without merging outputs first. */
+export interface MaxSpendable {
+  /** The maximum for a single payment without merging. */
+  readonly atOnce: bigint;
+  /** The maximum after merging outputs. Only merges that add more value than they cost in fees are counted. */
+  readonly afterMerging: bigint;
+}

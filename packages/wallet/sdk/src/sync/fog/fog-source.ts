@@ -1,0 +1,399 @@
+import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
+import { type CallOptions, FogAccount, type FogAccountOptions } from "@mobilecoin-ts/fog/client";
+import { type BlockCount, decryptMemo } from "@mobilecoin-ts/transaction";
+import type {
+  AccountSource,
+  AccountSourceOptions,
+  RecoverOptions,
+  RecoveryContext,
+  ServiceHeights,
+  SourceSyncOptions,
+} from "../../account/account-source.ts";
+import { ChangeFinder } from "../../account/outputs/change-finder.ts";
+import { isLockOutput } from "../../account/outputs/lock-output.ts";
+import { unusableState } from "../../account/outputs/output-record.ts";
+import { limitCoverage } from "../../account/state/coverage.ts";
+import {
+  decodeStoredState,
+  EMPTY_STATE,
+  joinPieces,
+  StateEncoder,
+} from "../../account/state/stored-state.ts";
+import { WalletState } from "../../account/state/wallet-state.ts";
+import { type ExternalSubaddresses, omitExternal } from "../../account/subaddresses/external-subaddresses.ts";
+import type { IndexRange } from "../../account/subaddresses/index-ranges.ts";
+import {
+  GAP_LIMIT,
+  rangeOf,
+  SubaddressBook,
+  type Subaddresses,
+} from "../../account/subaddresses/subaddress-book.ts";
+import { SdkError } from "../../error.ts";
+import { fogUnavailable } from "../../network/call-failure.ts";
+import type { BlockOutputs } from "../../scan/scanned-block.ts";
+import type { ContentPiece } from "../../store/content-pieces.ts";
+import { FogOutputs } from "./fog-outputs.ts";
+import { readFogBlock } from "./read-block.ts";
+import {
+  encodeContinuation,
+  FIRST_FILTERED_TOKEN_ID,
+  findFirstScanned,
+  findingsOf,
+  scanFogBlocks,
+  toFogRecord,
+} from "./recovery-scan.ts";
+
+/**
+ * The subaddress limit for a Fog wallet. One `lookAt` call can add at most this many. The wallet also stops adding
+ * subaddresses automatically once it tracks this many. The limit exists because each subaddress needs two Fog search
+ * keys whenever there are new blocks.
+ */
+const MAX_SUBADDRESSES = 1000n;
+
+/**
+ * Returns whether Fog delivers payments to a subaddress only if the wallet tracks it. Index 1 is excluded, because early
+ * wallets used it for change.
+ */
+function needsSeparateQuery(index: bigint): boolean {
+  return index > 1n && index < FIRST_RESERVED_SUBADDRESS;
+}
+
+export interface FogSourceServices extends Pick<FogAccountOptions, "queryView" | "onProblem"> {
+  readonly fogLedger: FogAccountOptions["ledger"];
+  /** Opens the session for key image queries. */
+  readonly attestLedger?: (options: CallOptions) => Promise<unknown>;
+  /** Returns the network's block count once Fog ledger has reached it. Throws a retryable error if it stays behind. */
+  readonly currentBlockCount: (options: CallOptions) => Promise<BlockCount>;
+}
+
+/** Queries Fog for an account's outputs. */
+export class FogSource implements AccountSource {
+  readonly outputs: FogOutputs;
+  readonly pollInterval = 500;
+  readonly awaitsLedgerCheck = true;
+  readonly #view: ViewAccountKey;
+  readonly #ledger: FogSourceServices["fogLedger"];
+  readonly #currentBlockCount: FogSourceServices["currentBlockCount"];
+  readonly #fog: FogAccount;
+  readonly #subaddresses: SubaddressBook;
+  readonly #external: ExternalSubaddresses | undefined;
+  readonly #encoder: StateEncoder;
+  /**
+   * The recovery scan's gap limit: how many subaddresses it checks after each one that was paid. If it is undefined,
+   * the default for ledger scans applies. Configuring a smaller gap limit for Fog does not reduce this one.
+   */
+  readonly #recoveryGapLimit: bigint | undefined;
+  /**
+   * The subaddresses that callers asked to track while the wallet was scanning a ledger. The recovery scan checks all
+   * of them, even those that the wallet does not query Fog view for.
+   */
+  readonly #issuedOverLedger: readonly IndexRange[];
+  /**
+   * The recovery scan's state. Until the scan completes, the wallet neither uses the outputs it found nor queries Fog
+   * about them. It has all findings since its start, because outputs that it lacks in that range are dropped.
+   */
+  #scan: WalletState | undefined;
+  #isScanComplete = false;
+  /** See `StoredState.replacesAt`. While it is set, the Fog client has all outputs, and `outputs` does not change. */
+  #replacesAt: BlockCount | undefined;
+  #recoveryCount: bigint;
+  /** See `StoredState.continuesAt`. */
+  #continuesAt: bigint | undefined;
+  /** Undefined after the first sync has used it. */
+  #attestLedger: FogSourceServices["attestLedger"];
+  /** The attestation and the ledger check that run concurrently with the current sync's first Fog view query. */
+  #preconditions: Promise<unknown> | undefined;
+
+  /** @throws SdkError or FogError `StoredState`, or the same RangeError as `lookAt`. */
+  constructor(
+    { queryView, fogLedger, onProblem, currentBlockCount, attestLedger }: FogSourceServices,
+    options: AccountSourceOptions,
+  ) {
+    const { account, subaddresses, gapLimit = 0n, stored, firstBlock, issued, external } = options;
+    this.#external = external;
+    this.#view = account.viewAccountKey();
+    const known = stored === undefined ? EMPTY_STATE : decodeStoredState(this.#view, stored);
+    if (stored !== undefined && known.fog === undefined) throw unusableState("it was not synced over Fog");
+    this.outputs = new FogOutputs(this.#view, known, known.firstBlock ?? firstBlock ?? 0n);
+    this.#ledger = fogLedger;
+    this.#attestLedger = attestLedger;
+    this.#currentBlockCount = currentBlockCount;
+    this.#encoder = new StateEncoder(this.#view, known);
+    this.#subaddresses = new SubaddressBook(this.#view, gapLimit, [
+      ...omitExternal(known.subaddresses, external),
+      ...(issued?.overFog ?? []),
+    ]);
+    this.#issuedOverLedger = issued?.overLedger ?? [];
+    this.#recoveryGapLimit = gapLimit > GAP_LIMIT ? options.gapLimit : undefined;
+    this.#replacesAt = known.replacesAt;
+    this.#recoveryCount = known.recoveryCount ?? 0n;
+    this.#continuesAt = known.continuesAt;
+    // Fog delivers change for untracked subaddresses too. Recognize those that a ledger wallet would find.
+    const untracked = new SubaddressBook(this.#view, options.gapLimit);
+    const change = new ChangeFinder(this.#view, options.gapLimit);
+    this.#fog = new FogAccount({
+      account,
+      findSubaddress: (key, { eMemo, sharedSecret }) =>
+        untracked.find(key) ?? change.find(decryptMemo(eMemo, sharedSecret), key),
+      // The first query of a sync has no search keys, and nothing else happens until it returns.
+      queryView: async (...call) => (await Promise.all([queryView(...call), this.#preconditions]))[0],
+      ledger: fogLedger,
+      isMarker: ({ amount, eMemo, sharedSecret }, subaddressIndex) =>
+        amount.value === 0n &&
+        isLockOutput({ amount, subaddressIndex, memoPayload: decryptMemo(eMemo, sharedSecret) }),
+      // If Fog delivers an archived output again, `FogOutputs.take` recognizes it.
+      isPruned: (publicKey) => this.#replacesAt === undefined && this.outputs.hasInMemory(publicKey),
+      isScannable: (blockIndex, tokenId) => this.#isScannable(blockIndex, tokenId),
+      onPaid: (indices) => {
+        for (const index of indices) untracked.noteUse(index);
+        return this.#extendGapLimit(indices);
+      },
+      ...(known.fog === undefined ? {} : { stored: known.fog }),
+      ...(onProblem === undefined ? {} : { onProblem }),
+    });
+    if (known.recovery.length > 0) {
+      // Releases before 0.8 removed the findings from a completed scan, and continued with the remainder.
+      const hasCompleted = known.recoveredBlockCount > 0n || this.#fog.snapshot.recoveredBlockCount > 0n;
+      const isRemainder = known.recoveryCount === undefined && hasCompleted;
+      if (isRemainder) this.#continuesAt = this.#findRecoveredEnd();
+      this.#scan = this.#openScan(isRemainder ? undefined : joinPieces(known.recovery));
+    }
+    if (firstBlock !== undefined && firstBlock < this.outputs.firstBlock) this.#restartScan(firstBlock);
+    // Release 0.2 stored the tracked subaddresses only in the Fog client's state.
+    if (known.subaddresses.length === 0) {
+      for (const index of this.#fog.searchedSubaddresses)
+        if (index !== DEFAULT_SUBADDRESS) this.lookAt(index);
+    }
+    for (const one of subaddresses) this.lookAt(one);
+    this.#trackWithinLimit(this.#issuedOverLedger);
+    this.#updateCoverage();
+    // Outputs that may be archived cannot be checked without reading the store, so they wait for the first sync.
+    if (this.outputs.listUnknownKeys(this.#fog.snapshot).length === 0) this.#takeSnapshot();
+  }
+
+  get heights(): ServiceHeights {
+    const { heights, knownBlockCount } = this.#fog.snapshot;
+    return { ...heights, known: knownBlockCount };
+  }
+
+  async sync(
+    { signal, onProgress, recovery }: SourceSyncOptions,
+    ledgerCheck?: Promise<void>,
+  ): Promise<void> {
+    if (this.#isScanComplete) await this.#adoptFindings();
+    try {
+      this.#searchForAll();
+      this.#preconditions = Promise.all([ledgerCheck, this.#attestLedger?.({ signal })]);
+      // The Fog view query reports this error.
+      this.#preconditions.catch(() => {});
+      this.#attestLedger = undefined;
+      await this.#fog.sync({ signal });
+    } catch (error) {
+      signal?.throwIfAborted();
+      throw fogUnavailable(error);
+    }
+    if (this.#replacesAt !== undefined) await this.#completeRecovery(this.#replacesAt, recovery);
+    await this.outputs.load(this.outputs.listUnknownKeys(this.#fog.snapshot));
+    this.#updateCoverage();
+    if (!this.#takeSnapshot() || this.#fog.snapshot.isIncomplete) {
+      throw new SdkError(
+        "FogUnavailable",
+        `Fog is behind the ${this.outputs.blockCount} blocks that the wallet has synced, so it cannot search them for new subaddresses or recovered funds; retry later`,
+        { retryable: true },
+      );
+    }
+    onProgress?.({ blocks: this.outputs.blockCount, of: this.heights.known });
+  }
+
+  async recover(options: RecoverOptions): Promise<BlockCount> {
+    const { signal, firstBlock = this.outputs.firstBlock } = options;
+    if (firstBlock < 0n) throw new RangeError("firstBlock must not be negative");
+    this.#isScanComplete = false;
+    if (this.#continuesAt !== undefined && options.firstBlock === this.outputs.firstBlock) {
+      this.#continuesAt = undefined;
+      this.#scan = undefined;
+    }
+    let scan = this.#scan ?? this.#openScan();
+    const skipsAhead = this.outputs.coverage.kind === "fogOnly" && firstBlock > scan.blockCount;
+    if (skipsAhead || firstBlock < this.outputs.firstBlock) scan = this.#restartScan(firstBlock);
+    if (this.#continuesAt !== undefined && scan.blockCount < this.#continuesAt) {
+      const gapLimit = this.#recoveryGapLimit ?? GAP_LIMIT;
+      scan = this.#openScan(await encodeContinuation(this.#view, this.outputs, this.#continuesAt, gapLimit));
+    }
+    this.#scan = scan;
+    scan.track([...this.#subaddresses.ranges, ...this.#issuedOverLedger]);
+    try {
+      const required = await this.#currentBlockCount({ signal });
+      await scanFogBlocks(this.#ledger, scan, required, options, () => {
+        this.#scan = this.#openScan();
+      });
+    } catch (error) {
+      signal?.throwIfAborted();
+      throw fogUnavailable(error);
+    }
+    // A concurrent sync may have completed the previous recovery, and reset the scan.
+    this.#scan = scan;
+    this.#isScanComplete = true;
+    return scan.blockCount;
+  }
+
+  #restartScan(firstBlock: bigint): WalletState {
+    this.#continuesAt = undefined;
+    this.#fog.restartRecovery();
+    this.outputs.restartRecovery(firstBlock);
+    this.#scan = this.#openScan();
+    return this.#scan;
+  }
+
+  #openScan(stored?: Uint8Array): WalletState {
+    const start = (stored && this.#continuesAt) ?? this.outputs.firstBlock;
+    return new WalletState(this.#view, [], this.#recoveryGapLimit, stored, start);
+  }
+
+  /**
+   * Passes a completed recovery scan's outputs to the Fog client. The client reports them once it has determined which
+   * are spent.
+   */
+  async #adoptFindings(): Promise<void> {
+    const scan = this.#scan;
+    if (scan === undefined) return;
+    const findings = findingsOf(this.#view, scan);
+    const spent = (await this.outputs.history.readAll()).flatMap((part) => part.spent);
+    await this.outputs.load(findings.locks.map(({ publicKey }) => publicKey));
+    // If the scan has resumed or restarted in the meantime, a later sync adopts its findings.
+    if (!this.#isScanComplete || this.#scan !== scan || scan.blockCount !== findings.blockCount) return;
+    const start = findFirstScanned(scan);
+    const owned = [...spent, ...this.outputs.unspent()];
+    const unscanned = [...owned, ...this.outputs.state.unclaimed].filter(
+      ({ blockIndex, amount }) =>
+        blockIndex < start ||
+        blockIndex >= findings.blockCount ||
+        !this.#isScannable(blockIndex, amount.tokenId),
+    );
+    // The client may have forgotten the subaddress of a known output, such as that of a retired invoice.
+    const known = owned.map(({ subaddressIndex }) => subaddressIndex);
+    const subaddresses = new Set([...findings.subaddresses, ...known]);
+    this.#fog.replace({ ...findings, subaddresses }, unscanned.map(toFogRecord));
+    this.#replacesAt = this.outputs.blockCount;
+    if (findings.blockCount < this.#replacesAt) this.#replacesAt = findings.blockCount;
+    this.#trackWithinLimit([...findings.subaddresses].map(rangeOf));
+    this.outputs.takeLocks(findings.locks);
+    this.#isScanComplete = false;
+  }
+
+  /** Replaces the outputs in one step, if the Fog client has checked all spends up to `blockCount`. */
+  async #completeRecovery(blockCount: BlockCount, context: RecoveryContext | undefined): Promise<void> {
+    const { snapshot } = this.#fog;
+    if (snapshot.isIncomplete || snapshot.blockCount < blockCount) return;
+    const count = await context?.countRecovery(this.#recoveryCount);
+    const removeContradicted = await this.outputs.prepareReplacement(snapshot, context);
+
+    const isDisputed = removeContradicted();
+    this.#replacesAt = undefined;
+    this.#takeSnapshot();
+    this.#continuesAt = isDisputed ? undefined : this.#findRecoveredEnd();
+    this.#recoveryCount = count ?? this.#recoveryCount + 1n;
+    if (!this.#isScanComplete) this.#scan = this.#openScan();
+  }
+
+  /** Returns the block count up to which `outputs` has the findings of completed scans. */
+  #findRecoveredEnd(): BlockCount | undefined {
+    const coverage = limitCoverage(this.outputs.coverage, this.outputs.blockCount);
+    return coverage.kind === "recovered" ? coverage.blockCount : undefined;
+  }
+
+  #isScannable(blockIndex: bigint, tokenId: bigint): boolean {
+    return blockIndex >= this.outputs.firstBlock && tokenId < FIRST_FILTERED_TOKEN_ID;
+  }
+
+  /**
+   * Starts tracking these subaddresses in order, and stops once the wallet tracks `MAX_SUBADDRESSES` in total. Reserved
+   * subaddresses are skipped, because they have no Fog address.
+   */
+  #trackWithinLimit(ranges: readonly IndexRange[]): void {
+    let room = this.#subaddresses.ranges.reduce((left, { from, to }) => left - (to - from), MAX_SUBADDRESSES);
+    for (const { from, to } of ranges) {
+      for (let index = from; index < to && index < FIRST_RESERVED_SUBADDRESS && room > 0n; index++) {
+        if (this.#subaddresses.add(index)) room--;
+      }
+    }
+  }
+
+  /**
+   * Moves spent outputs and lock outputs (idempotency markers) from the Fog client to `this.outputs`, so that later
+   * syncs skip them. Returns false if the client's snapshot is older than `this.outputs`, or a recovery is pending.
+   */
+  #takeSnapshot(): boolean {
+    const isTaken = this.#replacesAt === undefined && this.outputs.take(this.#fog.snapshot);
+    if (isTaken) this.#fog.prune();
+    return isTaken;
+  }
+
+  /** Records the reasons why Fog may not have delivered all of the account's outputs. */
+  #updateCoverage(): void {
+    this.outputs.takeRecordGaps(this.#fog.snapshot);
+    const paid = [...this.#fog.paidSubaddresses];
+    this.outputs.takeUnqueried(
+      paid.filter(
+        (index) =>
+          needsSeparateQuery(index) && !this.#subaddresses.has(index) && !this.#external?.covers(index),
+      ),
+    );
+  }
+
+  #searchForAll(): void {
+    const external = this.#external;
+    if (external !== undefined) {
+      // A pending recovery needs the subaddresses of spent outputs, even after a restart.
+      if (this.#replacesAt === undefined)
+        this.#fog.forget((index) => external.covers(index) && !external.queried.has(index));
+      for (const index of external.queried.keys()) this.#fog.searchFor(index);
+    }
+    for (const { from, to } of this.#subaddresses.ranges) {
+      for (let index = from; index < to; index++) this.#fog.searchFor(index);
+    }
+  }
+
+  /**
+   * Starts tracking each subaddress in `paid` and those that follow it, if the wallet has a gap limit. Returns whether
+   * any were added.
+   */
+  #extendGapLimit(paid: ReadonlySet<bigint>): boolean {
+    const isGrown = [...paid].filter((index) => this.#subaddresses.noteUse(index)).length > 0;
+    if (isGrown) this.#searchForAll();
+    return isGrown;
+  }
+
+  readBlock(index: bigint): Promise<BlockOutputs> {
+    return readFogBlock(this.#ledger, index);
+  }
+
+  lookAt(subaddresses: Subaddresses): void {
+    if (typeof subaddresses !== "bigint" && subaddresses.to - subaddresses.from > MAX_SUBADDRESSES) {
+      throw new RangeError(
+        `cannot track more than ${MAX_SUBADDRESSES} subaddresses in one range over Fog; use a wallet that scans the ledger`,
+      );
+    }
+    if (this.#external?.covers(rangeOf(subaddresses).from)) return;
+    this.#subaddresses.add(subaddresses);
+    this.outputs.issued.add(rangeOf(subaddresses));
+  }
+
+  store(): Uint8Array {
+    return joinPieces(this.storedPieces());
+  }
+
+  storedPieces(): readonly ContentPiece[] {
+    return this.#encoder.piecesOf({
+      ...this.outputs.state,
+      fog: this.#fog.store(),
+      subaddresses: this.#subaddresses.ranges,
+      recoveryCount: this.#recoveryCount,
+      replacesAt: this.#replacesAt,
+      continuesAt: this.#continuesAt,
+      scannedBlockCount: this.#scan?.blockCount ?? 0n,
+      firstBlock: this.#scan && this.outputs.firstBlock,
+      recovery: this.#scan?.storedPieces() ?? [],
+    });
+  }
+}

@@ -1,0 +1,231 @@
+import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
+import type { Scalar } from "@mobilecoin-ts/curve";
+import { abortable } from "@mobilecoin-ts/runtime";
+import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
+import type { AccountSource, ServiceHeights, SourceSyncOptions } from "../../account/account-source.ts";
+import type { Spending, Spends } from "../../account/state/key-image-log.ts";
+import type { WalletState } from "../../account/state/wallet-state.ts";
+import type { Subaddresses } from "../../account/subaddresses/subaddress-book.ts";
+import { missingBlock } from "../../network/call-failure.ts";
+import type { LedgerAccess, LedgerHeights } from "../../network/ledger-access.ts";
+import { checkedBlocks } from "../../scan/checked-blocks.ts";
+import { checkHere, InlineChecker, type OutputChecker } from "../../scan/output-checker.ts";
+import type { BlockOutputs, ScannedBlock } from "../../scan/scanned-block.ts";
+import { ThreadChecker } from "../../scan/thread-checker.ts";
+import type { ContentPiece } from "../../store/content-pieces.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import { otherLedger } from "../binding/ledger-binding.ts";
+import { applyEarlierHistory } from "./earlier-history.ts";
+
+/**
+ * The default minimum number of outputs for a multithreaded scan. With fewer outputs, starting the threads takes longer than
+ * the scan itself.
+ */
+const MIN_OUTPUTS_FOR_THREADS = 20_000n;
+
+/** Scans every block for an account's outputs. */
+export class LedgerSource implements AccountSource {
+  readonly outputs: WalletState;
+  readonly pollInterval = 50;
+  readonly #ledger: LedgerAccess;
+  readonly #viewPrivateKey: Scalar;
+  readonly #logRecords: WalletRecords | undefined;
+  #blockCount = 0n;
+  #storedBlockCount: bigint | undefined;
+  #isLedgerChecked = false;
+  /** The source that names the account's blocks before its first one. It is released once they have been applied. */
+  #fog: AccountSource | undefined;
+
+  constructor(
+    ledger: LedgerAccess,
+    outputs: WalletState,
+    viewPrivateKey: Scalar,
+    logRecords?: WalletRecords,
+    openFog?: () => AccountSource | undefined,
+  ) {
+    // Without a stored ledger, storage must not grow with the chain, so older blocks are read again instead.
+    this.#logRecords = ledger.findVerified === undefined ? logRecords : undefined;
+    this.#ledger = ledger;
+    this.outputs = outputs;
+    this.#viewPrivateKey = viewPrivateKey;
+    if (openFog !== undefined && outputs.txOutCount === 0n) outputs.moveTo(0n);
+    if (outputs.blockCount < this.#firstBlock) this.#fog = openFog?.();
+  }
+
+  get #firstBlock(): bigint {
+    const { coverage } = this.outputs;
+    return coverage.kind === "fromBlock" ? coverage.firstBlock : 0n;
+  }
+
+  get heights(): ServiceHeights {
+    return { ledger: this.#blockCount, known: this.#storedBlockCount ?? this.#blockCount };
+  }
+
+  async sync(options: SourceSyncOptions): Promise<void> {
+    const { signal } = options;
+    const { outputs } = this;
+    const heights: LedgerHeights = await abortable(
+      this.#ledger.heights?.() ?? this.#ledger.networkState(),
+      signal,
+    );
+    await abortable(this.#requireSameLedger(heights), signal);
+    const { blockCount } = heights;
+    this.#blockCount = blockCount;
+    this.#storedBlockCount = heights.storedBlockCount;
+    if (blockCount < outputs.blockCount) return;
+    if (this.#fog !== undefined) {
+      const hasStarted = blockCount >= this.#firstBlock;
+      const end = hasStarted ? this.#firstBlock : blockCount;
+      await applyEarlierHistory(outputs, end, { fog: this.#fog, ledger: this.#ledger }, options);
+      this.#fog = undefined;
+    }
+    if (outputs.recheckFrom > 0n) await this.#recheckUnspent(signal);
+    // The state may have a log from an older release or from another source.
+    if (this.#ledger.localLedger !== undefined) outputs.dropKeyImageLog();
+    if (blockCount > outputs.blockCount) await this.#scan(heights, options);
+    if (outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
+    while (outputs.hasUnchecked) await this.verify(outputs.listUnchecked(), signal);
+  }
+
+  async #recheckUnspent(signal: AbortSignal | undefined): Promise<void> {
+    const { outputs } = this;
+    const keyImages = outputs.unspent().map(({ keyImage }) => keyImage);
+    if (keyImages.length > 0) {
+      const spends =
+        outputs.findLocalSpends(keyImages) ??
+        (await abortable(this.#rereadSpends(keyImages, signal), signal));
+      for (const [keyImage, spending] of spends) {
+        if (spending.spentIn < outputs.blockCount) outputs.noteSpent(hexToBytes(keyImage), spending);
+      }
+    }
+    outputs.recheckFrom = 0n;
+  }
+
+  #pageOut(signal: AbortSignal | undefined): Promise<void> {
+    return this.outputs.keyImageLog.pageOut(this.#logRecords, signal);
+  }
+
+  async #scan(heights: LedgerHeights, { signal, onProgress, throttle }: SourceSyncOptions): Promise<void> {
+    const { blockCount } = heights;
+    using checker = this.#checkerFor(heights);
+    const scan = checkedBlocks(this.#ledger.blocks(this.outputs.blockCount, blockCount), checker);
+    try {
+      for (;;) {
+        const { done, value } = await abortable(scan.next(), signal);
+        if (done === true) return;
+        for (const { block, checked } of value) {
+          if (checked.opened.length > 0) await this.outputs.prepare(checked, signal);
+          signal?.throwIfAborted();
+          this.outputs.apply(block, checked);
+          if (this.outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
+          onProgress?.({ blocks: this.outputs.blockCount, of: blockCount });
+        }
+        if (throttle !== undefined) await abortable(throttle(), signal);
+      }
+    } finally {
+      // Do not await this, because a pending read may be slow.
+      scan.return(undefined).catch(() => {});
+    }
+  }
+
+  applyBlock(block: ScannedBlock, { blockCount, highestTokenId }: LedgerHeights): boolean {
+    const { outputs } = this;
+    if (!this.#isLedgerChecked || block.index !== outputs.blockCount) return false;
+    if (outputs.hasUnchecked || outputs.recheckFrom > 0n || outputs.keyImageLog.needsPageOut) return false;
+    const checked = checkHere([block], { viewPrivateKey: this.#viewPrivateKey, highestTokenId });
+    // Finding an output's subaddress can take too long for a synchronous call.
+    if (checked.opened.length > 0) return false;
+    this.#blockCount = blockCount;
+    outputs.apply(block, checked);
+    return true;
+  }
+
+  /**
+   * Checks that the state was synced from this ledger. This is needed for a state that has no `LedgerBinding`, such as
+   * the result of `Wallet.store()`, and for a fork that has the same origin block.
+   */
+  async #requireSameLedger({ blockCount }: LedgerHeights): Promise<void> {
+    if (this.#isLedgerChecked) return;
+    if (this.outputs.blockCount > 0n) {
+      for await (const first of this.#ledger.blocks(0n, 1n)) {
+        if (this.outputs.isOfOtherThan(first)) throw otherLedger();
+      }
+    }
+    const scanned = this.outputs.blockCount;
+    // A ledger that is still catching up is compared again at the next sync.
+    if (scanned > blockCount) return;
+    if (scanned > 1n) {
+      for await (const newest of this.#ledger.blocks(scanned - 1n, scanned)) {
+        if (this.outputs.isOfOtherThan(newest)) throw otherLedger();
+      }
+    }
+    this.#isLedgerChecked = true;
+  }
+
+  async verify(txos: readonly SyncedTxo[], signal: AbortSignal | undefined): Promise<void> {
+    const { outputs } = this;
+    // An output that becomes unverified during the search may be older than the blocks that the search covers.
+    const wanted = txos.filter((txo) => outputs.selectUnverified([txo]).length > 0);
+    if (wanted.length === 0) return;
+    const keyImages = wanted.map(({ keyImage }) => keyImage);
+    const from = outputs.findSearchStart(outputs.selectUnverified(wanted));
+    const spends =
+      outputs.findSpends(keyImages, from) ??
+      (await outputs.keyImageLog.findStored(keyImages, from, this.#logRecords, signal)) ??
+      (await abortable(this.#rereadSpends(keyImages, signal), signal));
+    await outputs.load(keyImages);
+    outputs.verifyWithSpends(wanted, spends);
+    if (outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
+  }
+
+  /**
+   * Finds spends by reading all scanned blocks again. A narrower range would show a server when the account was paid,
+   * and `spentIn` would show it the key images.
+   */
+  async #rereadSpends(keyImages: readonly Uint8Array[], signal: AbortSignal | undefined): Promise<Spends> {
+    const { blockCount } = this.outputs;
+    const heights = await (this.#ledger.heights?.() ?? this.#ledger.networkState());
+    if (heights.blockCount < blockCount) throw missingBlock("NodeUnavailable", heights.blockCount);
+    await this.#requireSameLedger(heights);
+    const wanted = new Set(keyImages.map((keyImage) => bytesToHex(keyImage)));
+    const spends = new Map<string, Spending>();
+    let next = this.#firstBlock;
+    for await (const block of this.#ledger.blocks(next, blockCount)) {
+      signal?.throwIfAborted();
+      if (block.index !== next) break;
+      for (const keyImage of block.keyImages) {
+        const hex = bytesToHex(keyImage);
+        if (wanted.has(hex)) spends.set(hex, { spentIn: block.index, spentAt: block.signedAt });
+      }
+      next++;
+    }
+    if (next < blockCount) throw missingBlock("NodeUnavailable", next);
+    return spends;
+  }
+
+  #checkerFor({ txOutCount, highestTokenId }: LedgerHeights): OutputChecker {
+    const { scanThreads } = this.#ledger;
+    const options = { viewPrivateKey: this.#viewPrivateKey, highestTokenId };
+    const minOutputs = scanThreads?.minOutputs ?? MIN_OUTPUTS_FOR_THREADS;
+    return scanThreads !== undefined && txOutCount - this.outputs.txOutCount > minOutputs
+      ? new ThreadChecker(options, scanThreads)
+      : new InlineChecker(options);
+  }
+
+  async readBlock(index: bigint): Promise<BlockOutputs> {
+    for await (const block of this.#ledger.blocks(index, index + 1n)) if (block.index === index) return block;
+    throw missingBlock("NodeUnavailable", index);
+  }
+
+  lookAt(subaddresses: Subaddresses): void {
+    this.outputs.lookAt(subaddresses);
+  }
+
+  store(): Uint8Array {
+    return this.outputs.store();
+  }
+
+  storedPieces(): readonly ContentPiece[] {
+    return this.outputs.storedPieces();
+  }
+}

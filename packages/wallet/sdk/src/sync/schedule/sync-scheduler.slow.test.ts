@@ -1,0 +1,224 @@
+import { setImmediate } from "node:timers/promises";
+import { Code, ConnectError, createRouterTransport, type HandlerContext } from "@connectrpc/connect";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { systemClock } from "@mobilecoin-ts/runtime";
+import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import type { SyncOptions } from "../../account/account-source.ts";
+import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
+import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
+import type { EventOptions } from "../../wallet/event-stream.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
+import { WalletCore } from "../../wallet/wallet-core.ts";
+
+type Respond = (blockCount: bigint) => Promise<bigint>;
+
+const runningSyncs: Promise<unknown>[] = [];
+
+/** Advances virtual time. It stands still during syncs, whose cryptography takes real time. */
+async function advance(seconds: number): Promise<void> {
+  for (let step = 0; step <= 2 * seconds; step++) {
+    await vi.advanceTimersByTimeAsync(step === 0 ? 0 : 500);
+    do {
+      await Promise.allSettled(runningSyncs.splice(0));
+      await setImmediate();
+    } while (runningSyncs.length > 0);
+  }
+}
+
+beforeEach(() => {
+  for (const name of ["reload", "syncAndCompare"] as const) {
+    const original = WalletCore.prototype[name];
+    vi.spyOn(WalletCore.prototype, name).mockImplementation(function (
+      this: WalletCore,
+      options: SyncOptions = {},
+    ) {
+      const step = original.bind(this)(options);
+      runningSyncs.push(step);
+      return step;
+    });
+  }
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** Follows a wallet's events in virtual time. `fog.respond` replaces the servers' responses to held requests. */
+async function follow(respond?: Respond, options: EventOptions = {}) {
+  const memory = await MemoryFogNetwork.create();
+  const server = await MemoryServer.start(memory);
+  const createAccount = () =>
+    AccountKey.random(undefined, memory.reports.fogAt("insecure-fog://127.0.0.1:4"));
+  const account = createAccount();
+  const fog = { view: 0n, ledger: 0n, requests: 0, held: 0, respond };
+  const addBlock = (isPaid = true) => {
+    memory.fund((isPaid ? account : createAccount()).defaultSubaddress, [1n]);
+    if (memory.isHeldBack) return;
+    fog.view++;
+    fog.ledger++;
+  };
+  const serve = (service: "view" | "ledger") => ({
+    async waitForBlock({ blockCount }: { blockCount: bigint }, { signal }: HandlerContext) {
+      fog.requests++;
+      if (fog.respond) return { blockCount: await fog.respond(blockCount) };
+      fog.held++;
+      for (let i = 0; i < 50 && fog[service] <= blockCount && !signal.aborted; i++)
+        await systemClock.sleep(500);
+      fog.held--;
+      return { blockCount: fog[service] };
+    },
+  });
+  const transport = () =>
+    createRouterTransport((router) => {
+      server.routes(router);
+      router.service(FogViewWaitAPI, serve("view")).service(FogLedgerWaitAPI, serve("ledger"));
+    });
+
+  addBlock();
+  if (!vi.isFakeTimers()) vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  const network = networkOf(memory, new Map([[1, server]]));
+  const wallet = await openWallet({ account, network, connect: { transport, detectReverts: false } });
+  await wallet.sync();
+  const startedAt = performance.now();
+  const syncs: number[] = [];
+  const problems: unknown[] = [];
+  const runSync = async () => {
+    syncs.push(performance.now() - startedAt);
+    await wallet.sync().catch((error: unknown) => problems.push(error));
+  };
+  const listening = (async () => {
+    for await (const event of wallet.events({ runSync, ...options }))
+      if (event.type === "unreachable" || event.type === "endpoint") problems.push(event);
+  })();
+  onTestFinished(() => wallet.close().then(() => listening));
+  await advance(0);
+  return { wallet, memory, server, fog, syncs, problems, addBlock };
+}
+
+test("an idle wallet is quiet, keeps its local updates, and leaves nothing running when it closes", async () => {
+  const onIdle = vi.fn();
+  const { wallet, server, fog, syncs } = await follow(undefined, { onIdle });
+  await advance(41);
+  syncs.length = server.calls.length = fog.requests = 0;
+  onIdle.mockClear();
+  await advance(300);
+  expect([syncs.length, fog.requests, onIdle.mock.calls.length]).toEqual([1, 24, 59]);
+  expect(server.calls.filter((name) => name === "GetLastBlockInfo")).toHaveLength(5);
+  await wallet.close();
+  await advance(1);
+  expect(fog.held).toBe(0);
+  await advance(60);
+  expect([fog.requests, vi.getTimerCount()]).toEqual([24, 0]);
+});
+
+test("a wallet syncs as soon as both services have a block", async () => {
+  const { wallet, fog, addBlock } = await follow();
+  await advance(41);
+  addBlock();
+  fog.view--;
+  await advance(1);
+  expect(wallet.snapshot.balance().total).toBe(1n);
+  fog.view++;
+  await advance(1);
+  expect(wallet.snapshot.balance().total).toBe(2n);
+});
+
+test.for<[string, Respond]>([
+  ["rejects", () => Promise.reject(new ConnectError("unknown method", Code.Unimplemented))],
+  [
+    "cuts",
+    () => systemClock.sleep(10_000).then(() => Promise.reject(new ConnectError("reset", Code.Unavailable))),
+  ],
+  ["swallows", () => new Promise(() => {})],
+  ["does not hold", async (count) => count],
+  ["overstates its count in", async (count) => count + 1000n],
+  ["understates its count in", async () => 0n],
+])("a wallet polls without errors while a server %s the request, and retries later", async ([, respond]) => {
+  const { fog, syncs, problems } = await follow(respond);
+  await advance(99);
+  expect(syncs.length).toBeOneOf([20, 21]);
+  expect(fog.requests).toBeLessThanOrEqual(6);
+  fog.respond = undefined;
+  await advance(100);
+  syncs.length = 0;
+  await advance(60);
+  expect([syncs, problems]).toEqual([[], []]);
+});
+
+test("on a busy chain, a wallet syncs every five seconds, whether or not it is paid", async () => {
+  const paid = await follow();
+  const unpaid = await follow();
+  for (let block = 0; block < 20; block++) {
+    paid.addBlock();
+    unpaid.addBlock(false);
+    await advance(2);
+  }
+  expect(paid.syncs).toEqual(unpaid.syncs);
+  expect(paid.syncs).toHaveLength(10);
+});
+
+test("a stalled Fog is detected while it holds requests", async () => {
+  const { wallet, memory, addBlock } = await follow();
+  await advance(41);
+  memory.isHeldBack = true;
+  for (let block = 0; block < 5; block++) addBlock();
+  await advance(60);
+  expect(wallet.snapshot.freshness).toMatchObject({ behind: 5n, isLagging: true });
+});
+
+test("a hidden page holds nothing, syncs once a minute, and syncs when it returns", async () => {
+  const page = Object.assign(new EventTarget(), { visibilityState: "hidden" });
+  vi.stubGlobal("document", page);
+  const { fog, syncs } = await follow();
+  await advance(122);
+  expect(fog.requests).toBe(0);
+  page.visibilityState = "visible";
+  page.dispatchEvent(new Event("visibilitychange"));
+  await advance(1);
+  expect(syncs).toEqual([0, 60_000, 120_000, 122_000]);
+});
+
+test("an explicit interval applies even to a hidden page", async () => {
+  vi.stubGlobal("document", { visibilityState: "hidden" });
+  const { wallet, fog, addBlock } = await follow(undefined, { pollInterval: 2_000 });
+  await advance(1);
+  addBlock();
+  await advance(1.5);
+  expect([wallet.snapshot.balance().total, fog.requests]).toEqual([2n, 0]);
+});
+
+test("a new subaddress is searched at the next poll, and a known one causes no sync", async () => {
+  const { wallet, syncs } = await follow();
+  await advance(41);
+  syncs.length = 0;
+  for (let call = 0; call < 2; call++) {
+    wallet.trackSubaddresses(7n);
+    await advance(11);
+    expect(syncs).toHaveLength(1);
+  }
+});
+
+test("a page that returns replaces its held requests, whose connections may have died", async () => {
+  const page = Object.assign(new EventTarget(), { visibilityState: "visible" });
+  vi.stubGlobal("document", page);
+  const { fog } = await follow();
+  await advance(41);
+  fog.requests = 0;
+  for (page.visibilityState of ["hidden", "visible"]) page.dispatchEvent(new Event("visibilitychange"));
+  await advance(1);
+  expect([fog.requests, fog.held]).toEqual([2, 2]);
+});
+
+test("a wallet syncs again after a second if another replica announced the block first", async () => {
+  const { wallet, memory, fog } = await follow();
+  await advance(41);
+  fog.view++;
+  fog.ledger++;
+  await advance(1);
+  memory.fund(wallet.address, [1n]);
+  await advance(1);
+  expect([wallet.snapshot.balance().total, fog.held]).toEqual([2n, 2]);
+});

@@ -1,0 +1,110 @@
+/**
+ * The schedule depends only on time, block counts, failed syncs and the app's visibility and subaddresses. It never sees
+ * outputs, receipts or signer errors, so it cannot show Fog who expects or has received a payment.
+ */
+import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { BlockWatcher } from "../../network/block-watcher.ts";
+import { type AppActivity, POLL_INTERVAL_MS } from "./app-activity.ts";
+
+/** The longest pause between syncs. It limits the delay if servers hold requests but never announce a block. */
+const MAX_QUIET_MS = 300_000;
+/** How many syncs can start early after a quiet period. */
+const MAX_EARLY_SYNCS = 2;
+/** How far the replica that serves a sync can be behind the one that announced the block. */
+const REPLICA_LAG_MS = 1_000;
+
+export interface ScheduledWallet {
+  readonly clock: Clock;
+  readonly blocks: BlockWatcher;
+  /** Returns the synced block count, or undefined if a sync is needed even without a new block. */
+  readonly readSyncedCount: () => BlockCount | undefined;
+  /** Syncs, and reports a failure instead of throwing it. */
+  readonly sync: () => Promise<void>;
+  /** Runs in place of each skipped poll. `isCurrent` is true if held requests show that there is no new block. */
+  readonly onIdle: (isCurrent: boolean) => Promise<void>;
+}
+
+/** Decides when a wallet syncs, for `events`, the React hooks and the web wallet. */
+export class SyncScheduler {
+  readonly #wallet: ScheduledWallet;
+  readonly #activity: AppActivity;
+  readonly #stop: AbortSignal;
+  #sleep = new AbortController();
+  #isWoken = false;
+  /** The time by which earlier pauses exceeded the interval. Later pauses can be shorter by this much in total. */
+  #creditMs = POLL_INTERVAL_MS;
+  readonly #interrupt = () => this.#sleep.abort();
+
+  constructor(wallet: ScheduledWallet, activity: AppActivity, stop: AbortSignal) {
+    this.#wallet = wallet;
+    this.#activity = activity;
+    this.#stop = stop;
+  }
+
+  /** Syncs until the signal aborts. Throws if one of the app's callbacks fails. */
+  async run(): Promise<void> {
+    const { blocks, sync, readSyncedCount } = this.#wallet;
+    const wake = async () => {
+      this.#isWoken = true;
+      // The requests' connections may have died while the app was suspended.
+      blocks.unwatch(this.#interrupt);
+      this.#interrupt();
+    };
+    this.#stop.addEventListener("abort", this.#interrupt);
+    try {
+      await this.#untilStopped(this.#activity.setWake(wake));
+      let announced: BlockCount | undefined;
+      let isRetry = false;
+      while (!this.#stop.aborted) {
+        // A wake-up during a sync causes another one, because the current sync may have read the ledger already.
+        this.#isWoken = false;
+        await this.#untilStopped(sync());
+        const synced = readSyncedCount();
+        const isConfirmed = announced === undefined || synced === undefined ? undefined : synced >= announced;
+        isRetry = isConfirmed === false && !isRetry;
+        if (isConfirmed !== undefined && !isRetry) blocks.recordResult(isConfirmed);
+        announced = await this.#waitUntilDue(synced, isRetry ? REPLICA_LAG_MS : 0);
+      }
+    } catch (error) {
+      if (!this.#stop.aborted) throw error;
+    } finally {
+      blocks.unwatch(this.#interrupt);
+    }
+  }
+
+  /** Waits until the next sync is due. Returns the announced block count if that is the reason. */
+  async #waitUntilDue(synced: BlockCount | undefined, minMs: number): Promise<BlockCount | undefined> {
+    const { blocks, clock, onIdle, readSyncedCount } = this.#wallet;
+    const startedAt = clock.now();
+    // A timer can fire slightly before the clock has advanced by its delay.
+    let sleptMs = 0;
+    while (!this.#stop.aborted && !this.#isWoken) {
+      this.#sleep = new AbortController();
+      const { interval, mayHold } = await this.#untilStopped(this.#activity.readPace());
+      const holds = mayHold && synced !== undefined && readSyncedCount() !== undefined;
+      if (holds) blocks.watch(synced, this.#interrupt);
+      else blocks.unwatch(this.#interrupt);
+
+      const hasBlock = holds && blocks.announced > synced;
+      const isCurrent = holds && !hasBlock && blocks.isHolding;
+      const quietMs = isCurrent ? MAX_QUIET_MS : interval;
+      const dueMs = hasBlock ? Math.max(interval - this.#creditMs, minMs) : quietMs;
+      const waitedMs = Math.max(sleptMs, clock.now() - startedAt);
+      if (waitedMs >= dueMs) {
+        this.#creditMs = Math.min(this.#creditMs + waitedMs - interval, MAX_EARLY_SYNCS * POLL_INTERVAL_MS);
+        return hasBlock ? blocks.announced : undefined;
+      }
+
+      if (sleptMs > 0) await this.#untilStopped(onIdle(isCurrent));
+      const delayMs = Math.min(dueMs - (hasBlock ? waitedMs : sleptMs), interval, POLL_INTERVAL_MS);
+      await pause(clock, delayMs, this.#sleep.signal);
+      if (!this.#sleep.signal.aborted) sleptMs += delayMs;
+    }
+    return undefined;
+  }
+
+  #untilStopped<T>(result: T | Promise<T>): Promise<T> {
+    return abortable(Promise.resolve(result), this.#stop);
+  }
+}

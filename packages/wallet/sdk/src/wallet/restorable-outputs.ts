@@ -1,0 +1,25 @@
+import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { type OpenWalletOptions, openWallet } from "./open-wallet.ts";
+
+/** The outputs that a wallet finds with only the recovery phrase. */
+export interface RestorableOutputs {
+  /** The number of blocks that the list covers. */
+  readonly blockCount: BlockCount;
+  /** The 32-byte public keys of the outputs, including spent ones. */
+  readonly publicKeys: readonly Uint8Array[];
+}
+
+/**
+ * Restores an account in memory, and returns the outputs that it finds without a recovery scan. Any other unspent
+ * output below `blockCount` needs a scan after each restore, until it is paid to the account's own address.
+ *
+ * @throws The same errors as `openWallet` and `sync`.
+ */
+export async function listRestorableOutputs(
+  { account, network, connect = {} }: Pick<OpenWalletOptions, "account" | "network" | "connect">,
+  options: { readonly signal?: AbortSignal } = {},
+): Promise<RestorableOutputs> {
+  await using restored = await openWallet({ account, network, connect });
+  const { blockCount, outputs } = await restored.sync(options);
+  return { blockCount, publicKeys: outputs.map(({ txOut }) => txOut.publicKey) };
+}
