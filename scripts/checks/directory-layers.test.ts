@@ -19,6 +19,16 @@ test.each([
   expect(checkFile(SERVICE, { path, source: `import type { B } from "${target}";` })).toHaveLength(count);
 });
 
+test.each([
+  ["payments/a.ts", "./journal/b.ts", 0],
+  ["payments/journal/a.ts", "../model/b.ts", 0],
+  ["payments/journal/a.ts", "../b.ts", 1],
+  ["account/a.ts", "../network/b.ts", 1],
+])("an import in the SDK's %s from %s has %i violations", (path, target, count) => {
+  const file = { path, source: `import { b } from "${target}";` };
+  expect(checkFile("packages/wallet/sdk/src", file)).toHaveLength(count);
+});
+
 test("reports directories within a layer that import each other", () => {
   const first = { path: "engine/a/deep/one.ts", source: 'import type { B } from "../../b/two.ts";' };
   const second = { path: "engine/b/three.ts", source: 'import type { A } from "../a/four.ts";' };
