@@ -27,7 +27,6 @@ export const SECTIONS: readonly Section[] = [
       "docs/sdk/history.md",
       "docs/sdk/*.md",
       ["packages/devnet/README.md", "Devnet and test kit"],
-      "docs/devnet-controls.md",
     ],
   },
   {
@@ -47,7 +46,6 @@ export const SECTIONS: readonly Section[] = [
     title: "Use a wallet",
     entries: [
       "docs/web-wallet.md",
-      "docs/web-wallet-*.md",
       ["apps/cli/README.md", "Command line"],
       "docs/payouts.md",
       "docs/proxy.md",
@@ -75,7 +73,6 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/fog-configuration.md",
           "docs/operators/gateway.md",
           ["docs/operators/explorer.md", "Explorer"],
-          ["docs/web-apps.md", "Hosting the web apps"],
         ],
       },
       {
@@ -160,13 +157,11 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/wallets.md",
           "docs/reference/history.md",
           "docs/reference/messages.md",
-          "docs/reference/message-format.md",
           "docs/reference/networks.md",
           "docs/reference/react-native.md",
           "docs/reference/ledger-device.md",
           "docs/reference/low-level-wallet.md",
           "docs/reference/mobile-sdks.md",
-          "docs/sdk/round-trips.md",
         ],
       },
       {

@@ -25,9 +25,7 @@ interface Page {
 
 const guides = [
   guide("sdk", ["packages/wallet/sdk/README.md"], ["alice", "bob"]),
-  ...["receive", "send", "gifts", "swaps"].map((name) =>
-    guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"]),
-  ),
+  ...["receive", "send", "gifts"].map((name) => guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"])),
   guide("bot", ["docs/sdk/bot.md"], ["bot", "ann"]),
   guide("history", ["docs/sdk/history.md"], []),
   guide(
@@ -39,7 +37,7 @@ const guides = [
 ];
 /** The pages whose examples are independent programs. */
 const independent: readonly Page[] = [
-  ...["browser", "ledger", "local-ledger", "offline-signing", "recover", "release", "testing"].map(
+  ...["browser", "ledger", "large-wallets", "offline-signing", "recover", "release", "testing"].map(
     (name) => `sdk/${name}`,
   ),
   ...["low-level-wallet", "networks", "payments", "wallets"].map((name) => `reference/${name}`),

@@ -9,5 +9,5 @@ rmSync(target, { recursive: true, force: true });
 mkdirSync(target, { recursive: true });
 cpSync(PAGES_FOLDER, target, { recursive: true });
 process.stdout.write(
-  "Built dist/apps/wallet and dist/apps/explorer. See docs/web-apps.md for hosting instructions.\n",
+  "Built dist/apps/wallet and dist/apps/explorer. See docs/operators/gateway.md for hosting instructions.\n",
 );

@@ -3,21 +3,16 @@ import { join, matchesGlob } from "node:path";
 import { expect, test } from "vitest";
 import { PAGES, root } from "../../.vitepress/pages.ts";
 
-const GUIDES = [
-  "README.md",
-  "{apps/cli,packages/devnet,packages/wallet/*}/README.md",
-  "docs/{devnet-controls,payouts,proxy,web-wallet*,operators/wallet-service}.md",
-  "docs/sdk/*.md",
-  "docs/wallet-service/!(compatibility).md",
-];
+/** The pages that introduce a subject and link to its guides. A guide has no limit, so that one task stays on one page. */
+const INTRODUCTIONS = ["README.md", "{apps/cli,packages/devnet,packages/wallet/*}/README.md"];
 const RELEASE_HISTORY = "{CHANGELOG.md,docs/upgrading.md,docs/stored-data.md,docs/internals/adr/*}";
 
 const read = (page: string) => readFileSync(join(root, page), "utf8").trim();
 
-test.each(GUIDES)("%s has at most 1,500 words, including code", (pattern) => {
-  const guides = PAGES.filter((page) => matchesGlob(page, pattern));
-  expect(guides).not.toEqual([]);
-  for (const page of guides) expect(read(page).split(/\s+/).length, page).toBeLessThanOrEqual(1500);
+test.each(INTRODUCTIONS)("%s has at most 1,500 words, including code", (pattern) => {
+  const pages = PAGES.filter((page) => matchesGlob(page, pattern));
+  expect(pages).not.toEqual([]);
+  for (const page of pages) expect(read(page).split(/\s+/).length, page).toBeLessThanOrEqual(1500);
 });
 
 test("only the pages about release history describe earlier releases", () => {
