@@ -44,3 +44,5 @@ tar -xzf - --no-same-owner -C "$staging" <"$1"
 mv "$staging/package" "$modules/mobilecoin-ts"
 ln -sf ../lib/node_modules/mobilecoin-ts/bin/mobilecoin.mjs "$prefix/bin/mobilecoin"
 echo "Installed $prefix/bin/mobilecoin"
+manual=$modules/mobilecoin-ts/docs/operators/README.md
+[ ! -f "$manual" ] || echo "Operator manual: $manual"

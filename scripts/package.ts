@@ -4,12 +4,13 @@
  * installs from git. That mode only builds `lib/`.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildClientPackage, CLIENT } from "./package/client.ts";
 import { compileWorkspace } from "./package/compile.ts";
+import { collectDocumentation } from "./package/documentation.ts";
 import { LOCK_FILE, readLockfile, selectLockedPackages } from "./package/locked-dependencies.ts";
 import {
   COMMANDS_FOLDER,
@@ -44,7 +45,7 @@ if (options.prepare) {
   writeFiles(join(root, BUILT_FOLDER), all);
 } else {
   const manifest = readManifest(root);
-  const directory = stage("all", root, all, packedRootManifest(manifest));
+  const directory = stage("all", all, packedRootManifest(manifest));
   cpSync(join(root, COMMANDS_FOLDER), join(directory, COMMANDS_FOLDER), { recursive: true });
   writeJson(join(directory, LOCK_FILE), selectLockedPackages(readLockfile(join(root, "package-lock.json"))));
   const directories = [directory];
@@ -53,7 +54,7 @@ if (options.prepare) {
       own.name === CLIENT
         ? await buildClientPackage(root, own, { files: all, directory })
         : buildScopedPackage(own);
-    directories.push(stage(join("each", own.name), join(root, own.folder), files, packed));
+    directories.push(stage(join("each", own.name), files, packed, own));
   }
   pack(directories, join(root, "dist"));
   process.stdout.write(
@@ -72,13 +73,13 @@ function buildScopedPackage(own: WorkspacePackage): { files: PackageFiles; manif
 }
 
 /** Stages a package's files and returns the directory to pack. */
-function stage(name: string, own: string, files: PackageFiles, manifest: object): string {
+function stage(name: string, files: PackageFiles, manifest: object, own?: WorkspacePackage): string {
   const directory = join(staging, name);
   writeFiles(join(directory, BUILT_FOLDER), files);
   writeJson(join(directory, "package.json"), manifest);
-  for (const document of ["README.md", "LICENSE"]) {
-    const from = [own, root].map((place) => join(place, document)).find((path) => existsSync(path));
-    if (from !== undefined) cpSync(from, join(directory, document));
+  for (const [path, { source, text }] of collectDocumentation(root, own)) {
+    cpSync(join(root, source), join(directory, path));
+    if (text !== undefined) writeFileSync(join(directory, path), text);
   }
   return directory;
 }

@@ -29,15 +29,23 @@ jobs:
           fi
       - run: npm run package
       - run: npm run apps
+      - name: Build the documentation site
+        run: npm run docs -- build
+        env:
+          DOCS_BASE: ${{ vars.DOCS_BASE || '/' }}
+          DOCS_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}
       - name: Check that the build changed no source file
         run: git diff --exit-code
-      - name: Archive the web apps and write the checksums
+      - name: Archive the web apps and the site, and write the checksums
         working-directory: dist
         run: |
-          for app in wallet explorer; do
-            tar --create --gzip --file "mobilecoin-web-$app-${GITHUB_REF_NAME#v}.tar.gz" --directory apps \
-              --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" "$app"
-          done
+          archive() {
+            tar --create --gzip --file "mobilecoin-$1-${GITHUB_REF_NAME#v}.tar.gz" --directory "$2" \
+              --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" "$3"
+          }
+          archive web-wallet apps wallet
+          archive web-explorer apps explorer
+          archive docs . docs
           cp ../deploy/install.sh .
           sha256sum -- *.tgz *.tar.gz install.sh > SHA256SUMS
           cat SHA256SUMS

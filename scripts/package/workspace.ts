@@ -18,6 +18,8 @@ export interface Manifest {
   /** The entry points. In the checkout, entry points and commands refer to TypeScript sources. */
   readonly exports?: Readonly<Record<string, string>>;
   readonly bin?: Readonly<Record<string, string>>;
+  /** The combined package's directories of code, and glob patterns for its other files. Only the root manifest has this field. */
+  readonly files?: readonly string[];
   /** The file overrides for the React Native bundler. */
   readonly "react-native"?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;

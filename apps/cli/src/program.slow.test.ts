@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 
 const program = new URL("./program.ts", import.meta.url).href;
@@ -33,6 +34,10 @@ test("prints help without loading the command implementations", () => {
     expect(said).toMatch(new RegExp(`^  ${name} +\\S`, "m"));
     expect(said).toContain(`Usage: mobilecoin ${name}`);
   }
+});
+
+test("the help says where the manual is", () => {
+  expect(run("--help").said).toContain(join(import.meta.dirname, "../../../docs/operators/README.md"));
 });
 
 test("groups the commands by audience", () => {

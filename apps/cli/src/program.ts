@@ -3,6 +3,7 @@ import { Command, CommanderError } from "commander";
 import type { CommandContext } from "./core/command-context.ts";
 import type { CommandEntry } from "./core/command-entry.ts";
 import { hidePasswords } from "./core/hide-passwords.ts";
+import { describeManualLocation } from "./core/manual-location.ts";
 import { allowFalseVariables } from "./options/environment.ts";
 import { reportIgnoredOptions } from "./options/ignored-option.ts";
 import { rejectStrayOptions } from "./options/option-guards.ts";
@@ -300,6 +301,7 @@ export async function buildProgram(args: readonly string[], context: CommandCont
     .configureHelp({ minWidthToWrap: 30 })
     .showHelpAfterError("(add --help for usage)")
     .addHelpText("after", HELP_FOOTER)
+    .addHelpText("after", describeManualLocation)
     .exitOverride()
     .configureOutput({
       writeOut: (text) => context.terminal.out.write(text),

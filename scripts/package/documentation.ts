@@ -1,0 +1,88 @@
+/**
+ * Selects the pages and deployment files that a package installs. Apart from the package's README, each keeps its path in
+ * the repository, because messages, alerts and procedures cite those paths.
+ */
+import { globSync, readFileSync, statSync } from "node:fs";
+import { join, posix } from "node:path";
+import { COMMANDS_FOLDER } from "./manifests.ts";
+import { BUILT_FOLDER } from "./published.ts";
+import { readManifest, type WorkspacePackage } from "./workspace.ts";
+
+const README = "README.md";
+
+/** The pages for app developers, who may have only the client package. */
+const CLIENT_PAGES = [
+  "docs/{reference,sdk,wallet-service}/*.md",
+  "docs/sdk/api/errors.md",
+  "packages/wallet/sdk/README.md",
+];
+
+/** Matches code, which must stay unchanged, or a relative link or image. A link's label may be an image. */
+const CODE_OR_LINK =
+  /```[\s\S]*?```|`[^`\n]*`|(!?)\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?![a-z]+:)([^()#\s]+)(#[^)\s]+)?\)/g;
+
+export interface Document {
+  /** The file's path in the repository. */
+  readonly source: string;
+  /** A page's text with its links adjusted. Other files are copied unchanged. */
+  readonly text: string | undefined;
+}
+
+/** Returns the documentation of the scoped package `own`, or by default of the combined package, by installed path. */
+export function collectDocumentation(root: string, own?: WorkspacePackage): ReadonlyMap<string, Document> {
+  // npm reads this list for installs from git, so they get the same files as the tarball.
+  const { name, files = [] } = readManifest(root);
+  const manual = listFiles(
+    root,
+    files.filter((entry) => entry !== BUILT_FOLDER && entry !== COMMANDS_FOLDER),
+  );
+
+  let sources = ["LICENSE"];
+  if (own === undefined || own.manifest.bin !== undefined) sources = manual;
+  else if (own.name === "client") sources.push(...listFiles(root, CLIENT_PAGES));
+  const paths = new Map(sources.map((source) => [source, source]));
+  paths.delete(README);
+  paths.set(posix.join(own?.folder.replaceAll("\\", "/") ?? "", README), README);
+
+  const describeLocation = (target: string) =>
+    manual.includes(target) ? `the \`${name}\` package` : "the source repository";
+  return new Map(
+    Array.from(paths, ([source, path]) => {
+      const text = source.endsWith(".md")
+        ? relinkPage(readFileSync(join(root, source), "utf8"), source, paths, describeLocation)
+        : undefined;
+      return [path, { source, text }];
+    }),
+  );
+}
+
+/**
+ * Returns a page whose relative links point to installed files. Any other relative link becomes text that says where
+ * its target is. `paths` maps the repository's paths to installed ones.
+ */
+export function relinkPage(
+  text: string,
+  source: string,
+  paths: ReadonlyMap<string, string>,
+  describeLocation: (target: string) => string,
+): string {
+  const directory = posix.dirname(paths.get(source) ?? source);
+  return text.replace(
+    CODE_OR_LINK,
+    (code, prefix: string, rawLabel: string, href?: string, anchor: string = "") => {
+      if (href === undefined) return code;
+      const label = relinkPage(rawLabel, source, paths, describeLocation);
+      const target = posix.join(posix.dirname(source), href).replace(/\/$/, "");
+      const isDirectory = paths.values().some((path) => path.startsWith(`${target}/`));
+      const installed = isDirectory ? target : paths.get(target);
+      if (installed === undefined) return `${label} (\`${target}\` in ${describeLocation(target)})`;
+      return `${prefix}[${label}](${posix.relative(directory, installed) || "."}${anchor})`;
+    },
+  );
+}
+
+function listFiles(root: string, patterns: readonly string[]): string[] {
+  return globSync(patterns, { cwd: root })
+    .filter((path) => statSync(join(root, path)).isFile())
+    .map((path) => path.replaceAll("\\", "/"));
+}
