@@ -26,7 +26,7 @@ export const GENERATORS: readonly Generator[] = [
   {
     name: "fog-sizing",
     script: "scripts/generate/write-fog-sizing.ts",
-    files: ["docs/operators/fog-sizing.md"],
+    files: ["docs/operators/fog-sizing.md", "bench/README.md"],
   },
   {
     name: "guides",

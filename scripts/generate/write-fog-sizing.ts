@@ -1,5 +1,7 @@
-/** Updates the tables of the Fog sizing page. */
-import { readFileSync, writeFileSync } from "node:fs";
-import { buildSizingPage, SIZING_PAGE } from "./fog-sizing/page.ts";
+/** Updates the tables of the Fog sizing page and its model. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { buildSizingPages } from "./fog-sizing/page.ts";
 
-writeFileSync(SIZING_PAGE, buildSizingPage(readFileSync(SIZING_PAGE, "utf8")));
+const root = join(import.meta.dirname, "../..");
+for (const [page, text] of buildSizingPages(root)) writeFileSync(join(root, page), text);

@@ -54,7 +54,6 @@ test("serial work determines the number of servers if the partitions keep up", (
       stripes: 1,
       // 20 × 1.5² − 10
       lookupMicros: near(35),
-      lookupServers: 2,
       // 10 × 12²
       loadSeconds: near(1440),
     },

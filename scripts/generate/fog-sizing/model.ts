@@ -31,14 +31,11 @@ export interface Deployment {
 /** The servers of one service. Cores are totals, and sizes and load times are per server. */
 export interface ServiceSizing {
   readonly servers: number;
-  /** The number of servers that the lookups need, regardless of the serial work. */
-  readonly lookupServers: number;
   readonly stripes: number;
   readonly serialMicros: number;
   readonly lookupMicros: number;
   readonly padding: number;
   readonly cores: number;
-  readonly serialCores: number;
   readonly busyCores: number;
   readonly memoryBytes: number;
   readonly enclaveBytes: number;
@@ -127,13 +124,11 @@ function sizeService(
   const { server, partitionThread, viewRecord } = costs.overheadBytes;
   return {
     servers,
-    lookupServers,
     stripes,
     serialMicros,
     lookupMicros,
     padding,
     cores: servers * (partitions + 1),
-    serialCores,
     busyCores: serialCores + lookupCores * padding,
     memoryBytes:
       sum(memories) + server + workers * partitionThread + (service === "view" ? outputs * viewRecord : 0),

@@ -1,10 +1,23 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { expect, test } from "vitest";
-import { buildSizingPage, replaceTable, SIZING_PAGE } from "./page.ts";
+import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";
+import { buildSizingPages, replaceTable } from "./page.ts";
 
-test("the Fog sizing page is current", () => {
-  const page = readFileSync(SIZING_PAGE, "utf8");
-  expect(page, "the page is out of date; run: npm run generate").toBe(buildSizingPage(page));
+const root = join(import.meta.dirname, "../../..");
+const read = (page: string) => readFileSync(join(root, page), "utf8");
+
+test("the Fog sizing tables are current", () => {
+  for (const [page, text] of buildSizingPages(root))
+    expect(read(page), `${page} is out of date; run: npm run generate`).toBe(text);
+});
+
+test("the page states the largest partition that the map accepts", () => {
+  const capacity =
+    1e6 * Number(/at most about (\d+) million/.exec(read("docs/operators/fog-sizing.md"))?.[1]);
+  expect(listMapMemories({ ...RECORD_ENTRY, capacity })).not.toEqual([]);
+  expect(() => listMapMemories({ ...RECORD_ENTRY, capacity: capacity + 1e6 })).toThrow("not enough memory");
 });
 
 test("only the table with the same first header cell is replaced", () => {

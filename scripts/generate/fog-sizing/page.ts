@@ -1,5 +1,6 @@
-/** Fills the tables of the Fog sizing page. The prose around them is written by hand, and contains no derived numbers. */
-import { fileURLToPath } from "node:url";
+/** Fills the tables of the Fog sizing page and its model. The prose around them is written by hand, and contains no derived numbers. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { MAX_OUTPUT_CAPACITY, planOutputManifest } from "@mobilecoin-ts/fog-ledger/internal";
 import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { countStripes } from "@mobilecoin-ts/oblivious/internal";
@@ -26,15 +27,15 @@ import {
 } from "./scenarios.ts";
 import { UNIT_COSTS as COSTS } from "./unit-costs.ts";
 
-export const SIZING_PAGE = fileURLToPath(new URL("../../../docs/operators/fog-sizing.md", import.meta.url));
-
 type Row = readonly string[];
 type Table = readonly [header: Row, ...rows: Row[]];
 type Cells = Readonly<Record<string, (sizing: Sizing) => string | number>>;
 
-/** Returns the page with current tables. @throws Error if a table is missing from the page. */
-export function buildSizingPage(page: string): string {
-  const tables = [
+/** Returns each page with current tables, keyed by its path. @throws Error if a table is missing from its page. */
+export function buildSizingPages(root: string): ReadonlyMap<string, string> {
+  const fill = (page: string, tables: readonly Table[]) =>
+    [page, tables.reduce(replaceTable, readFileSync(join(root, page), "utf8"))] as const;
+  const sizing = [
     buildResources(),
     buildOwnWallets(),
     buildLaterInvocations(),
@@ -43,12 +44,9 @@ export function buildSizingPage(page: string): string {
     buildUnstripedCapacities(),
     buildStripeCosts(),
     buildWorkload(),
-    buildUnitCosts(),
-    buildIntermediateResults(),
-    buildMapMeasurements(),
-    buildSessionThreads(),
   ];
-  return tables.reduce(replaceTable, page);
+  const model = [buildUnitCosts(), buildIntermediateResults(), buildMapMeasurements()];
+  return new Map([fill("docs/operators/fog-sizing.md", sizing), fill("bench/README.md", model)]);
 }
 
 /** Replaces the table that has the same first header cell. @throws Error unless there is exactly one. */
@@ -272,13 +270,4 @@ function buildMapMeasurements(): Table {
       ]),
     ),
   ];
-}
-
-function buildSessionThreads(): Table {
-  return buildColumns("Daily users, calculated", {
-    "Copies of the view map today": ({ view }) => view.servers,
-    "Copies with session threads": ({ view }) => view.lookupServers,
-    "Busy cores for serial work per copy": ({ view }) => round(view.serialCores / view.lookupServers),
-    "Memory of those copies, simulated": ({ view }) => formatBytes(view.lookupServers * view.memoryBytes),
-  });
 }
