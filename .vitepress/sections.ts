@@ -11,12 +11,18 @@ export interface Section {
 export const SECTIONS: readonly Section[] = [
   {
     title: "Start",
-    entries: [["README.md", "Getting started"], "docs/overview.md", "docs/glossary.md", "examples/**"],
+    entries: [
+      ["README.md", "Getting started"],
+      "docs/overview.md",
+      "docs/glossary.md",
+      "examples/README.md",
+      "examples/**",
+    ],
   },
   {
     title: "Build an app",
     entries: [
-      "packages/wallet/sdk/README.md",
+      ["packages/wallet/sdk/README.md", "SDK guide"],
       "docs/sdk/react.md",
       "docs/sdk/browser.md",
       "docs/sdk/react-native.md",
@@ -25,6 +31,8 @@ export const SECTIONS: readonly Section[] = [
       "docs/sdk/receive.md",
       "docs/sdk/send.md",
       "docs/sdk/history.md",
+      "docs/sdk/testing.md",
+      "docs/sdk/release.md",
       "docs/sdk/*.md",
       ["packages/devnet/README.md", "Devnet and test kit"],
     ],
@@ -39,6 +47,8 @@ export const SECTIONS: readonly Section[] = [
       "docs/wallet-service/invoices.md",
       "docs/wallet-service/deposits.md",
       "docs/wallet-service/withdrawals.md",
+      "docs/wallet-service/access.md",
+      "docs/wallet-service/migration.md",
       "docs/wallet-service/*.md",
     ],
   },
@@ -176,10 +186,12 @@ export const SECTIONS: readonly Section[] = [
           "docs/wallet-service/compatibility.md",
         ],
       },
+      "docs/reference/cli.md",
       "docs/reference/*.md",
       "docs/fog-privacy.md",
       "docs/stored-data.md",
       "docs/reference/ledger-formats.md",
+      "bench/README.md",
       "bench/**",
       {
         title: "Protocol",

@@ -20,7 +20,8 @@ const PAGES_BY_PATTERN = Map.groupBy(
   (page) => (PATTERNS.includes(page) ? page : PATTERNS.find((pattern) => matchesGlob(page, pattern))),
 );
 
-function readHeading(page: string): string {
+/** Returns a page's title, as the sidebar shows it. */
+export function readHeading(page: string): string {
   const heading = /^# (.+)$/m.exec(readFileSync(join(root, page), "utf8"))?.[1] ?? page;
   return heading.replaceAll("`", "").replace(/^@mobilecoin-ts\/(.+)/, "<code>$1</code>");
 }
