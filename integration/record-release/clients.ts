@@ -2,7 +2,7 @@
 import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { z } from "zod";
-import type { CommandContext } from "../../apps/cli/src/core/command-context.ts";
+import type { CommandContext } from "../../apps/cli/src/context/command-context.ts";
 import { runWords } from "../../apps/cli/src/program.ts";
 
 /** The latest expiry that an invoice can have, in the year 2106. */

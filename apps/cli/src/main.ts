@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-import { applyMemorySettings } from "./core/apply-memory-settings.ts";
 import { describeFailure, exitCodeOf } from "./core/describe-failure.ts";
-import { handleSignals } from "./core/handle-signals.ts";
+import { applyMemorySettings } from "./startup/apply-memory-settings.ts";
+import { handleSignals } from "./startup/handle-signals.ts";
 import { isClosedPipe, tolerateClosedPipe } from "./terminal/closed-pipe.ts";
 
 const args = process.argv.slice(2);

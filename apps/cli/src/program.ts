@@ -1,15 +1,15 @@
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { Command, CommanderError } from "commander";
-import type { CommandContext } from "./core/command-context.ts";
-import type { CommandEntry } from "./core/command-entry.ts";
+import { REFERENCE_COMMANDS } from "./commands/reference-commands.ts";
+import type { CommandContext } from "./context/command-context.ts";
+import type { CommandEntry } from "./context/command-entry.ts";
 import { hidePasswords } from "./core/hide-passwords.ts";
 import { describeManualLocation } from "./core/manual-location.ts";
+import { readUserPaths } from "./core/user-path.ts";
 import { allowFalseVariables } from "./options/environment.ts";
 import { reportIgnoredOptions } from "./options/ignored-option.ts";
 import { rejectStrayOptions } from "./options/option-guards.ts";
 import { applyProxyOption } from "./options/proxy-option.ts";
-import { readUserPaths } from "./options/user-path.ts";
-import { REFERENCE_COMMANDS } from "./reference/commands.ts";
 import { resolveCommand } from "./reference/programs.ts";
 
 const HELP_FOOTER = `

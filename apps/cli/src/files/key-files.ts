@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../core/cli-error.ts";
-import { userPath } from "../options/user-path.ts";
+import { userPath } from "../core/user-path.ts";
 
 /** Reads a 32-byte Ed25519 private key from a PKCS#8 PEM file. @throws CliError; DocumentError */
 export function readSigningKey(path: string): Uint8Array {

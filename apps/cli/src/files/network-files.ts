@@ -11,7 +11,7 @@ import {
   signNetwork,
   testnet,
 } from "@mobilecoin-ts/sdk";
-import { userPath } from "../options/user-path.ts";
+import { userPath } from "../core/user-path.ts";
 import { printLine, type Terminal } from "../terminal/terminal.ts";
 import { readSigningKey } from "./key-files.ts";
 import { requireFreeOutput, writeOutput } from "./output-file.ts";

@@ -16,7 +16,7 @@ import { readAttestationRoot } from "@mobilecoin-ts/attestation/files";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import type { FogOfAddresses } from "@mobilecoin-ts/sdk";
 import { CliError } from "../core/cli-error.ts";
-import { userPath } from "../options/user-path.ts";
+import { userPath } from "../core/user-path.ts";
 
 /** Reads an attestation root in PEM or DER format. Defaults to Intel's root. @throws CliError */
 export async function readRoot(file: string | undefined): Promise<AttestationRoot> {

@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
-import type { EmulatorAddress } from "./device-options.ts";
+import type { EmulatorAddress } from "../options/device-options.ts";
 
 const LENGTH_BYTES = 4;
 const STATUS_BYTES = 2;

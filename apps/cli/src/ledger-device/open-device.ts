@@ -2,9 +2,9 @@ import type { FogInfo, ViewAccountKey } from "@mobilecoin-ts/account";
 import type { LedgerSigner, LedgerSignerOptions, LedgerStatus } from "@mobilecoin-ts/sdk/ledger-device";
 import type { AccountInfo } from "@mobilecoin-ts/transaction/offline";
 import { interruptible } from "../core/interruptible.ts";
+import type { DeviceOptions } from "../options/device-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import type { DeviceOptions } from "./device-options.ts";
 
 /** Returns a signer for a Ledger device, which prints its prompts on standard error. It connects at first use. */
 export async function openDevice(

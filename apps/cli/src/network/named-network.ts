@@ -1,8 +1,8 @@
 import { hasNetworkPlan, readNetworkPlan } from "@mobilecoin-ts/devnet/access";
 import { localNetwork, mainnet, type Network, testnet } from "@mobilecoin-ts/sdk";
 import { dataDirOf } from "../core/data-dir.ts";
+import { userPath } from "../core/user-path.ts";
 import { readNetworkFile } from "../files/network-files.ts";
-import { userPath } from "../options/user-path.ts";
 
 /**
  * Resolves a network by name.

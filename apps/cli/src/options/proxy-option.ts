@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
+import type { CommandContext } from "../context/command-context.ts";
 import { CliError } from "../core/cli-error.ts";
-import type { CommandContext } from "../core/command-context.ts";
-import type { DeviceOptions } from "../ledger-device/device-options.ts";
+import type { DeviceOptions } from "./device-options.ts";
 
 /** The commands that connect only to the servers that they start on this machine. */
 const LOCAL_COMMANDS: ReadonlySet<string> = new Set(["devnet", "demo"]);

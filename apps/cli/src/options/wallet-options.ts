@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { type DeviceOptions, deviceEmulatorOption } from "../ledger-device/device-options.ts";
+import { type DeviceOptions, deviceEmulatorOption } from "./device-options.ts";
 import { proxyOption } from "./proxy-option.ts";
 import {
   addDataDirOption,

@@ -6,7 +6,7 @@ import { type EnclaveSite, statedEnclaveOf } from "@mobilecoin-ts/enclave";
 import { loadAuthorities } from "@mobilecoin-ts/service";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
-import { userPath } from "../options/user-path.ts";
+import { userPath } from "../core/user-path.ts";
 import { type SimulationOptions, simulationOf } from "./simulation-options.ts";
 
 /** The enclave flags for the examples in help texts. */

@@ -8,7 +8,7 @@ import { readDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
-import { userPath } from "../options/user-path.ts";
+import { userPath } from "../core/user-path.ts";
 
 /** The `--simulation-root` value for the attestation root trusted by the reference programs. */
 export const REFERENCE_ROOT = "reference";

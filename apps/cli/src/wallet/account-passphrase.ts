@@ -1,6 +1,6 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import type { CommandContext } from "../context/command-context.ts";
 import { CliError } from "../core/cli-error.ts";
-import type { CommandContext } from "../core/command-context.ts";
 import { promptSecret, promptWithConfirmation } from "../terminal/secret-input.ts";
 import { normalizePassphrase } from "../terminal/secret-text.ts";
 

@@ -27,10 +27,10 @@ import { type ClientCredentials, grpcTransport } from "@mobilecoin-ts/service/cl
 import { deviceMemoMac, signerAccountId, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { basicAuthorization } from "@mobilecoin-ts/wire";
 import { CliError } from "../core/cli-error.ts";
-import { warnIfSyncUnfinished } from "../core/kept-blocks.ts";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import { isDownloaded } from "../network/named-network.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
+import { warnIfSyncUnfinished } from "../terminal/kept-blocks.ts";
 import type { NamedAccount } from "./account-store.ts";
 import { type CommandPermissions, rejectSubmission, sessionLedger } from "./session-ledger.ts";
 import type { WalletScope } from "./wallet-scope.ts";

@@ -7,7 +7,7 @@ import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { CommandContext } from "../core/command-context.ts";
+import type { CommandContext } from "../context/command-context.ts";
 import { runWords } from "../program.ts";
 import { removeWalletStores } from "./wallet-stores.ts";
 

@@ -1,6 +1,6 @@
 import { DEVNET_CHAIN_ID, hasNetworkPlan, readFogInfo } from "@mobilecoin-ts/devnet/access";
 import type { Network } from "@mobilecoin-ts/sdk";
-import { type CommandContext, dataDirFor } from "../core/command-context.ts";
+import { type CommandContext, dataDirFor } from "../context/command-context.ts";
 import { networkNamed } from "../network/named-network.ts";
 import type { AccountOptions, WalletOptions } from "../options/wallet-options.ts";
 import { readAccountPassphrase } from "./account-passphrase.ts";

@@ -18,7 +18,6 @@ import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../core/cli-error.ts";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
-import { deviceSignerOf } from "../ledger-device/wallet-signer.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import { printJson, type Terminal } from "../terminal/terminal.ts";
@@ -29,6 +28,7 @@ import {
   reportStaleLedger,
   reportUnknownSubaddresses,
 } from "./coverage.ts";
+import { deviceSignerOf } from "./device-signer.ts";
 import { saveNetworkCopy } from "./network-copy.ts";
 import { describeOpenPayment, listUnfinished } from "./open-payments.ts";
 import {

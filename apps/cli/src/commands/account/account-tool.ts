@@ -3,12 +3,11 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { DEVNET_TEST_PHRASE, devnetAccountName, readFogInfo } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
-import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { readViewKeys } from "../../ledger-device/open-device.ts";
-import { explainVerification } from "../../ledger-device/verify-address.ts";
+import type { DeviceOptions } from "../../options/device-options.ts";
 import type { AccountOptions, WalletOptions } from "../../options/wallet-options.ts";
 import { ask, isInteractive } from "../../terminal/confirm.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
@@ -21,6 +20,7 @@ import { describeScan, resolveScan } from "../../wallet/scan-start.ts";
 import { resolveScope, type WalletScope } from "../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../wallet/wallet-session.ts";
 import { codeOf, jsonOf, sorted, subaddressRows, textOf, totals, unspent } from "./subaddress-rows.ts";
+import { explainVerification } from "./verify-address.ts";
 
 /** The number of words in the longest recovery phrase. */
 const MAX_WORDS = 24;

@@ -1,6 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
-import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
+import type { CommandContext } from "../../context/command-context.ts";
+import { deviceEmulatorOption } from "../../options/device-options.ts";
 import { addFogOptions, addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import {
   type AccountOptions,

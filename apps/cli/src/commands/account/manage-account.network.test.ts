@@ -13,7 +13,7 @@ import { PassThrough } from "node:stream";
 import { AccountKey, formatKeyFile } from "@mobilecoin-ts/account";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { runWords } from "../../program.ts";
 import { AccountStore } from "../../wallet/account-store.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";

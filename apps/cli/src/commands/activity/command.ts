@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
 import { addWalletOptions } from "../../options/wallet-options.ts";
 import type { StatementOptions } from "./print-statement.ts";

@@ -1,7 +1,7 @@
 import { pipeline } from "node:stream/promises";
 import { formatStatement, openStatement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";

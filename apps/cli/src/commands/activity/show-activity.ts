@@ -1,6 +1,6 @@
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import type { HistoryEntry } from "@mobilecoin-ts/sdk";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";

@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { addJsonOption, examples, type SharedOptions } from "../../options/shared-options.ts";
 import type { VerifyOptions } from "./attest-tool.ts";
 

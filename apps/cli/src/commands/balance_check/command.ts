@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { openWallet, type Snapshot } from "@mobilecoin-ts/sdk";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { networkOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { readAccount } from "../../reference/key-directory.ts";

@@ -7,8 +7,8 @@ import {
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import { readStoredOutcome, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";

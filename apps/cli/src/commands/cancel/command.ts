@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
 import { maxFeeOption, yesOption } from "../../options/payment-options.ts";
 import { examples } from "../../options/shared-options.ts";

@@ -25,8 +25,8 @@ import {
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";

@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import type { OpenNode } from "../../network/node-connection.ts";
 import { collectList, VariableArgument, withEnvironment } from "../../options/environment.ts";
 import { examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";

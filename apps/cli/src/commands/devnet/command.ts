@@ -25,8 +25,8 @@ import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
 import { onStopSignal } from "@mobilecoin-ts/service";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { type Command, InvalidArgumentError } from "commander";
+import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
 import {
   addDataDirOption,

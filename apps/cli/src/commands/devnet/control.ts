@@ -9,8 +9,8 @@ import {
   type NetworkCommand,
 } from "@mobilecoin-ts/devnet";
 import { type Command, Option } from "commander";
+import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import {
   addDataDirOption,

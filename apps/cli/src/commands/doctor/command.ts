@@ -1,10 +1,10 @@
 import { Command, CommanderError } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { hidePasswords } from "../../core/hide-passwords.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
+import { userPath } from "../../core/user-path.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { resolveCommand } from "../../reference/programs.ts";
 import { checkOptions } from "./check-options.ts";
 import { Findings, PROBLEMS_FOUND } from "./findings.ts";

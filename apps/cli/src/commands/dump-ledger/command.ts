@@ -1,10 +1,10 @@
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
-import { openLedgerToRead } from "../../core/kept-blocks.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { parseBlockIndex } from "../../options/shared-options.ts";
+import { openLedgerToRead } from "../../terminal/kept-blocks.ts";
 import { type Terminal, writeAndWait } from "../../terminal/terminal.ts";
 
 /** Adds `dump-ledger`, which prints all or part of a ledger as one JSON array. */

@@ -1,7 +1,7 @@
 import { parseSigStruct, simulatedMeasurement, simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { TrustOptions } from "../../files/trust-files.ts";
 import { addJsonOption, addOverwriteOption, examples } from "../../options/shared-options.ts";

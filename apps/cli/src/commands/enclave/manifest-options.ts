@@ -2,8 +2,8 @@ import { basename, resolve } from "node:path";
 import { gramineManifest } from "@mobilecoin-ts/enclave";
 import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
+import { userPath } from "../../core/user-path.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { countWorkers, programNamed, programOption } from "./programs.ts";
 
 const GIB = 2n ** 30n;

@@ -17,13 +17,13 @@ import { archiveSource, observeLedger, Watcher, WatcherDb } from "@mobilecoin-ts
 import { staticFiles } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
+import { userPath } from "../../core/user-path.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer, type ServerRun } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { ChainGate } from "./chain-gate.ts";

@@ -5,7 +5,7 @@ import { openWallet } from "@mobilecoin-ts/sdk";
 import { connectLedger, type LedgerConnection } from "@mobilecoin-ts/sdk/files";
 import { createLogger, type Logger } from "@mobilecoin-ts/service";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { networkOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption } from "../../options/environment.ts";

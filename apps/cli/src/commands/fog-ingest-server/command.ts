@@ -1,11 +1,11 @@
 import { startIngestServer } from "@mobilecoin-ts/fog-ingest";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
+import { userPath } from "../../core/user-path.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import {
   addBlockSourceOptions,
   type BlockSourceOptions,

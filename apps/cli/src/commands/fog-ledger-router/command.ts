@@ -1,6 +1,6 @@
 import { startLedgerRouter } from "@mobilecoin-ts/fog-ledger";
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { collectList } from "../../options/environment.ts";
 import { required } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";

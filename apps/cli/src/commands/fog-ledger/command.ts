@@ -1,6 +1,6 @@
 import { startFogLedger } from "@mobilecoin-ts/fog-ledger";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
 import { addBlockSourceOptions, openBlockSource } from "../../server/block-source-options.ts";
 import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";

@@ -1,7 +1,7 @@
 import { startOverseer } from "@mobilecoin-ts/fog-ingest";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";

@@ -1,7 +1,7 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { parseReportSigner, startReportServer } from "@mobilecoin-ts/fog-report";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { required } from "../../options/service-options.ts";
 import { examples } from "../../options/shared-options.ts";
 import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";

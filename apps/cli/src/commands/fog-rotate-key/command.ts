@@ -1,7 +1,7 @@
 import { rotateKey } from "@mobilecoin-ts/fog-ingest/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
 import { EXAMPLE_DATABASE_FLAG } from "../../server/database-options.ts";
 import {

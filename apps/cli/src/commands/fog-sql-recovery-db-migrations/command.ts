@@ -1,6 +1,6 @@
 import { createLogger } from "@mobilecoin-ts/service";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
 import {
   addDatabaseOptions,

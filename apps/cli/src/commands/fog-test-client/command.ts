@@ -5,8 +5,8 @@ import { type Logger, type MetricsRegistry, OpMetrics } from "@mobilecoin-ts/ser
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { readSignerIdentity } from "../../files/trust-files.ts";
 import { networkOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption } from "../../options/environment.ts";

@@ -1,6 +1,6 @@
 import { startViewRouter } from "@mobilecoin-ts/fog-view";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { collectList } from "../../options/environment.ts";
 import { required } from "../../options/service-options.ts";
 import { examples } from "../../options/shared-options.ts";

@@ -1,6 +1,6 @@
 import { startFogView } from "@mobilecoin-ts/fog-view";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
 import { EXAMPLE_DATABASE_FLAG, openDatabase } from "../../server/database-options.ts";
 import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";

@@ -1,7 +1,7 @@
 import { SiteError } from "@mobilecoin-ts/fog-site/internal";
 import type { Command } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { logOption } from "../../options/environment.ts";
 import { examples, parseBlockIndex } from "../../options/shared-options.ts";
 import { type DirectoryOptions, directoryOption } from "./directory-option.ts";

@@ -1,5 +1,5 @@
 import { Option } from "commander";
-import { userPath } from "../../options/user-path.ts";
+import { userPath } from "../../core/user-path.ts";
 
 export interface DirectoryOptions {
   readonly dir: string;

@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { examples } from "../../options/shared-options.ts";
 import { REFERENCE_PROGRAMS } from "../../reference/programs.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";

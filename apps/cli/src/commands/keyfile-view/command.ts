@@ -8,7 +8,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { readSecret } from "../../terminal/secret-input.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 

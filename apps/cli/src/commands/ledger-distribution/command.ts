@@ -4,16 +4,16 @@ import { LedgerPublisher, observeLedger, openDestination, type StartFrom } from 
 import { createLogger, type Logger, MetricsRegistry, startAdminServer } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { openLedgerToRead } from "../../core/kept-blocks.ts";
 import { requireFreeOutput } from "../../files/output-file.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { logOption, withEnvironment } from "../../options/environment.ts";
 import { examples } from "../../options/shared-options.ts";
 import { adminOption } from "../../server/server-options.ts";
 import { watchServerResources } from "../../server/server-resources.ts";
+import { openLedgerToRead } from "../../terminal/kept-blocks.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
 

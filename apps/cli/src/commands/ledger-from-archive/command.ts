@@ -1,13 +1,13 @@
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
-import { importWithProgress } from "../../core/import-with-progress.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
+import { userPath } from "../../core/user-path.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { collectList, withEnvironment } from "../../options/environment.ts";
 import { parseBlockIndex } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
+import { importWithProgress } from "../../terminal/import-with-progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 /** Adds `ledger-from-archive`, the equivalent of `mobilecoin ledger import` with the reference program's options. */

@@ -14,10 +14,10 @@ import { describeProgress, ProgressMeter, toProgressJson } from "@mobilecoin-ts/
 import { createLogger, type Logger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { describeKeptBlocks } from "../../core/kept-blocks.ts";
+import { userPath } from "../../core/user-path.ts";
 import {
   archivesOf,
   type BlockSources,
@@ -29,8 +29,8 @@ import { networkNamed } from "../../network/named-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { proxyOption } from "../../options/proxy-option.ts";
 import { examples, NETWORK_NAMES, parseSeconds } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer } from "../../server/server-options.ts";
+import { describeKeptBlocks } from "../../terminal/kept-blocks.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 

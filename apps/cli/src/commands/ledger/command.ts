@@ -20,12 +20,9 @@ import {
 import { convertLedger } from "@mobilecoin-ts/ledger-store/internal";
 import { archiveFetcher, LedgerPublisher, openDestination } from "@mobilecoin-ts/ledger-sync";
 import { type Command, Option } from "commander";
+import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
-import { importWithProgress } from "../../core/import-with-progress.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { describeKeptBlocks, openLedgerToRead } from "../../core/kept-blocks.ts";
-import { runConversion } from "../../core/run-conversion.ts";
 import { archiveUrl } from "../../network/archive-url.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import {
@@ -35,7 +32,10 @@ import {
   parseWholeNumber,
   type SharedOptions,
 } from "../../options/shared-options.ts";
+import { importWithProgress } from "../../terminal/import-with-progress.ts";
+import { describeKeptBlocks, openLedgerToRead } from "../../terminal/kept-blocks.ts";
 import { Progress } from "../../terminal/progress.ts";
+import { runConversion } from "../../terminal/run-conversion.ts";
 import { printJson, printLine } from "../../terminal/terminal.ts";
 
 const RESUME_ADVICE = "run the same command again to resume";

@@ -13,10 +13,10 @@ import { observeLedger, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { openLedgerToRead } from "../../core/kept-blocks.ts";
+import { userPath } from "../../core/user-path.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import {
@@ -25,8 +25,8 @@ import {
   examples,
   parseBlockIndex,
 } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { adminOption, runServer } from "../../server/server-options.ts";
+import { openLedgerToRead } from "../../terminal/kept-blocks.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { fetchFromAll, metadataOf, NOTHING_CHANGED, type SourceOptions } from "./fetch-block.ts";
 import { configOfNodes, isGeneratedConfig } from "./generate-config.ts";

@@ -1,8 +1,8 @@
 import { LEDGER_FORMAT_VERSION } from "@mobilecoin-ts/ledger-store";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
-import { openLedgerToRead } from "../../core/kept-blocks.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { withEnvironment } from "../../options/environment.ts";
+import { openLedgerToRead } from "../../terminal/kept-blocks.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 /**

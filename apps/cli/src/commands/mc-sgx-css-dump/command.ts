@@ -3,7 +3,7 @@ import { text } from "node:stream/consumers";
 import { parseSigStruct, SIGSTRUCT_LENGTH } from "@mobilecoin-ts/attestation";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { writeOutput } from "../../files/output-file.ts";
 
 /** Adds `mc-sgx-css-dump`, which prints the fields of an enclave's SIGSTRUCT (05 section 2.13). */

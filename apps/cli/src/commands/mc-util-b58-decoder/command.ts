@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 /** Adds `mc-util-b58-decoder`, which decodes a b58 code (01 section 2.14). */

@@ -1,6 +1,6 @@
 import { encodeEd25519PrivateDer, encodePem, Hc128Rng } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { required } from "../../options/service-options.ts";
 import { parseSeed } from "../../reference/key-generation.ts";
 

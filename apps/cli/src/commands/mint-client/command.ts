@@ -1,10 +1,10 @@
 import { type Command, InvalidArgumentError } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
+import { userPath } from "../../core/user-path.ts";
 import type { OpenNode } from "../../network/node-connection.ts";
 import { collectList, withEnvironment } from "../../options/environment.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
 import { addOverwriteOption, examples } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import type {
   CheckOptions,
   ConfigOptions,

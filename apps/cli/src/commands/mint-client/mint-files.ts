@@ -13,8 +13,8 @@ import { ed25519PublicKey, ed25519VerifyStrict, equalBytes } from "@mobilecoin-t
 import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../core/cli-error.ts";
+import { userPath } from "../../core/user-path.ts";
 import { type OutputRule, writeOutput } from "../../files/output-file.ts";
-import { userPath } from "../../options/user-path.ts";
 
 /** Reads and parses a file. Parse errors include the file name. @throws CliError; DocumentError */
 export function parseFile<T>(path: string, parse: (text: string) => T): T {

@@ -14,13 +14,13 @@ import {
 } from "@mobilecoin-ts/consensus";
 import { bytesToHex, ed25519VerifyStrict, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import type { CommandContext } from "../../context/command-context.ts";
+import { confirmSigning } from "../../context/confirm-signing.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { readPublicKey, readSigningKey } from "../../files/key-files.ts";
 import { type OutputRule, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { type OpenNode, openNode } from "../../network/node-connection.ts";
-import { confirmSigning } from "../../terminal/confirm-signing.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { fogHintFor } from "./fog-hint.ts";
 import {

@@ -7,7 +7,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { grpcTransport, PeriodicTask, startHttpPages } from "@mobilecoin-ts/service";
 import { MobilecoindAPI, type UnspentTxOut } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { type Command, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { required } from "../../options/service-options.ts";
 import { addGatewayOptions, type GatewayOptions } from "../../reference/gateway-options.ts";

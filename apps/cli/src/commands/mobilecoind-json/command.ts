@@ -3,7 +3,7 @@ import { grpcTransport } from "@mobilecoin-ts/service";
 import { startMobilecoindJson } from "@mobilecoin-ts/wallet-service";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { addGatewayOptions, type GatewayOptions } from "../../reference/gateway-options.ts";
 import { allowedHostOption } from "../../server/allowed-callers.ts";
 import { runServer } from "../../server/server-options.ts";

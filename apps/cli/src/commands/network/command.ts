@@ -1,6 +1,6 @@
 import type { Token } from "@mobilecoin-ts/sdk";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import type { SignNetworkFileOptions } from "../../files/network-files.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { addOverwriteOption, examples } from "../../options/shared-options.ts";

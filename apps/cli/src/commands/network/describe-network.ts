@@ -1,7 +1,7 @@
 import { formatNetwork, type Network, parseNetwork, type Token } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../core/cli-error.ts";
+import { userPath } from "../../core/user-path.ts";
 import { describeFog, readIdentities, readRoot } from "../../files/trust-files.ts";
-import { userPath } from "../../options/user-path.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 
 export interface DescribeOptions {

@@ -1,5 +1,5 @@
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { formatB58PubFile, parsePubFile } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { writeOutput } from "../../files/output-file.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { printLine } from "../../terminal/terminal.ts";

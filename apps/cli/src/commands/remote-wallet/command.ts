@@ -2,7 +2,7 @@ import { type FogTrust, type FogUris, openFog, readFogTrust } from "@mobilecoin-
 import { createLogger, gracefulRun, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
-import { type CommandContext, dataDirFor } from "../../core/command-context.ts";
+import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
 import { readIdentities, readRoot } from "../../files/trust-files.ts";
 import { fogUrisOf } from "../../network/fog-uris.ts";
 import { logOption } from "../../options/environment.ts";

@@ -1,6 +1,6 @@
 import { sampleKeys } from "@mobilecoin-ts/account";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { addKeyOptions, fogOf, type KeyOptions, writeKeyFiles } from "../../reference/key-generation.ts";
 import { printLine } from "../../terminal/terminal.ts";

@@ -10,8 +10,8 @@ import {
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import { findNamedToken, readKeyRejection, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";

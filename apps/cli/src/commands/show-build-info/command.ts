@@ -1,6 +1,6 @@
 import { buildInfo, buildInfoJson } from "@mobilecoin-ts/service";
 import type { Command } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
+import type { CommandContext } from "../../context/command-context.ts";
 
 /** Adds `show-build-info`. */
 export function addBuildInfoCommand(program: Command, { terminal }: CommandContext): void {

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
-import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
+import type { CommandContext } from "../../context/command-context.ts";
+import { userPath } from "../../core/user-path.ts";
+import { deviceEmulatorOption } from "../../options/device-options.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";
 import { addOverwriteOption, examples } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import type { SignerOptions, SignTxOptions, SyncTxosOptions } from "./signer-files.ts";
 

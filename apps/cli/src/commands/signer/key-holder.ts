@@ -12,8 +12,8 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { openDevice, readViewKeys } from "../../ledger-device/open-device.ts";
+import type { DeviceOptions } from "../../options/device-options.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 
 /** The holder of the offline signer's spend key: a secrets file or a Ledger device. */

@@ -17,12 +17,12 @@ import {
   txoSyncResponseFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction";
+import type { CommandContext } from "../../context/command-context.ts";
+import { confirmSigning } from "../../context/confirm-signing.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { createSecretFile, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
-import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { accountInfoOf } from "../../ledger-device/open-device.ts";
-import { confirmSigning } from "../../terminal/confirm-signing.ts";
+import type { DeviceOptions } from "../../options/device-options.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
 import { deviceKeyHolder, type KeyHolder, localKeyHolder } from "./key-holder.ts";

@@ -1,15 +1,15 @@
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CommandContext } from "../../core/command-context.ts";
-import { deviceEmulatorOption } from "../../ledger-device/device-options.ts";
+import type { CommandContext } from "../../context/command-context.ts";
+import { userPath } from "../../core/user-path.ts";
 import { DEFAULT_QUORUM_HELP } from "../../network/block-sources.ts";
 import { pinEnclavesOption } from "../../network/trusted-network.ts";
+import { deviceEmulatorOption } from "../../options/device-options.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
 import { proxyOption } from "../../options/proxy-option.ts";
 import { requireOptionIf } from "../../options/required-options.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, NETWORK_NAMES, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
-import { userPath } from "../../options/user-path.ts";
 import { allowedHostOption, allowedOriginOption } from "../../server/allowed-callers.ts";
 import { addWalletServiceKeyCommands } from "./api-keys.ts";
 import { addApprovalCommands } from "./approvals.ts";

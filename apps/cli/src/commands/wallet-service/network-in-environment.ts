@@ -1,6 +1,6 @@
 import { networkFileFormat, parseNetworkConfig } from "@mobilecoin-ts/consensus";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { userPath } from "../../options/user-path.ts";
+import { userPath } from "../../core/user-path.ts";
 
 /**
  * Returns the network specified by `MC_NETWORK`, which is the fallback for `MC_WALLET_NETWORK`. Returns undefined if

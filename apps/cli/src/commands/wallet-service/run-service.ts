@@ -10,8 +10,6 @@ import {
 } from "@mobilecoin-ts/wallet-service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
-import { warnIfSyncUnfinished } from "../../core/kept-blocks.ts";
-import type { DeviceOptions } from "../../ledger-device/device-options.ts";
 import { connectEmulator } from "../../ledger-device/emulator-transport.ts";
 import { watchArchives } from "../../network/archive-watcher.ts";
 import {
@@ -20,7 +18,9 @@ import {
   openNetworkSource,
 } from "../../network/network-source.ts";
 import { OfflineLedger } from "../../network/offline-ledger.ts";
+import type { DeviceOptions } from "../../options/device-options.ts";
 import { runServer } from "../../server/server-options.ts";
+import { warnIfSyncUnfinished } from "../../terminal/kept-blocks.ts";
 import { normalizeApiKey } from "../../terminal/secret-text.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { readWalletToMigrate } from "./migration-source.ts";

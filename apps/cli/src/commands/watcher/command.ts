@@ -27,15 +27,15 @@ import {
 } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import type { CommandContext } from "../../core/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { runConversion } from "../../core/run-conversion.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import { logOption, withEnvironment } from "../../options/environment.ts";
 import { addJsonOption, examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
 import { adminOption, runServer } from "../../server/server-options.ts";
 import { Progress } from "../../terminal/progress.ts";
+import { runConversion } from "../../terminal/run-conversion.ts";
 import { printJson, printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { FollowedLedger } from "./followed-ledger.ts";
 

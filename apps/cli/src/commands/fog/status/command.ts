@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { CommandContext } from "../../../core/command-context.ts";
+import type { CommandContext } from "../../../context/command-context.ts";
 import { INTERRUPTED } from "../../../core/interruptible.ts";
 import { addJsonOption } from "../../../options/shared-options.ts";
 import { PROBLEMS_FOUND } from "../../doctor/findings.ts";

@@ -1,6 +1,6 @@
 import type { ConversionOptions } from "@mobilecoin-ts/ledger-store";
-import { Progress } from "../terminal/progress.ts";
-import { interruptible } from "./interruptible.ts";
+import { interruptible } from "../core/interruptible.ts";
+import { Progress } from "./progress.ts";
 
 /** Runs an atomic database conversion, showing its progress and canceling it on Ctrl-C. */
 export async function runConversion<T>(convert: (options: ConversionOptions) => Promise<T>): Promise<T> {

@@ -1,6 +1,6 @@
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { Logger } from "@mobilecoin-ts/service";
-import type { Terminal } from "../terminal/terminal.ts";
+import type { Terminal } from "./terminal.ts";
 
 /** Returns a description of the blocks that a failed download has left in a ledger. */
 export function describeKeptBlocks(store: LedgerStore): string {

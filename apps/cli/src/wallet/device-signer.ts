@@ -1,9 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import type { SignerCallOptions, TransactionSigner } from "@mobilecoin-ts/sdk";
+import { openDevice } from "../ledger-device/open-device.ts";
+import type { DeviceOptions } from "../options/device-options.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import type { NamedAccount } from "../wallet/account-store.ts";
-import type { DeviceOptions } from "./device-options.ts";
-import { openDevice } from "./open-device.ts";
+import type { NamedAccount } from "./account-store.ts";
 
 /** The Ledger device that signs for a wallet during one command. */
 interface DeviceSigner extends TransactionSigner, AsyncDisposable {

@@ -1,6 +1,6 @@
 import { CliError } from "../core/cli-error.ts";
-import type { CommandContext } from "../core/command-context.ts";
-import { confirm, isInteractive } from "./confirm.ts";
+import { confirm, isInteractive } from "../terminal/confirm.ts";
+import type { CommandContext } from "./command-context.ts";
 
 /**
  * Prints the summary of a transaction to standard error. In an interactive terminal, it then asks whether to sign,

@@ -1,6 +1,6 @@
 import { describeDeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
-import { CliError } from "../core/cli-error.ts";
-import type { NamedAccount } from "../wallet/account-store.ts";
+import { CliError } from "../../core/cli-error.ts";
+import type { NamedAccount } from "../../wallet/account-store.ts";
 
 /** Returns instructions for comparing an account's main address with its device. @throws CliError if it cannot show it. */
 export function explainVerification({ name, key, deviceAccountIndex }: NamedAccount): string {

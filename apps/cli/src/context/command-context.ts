@@ -1,6 +1,6 @@
 import type { LedgerAccess } from "@mobilecoin-ts/sdk";
+import { dataDirOf } from "../core/data-dir.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { dataDirOf } from "./data-dir.ts";
 
 /**
  * The state that commands share. It includes the terminal, plus the devnet's ledger if the command runs at the devnet

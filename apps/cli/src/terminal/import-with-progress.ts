@@ -1,8 +1,8 @@
 import type { ArchiveFetcher } from "@mobilecoin-ts/ledger";
 import { importArchive, type LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { findSpaceWarning } from "@mobilecoin-ts/ledger-store/internal";
-import { Progress } from "../terminal/progress.ts";
-import type { Terminal } from "../terminal/terminal.ts";
+import { Progress } from "./progress.ts";
+import type { Terminal } from "./terminal.ts";
 
 /** The number of blocks after which an import counts as long, so that finding the archives' size is worth some requests. */
 const LONG_IMPORT_BLOCKS = 1_000n;
