@@ -2,8 +2,8 @@
 import { mnemonicFromEntropy } from "@mobilecoin-ts/account";
 import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { BrowserContext } from "playwright-core";
+import { CONFIRMED_PREFIX } from "../../apps/wallet/src/browser/local-storage.ts";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
-import { CONFIRMED_PREFIX } from "../../apps/wallet/src/local-storage.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
 import type { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { ALARM_TITLE, WalletPage } from "../../testkit/apps/wallet-page.ts";

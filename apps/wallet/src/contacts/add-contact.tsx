@@ -1,7 +1,7 @@
 import { Button, Field, go, Link, Notice, Page } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { addressHashOf } from "../home/entry-facts.ts";
+import { addressHashOf } from "../activity/entry-facts.ts";
 import {
   type Contact,
   DuplicateContactError,

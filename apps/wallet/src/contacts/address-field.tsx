@@ -1,8 +1,8 @@
 import { Button, Field } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { readTextFile } from "../browser/read-text-file.ts";
 import { CodeReader } from "../pay/scan/reader.ts";
 import { ScanSheet } from "../pay/scan/scan-sheet.tsx";
-import { readTextFile } from "../read-text-file.ts";
 import { messages } from "./messages.ts";
 
 /** The maximum number of characters read from a file when looking for an address. */

@@ -1,5 +1,5 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
-import { type CodeProblem, understand } from "../pay/payee.ts";
+import { type CodeProblem, understand } from "../recipients/payee.ts";
 
 /** The result of parsing address input. */
 export type AddressText =

@@ -1,9 +1,9 @@
 import { Link, Section } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
-import { EntryDays } from "../home/entry-days.tsx";
-import { entryPage } from "../home/history/entry-pages.ts";
-import { OlderHistory } from "../home/history/older-history.tsx";
-import { TotalsTable } from "../home/totals-table.tsx";
+import { EntryDays } from "../activity/entry-days.tsx";
+import { entryPage } from "../activity/entry-pages.ts";
+import { OlderHistory } from "../activity/older-history.tsx";
+import { TotalsTable } from "../activity/totals-table.tsx";
 import { type Contact, useWholeHistory } from "../session/index.ts";
 import { messages } from "./messages.ts";
 

@@ -1,8 +1,8 @@
 import { amount, Initial, List, Row, Seal, ShortCode, Verbatim, When } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
-import { timeOf } from "../home/entry-facts.ts";
-import { useHiddenAmounts } from "../home/hidden-amounts.ts";
-import { wordsOf } from "../pay/payee.ts";
+import { timeOf } from "../activity/entry-facts.ts";
+import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { wordsOf } from "../recipients/payee.ts";
 import { type Contact, type HistoryEntry, tokenOf, useSession, useWholeHistory } from "../session/index.ts";
 import { lastEntries } from "./last-entries.ts";
 import { messages } from "./messages.ts";

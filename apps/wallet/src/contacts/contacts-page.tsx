@@ -1,9 +1,9 @@
 import { Empty, Field, LinkButton, Page, route } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
-import { useListPosition } from "../home/list-position.ts";
-import { SidePanel } from "../home/side-panel.tsx";
-import { isWideScreen } from "../home/wide-screen.ts";
-import { contactsNamed } from "../pay/payee.ts";
+import { useListPosition } from "../navigation/list-position.ts";
+import { SidePanel } from "../navigation/side-panel.tsx";
+import { isWideScreen } from "../navigation/wide-screen.ts";
+import { contactsNamed } from "../recipients/payee.ts";
 import { useSession } from "../session/index.ts";
 import { AddContact } from "./add-contact.tsx";
 import { ContactDetails } from "./contact-details.tsx";

@@ -1,6 +1,6 @@
 import type { NetworkGateway } from "@mobilecoin-ts/sdk";
 import { Notice } from "@mobilecoin-ts/ui";
-import { hostOf } from "../pay/servers.ts";
+import { hostOf } from "../recipients/servers.ts";
 import { messages } from "./messages.ts";
 
 interface GatewayNoticeProps {

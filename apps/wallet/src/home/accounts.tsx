@@ -1,9 +1,9 @@
 import { amount, Icon, Initial, LinkButton, List, Notice, Row, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { listHeldTokens } from "./balances.tsx";
-import { useHiddenAmounts } from "./hidden-amounts.ts";
-import { MaskableMoney } from "./maskable-money.tsx";
 import { messages } from "./messages.ts";
 import "./accounts.css";
 

@@ -1,10 +1,10 @@
 import { amount, Button, Initial, Link, List, Row, toast, Verbatim } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
+import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
+import { FiatValue } from "../prices/fiat-value.tsx";
 import { type AccountView, type Session, tokenOf, useAccount, useSession } from "../session/index.ts";
-import { FiatValue } from "../settings/rates/fiat-value.tsx";
 import { BalanceNote } from "./balance-note.tsx";
-import { useHiddenAmounts } from "./hidden-amounts.ts";
-import { MaskableMoney } from "./maskable-money.tsx";
 import { messages } from "./messages.ts";
 import "./balances.css";
 

@@ -1,7 +1,7 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { servedNetwork } from "../served-network.ts";
+import { servedNetwork } from "../network/served-network.ts";
 import { useSession } from "../session/index.ts";
 import { discoverServices, type LocalServices, NO_SERVICES } from "./discover-services.ts";
 

@@ -1,11 +1,11 @@
 import { Button, Link, LinkButton, Notice, Sheet, toast, When } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { timeOf } from "../activity/entry-facts.ts";
+import { listedAmount } from "../activity/listed-amount.ts";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { readDeviceStatus } from "../session/device-status.ts";
 import { type AccountView, type HistoryEntry, tokenOf, useAccount, useSession } from "../session/index.ts";
-import { timeOf } from "./entry-facts.ts";
-import { listedAmount } from "./listed-amount.ts";
-import { MaskableMoney } from "./maskable-money.tsx";
 import { messages } from "./messages.ts";
 import "./notices.css";
 

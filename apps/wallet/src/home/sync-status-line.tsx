@@ -3,10 +3,10 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { AccountView } from "../session/index.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
+import { ClockNotice } from "../sync/clock-notice.tsx";
+import { ScanProgress } from "../sync/scan-progress.tsx";
 import { BalanceNote } from "./balance-note.tsx";
-import { ClockNotice } from "./clock-notice.tsx";
 import { messages } from "./messages.ts";
-import { ScanProgress } from "./scan-progress.tsx";
 import "./sync-status-line.css";
 
 /** A sync more recent than this is described as "just now". */

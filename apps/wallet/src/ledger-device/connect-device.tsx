@@ -1,15 +1,15 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { Button, Field, Fold, Notice, Switch } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { hasWebHid, ledgerDevice } from "../device-access/this-browser.ts";
+import { useTask } from "../errors/use-task.ts";
 import { messages as payMessages } from "../pay/messages.ts";
-import { ScanStartForm } from "../settings/accounts/scan-start.tsx";
 import { messages as startMessages } from "../start/messages.ts";
-import { useTask } from "../start/use-task.ts";
+import { ScanStartForm } from "../sync/scan-start.tsx";
 import type { AccountSource, Vault } from "../vault/vault.ts";
 import { DevicePrompt } from "./device-prompt.tsx";
 import { explainDeviceError } from "./explain-device-error.ts";
 import { messages } from "./messages.ts";
-import { hasWebHid, ledgerDevice } from "./this-browser.ts";
 import "./connect-device.css";
 
 const MAX_ACCOUNT_INDEX = 2 ** 31 - 1;

@@ -1,8 +1,8 @@
 import type { LedgerStatus } from "@mobilecoin-ts/sdk/ledger-device";
 import { Button, Code, Notice, number } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
+import { ledgerDevice } from "../device-access/this-browser.ts";
 import { messages } from "./messages.ts";
-import { ledgerDevice } from "./this-browser.ts";
 
 /** The number of characters that the device shows at each end of an address. */
 const SHOWN_CHARACTERS = 8;

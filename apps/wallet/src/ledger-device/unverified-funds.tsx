@@ -1,11 +1,11 @@
 import { amount, Button, list, Notice } from "@mobilecoin-ts/ui";
-import { useHiddenAmounts } from "../home/hidden-amounts.ts";
+import { ledgerDevice } from "../device-access/this-browser.ts";
+import { useTask } from "../errors/use-task.ts";
+import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
-import { useTask } from "../start/use-task.ts";
 import { DevicePrompt } from "./device-prompt.tsx";
 import { explainDeviceError } from "./explain-device-error.ts";
 import { messages } from "./messages.ts";
-import { ledgerDevice } from "./this-browser.ts";
 
 /** Lists the funds that a Ledger account's balance omits until the device has supplied their key images. */
 export function UnverifiedFunds() {

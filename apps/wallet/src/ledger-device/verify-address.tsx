@@ -1,8 +1,8 @@
 import type { DeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
 import { Fold, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { useTask } from "../errors/use-task.ts";
 import { useAccount, useSession } from "../session/index.ts";
-import { useTask } from "../start/use-task.ts";
 import { messages } from "./messages.ts";
 import "./connect-device.css";
 import "./verify-address.css";

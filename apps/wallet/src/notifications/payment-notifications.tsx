@@ -1,6 +1,6 @@
 import { go, toast } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
-import { areAmountsHidden } from "../home/hidden-amounts.ts";
+import { areAmountsHidden } from "../masking/hidden-amounts.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { watchIncomingPayments } from "./incoming-payments.ts";
 import { messages } from "./messages.ts";

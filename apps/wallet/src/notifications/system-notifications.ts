@@ -1,4 +1,4 @@
-import { STORAGE_KEYS } from "../local-storage.ts";
+import { STORAGE_KEYS } from "../browser/local-storage.ts";
 
 export type NotificationState = "on" | "off" | "blocked" | "unsupported";
 

@@ -1,8 +1,10 @@
 import { amount as amountText, Button, Field, language, Notice, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
+import { FiatValue } from "../prices/fiat-value.tsx";
+import { isRequestedAmount } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
-import { FiatValue } from "../settings/rates/fiat-value.tsx";
 import { AmountField } from "./amount/amount-field.tsx";
 import { Available } from "./amount/available.tsx";
 import { useBalanceCheck, useMaxAmount } from "./amount/balance-check.ts";
@@ -12,11 +14,9 @@ import { SendAmountField } from "./amount/send-amount-field.tsx";
 import { messages } from "./messages.ts";
 import { OtherServer } from "./other-server.tsx";
 import type { Draft } from "./pay-flow.ts";
-import { isRequestedAmount } from "./payee.ts";
 import { PayeeHead } from "./payee-head.tsx";
-import { isRedemption } from "./redemption.ts";
 import { RepeatWarning } from "./repeat-warning.tsx";
-import { ReturnLink } from "./return-link.tsx";
+import { ReturnLink } from "./return-link/return-link.tsx";
 import { SyncNotice } from "./sync-notice.tsx";
 import "./actions.css";
 

@@ -1,9 +1,9 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { Button } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import type { Spend } from "./spend/spend-review.ts";
-import { SpendSheet } from "./spend/spend-sheet.tsx";
-import { openStatus } from "./spend/use-spend-review.ts";
+import type { Spend } from "../spend/spend-review.ts";
+import { SpendSheet } from "../spend/spend-sheet.tsx";
+import { openStatus } from "../spend/use-spend-review.ts";
 
 export interface CancelButtonProps {
   /** The text of the button and its review. */

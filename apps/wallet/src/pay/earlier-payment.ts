@@ -1,6 +1,6 @@
 import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
 import { amount, date, type Token } from "@mobilecoin-ts/ui/format";
-import { timeOf } from "../home/entry-facts.ts";
+import { timeOf } from "../activity/entry-facts.ts";
 import { messages } from "./messages.ts";
 
 /** Returns the warning about a request's confirmed payments, or undefined if it has none. */

@@ -1,4 +1,4 @@
-import type { Pages } from "../shell/page-table.ts";
+import type { Pages } from "../navigation/page-table.ts";
 import { GiftsPage } from "./gifts/gifts-page.tsx";
 import { PayPage } from "./pay-page.tsx";
 

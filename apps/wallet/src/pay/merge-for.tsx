@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { ledgerDevice } from "../ledger-device/this-browser.ts";
+import { ledgerDevice } from "../device-access/this-browser.ts";
+import { serversOf } from "../recipients/servers.ts";
 import { useAccount, useSession } from "../session/index.ts";
+import type { Cost } from "../spend/spend-review.ts";
 import { MergePage } from "./merge-page.tsx";
 import { Merging } from "./merging.ts";
-import { serversOf } from "./servers.ts";
-import type { Cost } from "./spend/spend-review.ts";
 
 export interface MergeForProps {
   readonly amount: bigint;

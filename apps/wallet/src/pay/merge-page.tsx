@@ -1,11 +1,11 @@
 import { amount as amountText, Button, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
+import { type Cost, quoteFee } from "../spend/spend-review.ts";
+import { useSpendReview } from "../spend/use-spend-review.ts";
 import { completedSteps, hasCompletedPlan, type MergeState } from "./merging.ts";
 import { messages } from "./messages.ts";
-import { ConfirmButton, ReviewFacts } from "./spend/review-parts.tsx";
-import { type Cost, quoteFee } from "./spend/spend-review.ts";
-import { useSpendReview } from "./spend/use-spend-review.ts";
 import "./merge-page.css";
 
 /** The estimated time for one merge payment, from building it to its inclusion in the ledger. */

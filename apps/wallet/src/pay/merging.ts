@@ -1,7 +1,7 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
-import type { DeviceAccess } from "../ledger-device/device-access.ts";
-import { type FailureReason, failureReasonOf } from "./failure.ts";
+import type { DeviceAccess } from "../device-access/device-access.ts";
+import { type FailureReason, failureReasonOf } from "../errors/transfers/failure.ts";
 
 /** The progress of merging an account's outputs. */
 export type MergeState =

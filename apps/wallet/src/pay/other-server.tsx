@@ -1,11 +1,11 @@
 import { Button, Notice } from "@mobilecoin-ts/ui";
-import { addServer, mayConnect } from "../allow-connections.ts";
+import { addReturnUrl } from "../codes/return-url.ts";
 import { GatewayNotice } from "../gateway/gateway-notice.tsx";
+import { addServer, mayConnect } from "../network/allow-connections.ts";
 import { useSession } from "../session/index.ts";
 import { reloadPage } from "../session/reload-guard.ts";
 import { messages } from "./messages.ts";
 import type { Draft } from "./pay-flow.ts";
-import { addReturnUrl } from "./return-url.ts";
 
 /** Offers to allow the recipient's Fog server if the page may not connect to it yet. */
 export function OtherServer({ payee: { fogHost, code }, returnUrl }: Pick<Draft, "payee" | "returnUrl">) {

@@ -2,19 +2,19 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, expect, test, vi } from "vitest";
-import { statusOf } from "../payments/status.ts";
+import { BURN, understand } from "../recipients/payee.ts";
+import { statusOf } from "../session/payments/status.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { memoryVault } from "../session/testing/memory-vault.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
+import { sendTracked } from "../spend/journaled.ts";
+import { cancelOfferSpend, giftSpend, swapSpend } from "../spend/link-spends.ts";
+import { cancelPaymentSpend, resendSpend, type Spender } from "../spend/payment-spend.ts";
+import { type Spend, SpendReview } from "../spend/spend-review.ts";
+import { openGiftRecords } from "../vault/records/gift-records.ts";
 import { GiftList } from "./gifts/gift-list.ts";
-import { openGiftRecords } from "./gifts/gift-records.ts";
 import { Merging } from "./merging.ts";
 import { PayFlow } from "./pay-flow.ts";
-import { BURN, understand } from "./payee.ts";
-import { sendTracked } from "./spend/journaled.ts";
-import { cancelOfferSpend, giftSpend, swapSpend } from "./spend/link-spends.ts";
-import { cancelPaymentSpend, resendSpend, type Spender } from "./spend/payment-spend.ts";
-import { type Spend, SpendReview } from "./spend/spend-review.ts";
 
 const MOB = 10n ** 12n;
 

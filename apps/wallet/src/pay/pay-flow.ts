@@ -1,9 +1,9 @@
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
-import type { Payee } from "./payee.ts";
-import { redemptionMemo } from "./redemption.ts";
-import { paymentSpend, type Spender } from "./spend/payment-spend.ts";
-import type { Spend } from "./spend/spend-review.ts";
+import { redemptionMemo } from "../codes/redemption.ts";
+import type { Payee } from "../recipients/payee.ts";
+import { paymentSpend, type Spender } from "../spend/payment-spend.ts";
+import type { Spend } from "../spend/spend-review.ts";
 
 /** The payment details that the user has entered so far. */
 export interface Draft {

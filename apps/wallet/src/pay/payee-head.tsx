@@ -1,9 +1,9 @@
 import { Button, Code, Field, Icon, Initial, Seal, toast, Verbatim } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import type { Payee } from "../recipients/payee.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
 import { useOtherAccounts } from "./own-accounts.ts";
-import type { Payee } from "./payee.ts";
 import "./payee-head.css";
 
 /** Shows the recipient's name and expandable address, and lets the user save a new recipient as a contact. */

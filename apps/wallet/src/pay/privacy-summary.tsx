@@ -1,8 +1,8 @@
 import { Facts } from "@mobilecoin-ts/ui";
+import type { Payee } from "../recipients/payee.ts";
+import { hostOf, serversOf } from "../recipients/servers.ts";
 import { useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
-import type { Payee } from "./payee.ts";
-import { hostOf, serversOf } from "./servers.ts";
 
 /** Summarizes what each party learns from a payment, based on docs/fog-privacy.md. */
 export function PrivacySummary({ payee }: { readonly payee: Payee }) {

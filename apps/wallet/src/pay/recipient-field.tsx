@@ -1,11 +1,11 @@
 import { Button, Field, language } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { readTextFile } from "../read-text-file.ts";
+import { readTextFile } from "../browser/read-text-file.ts";
+import { contactsNamed, type Payee, type Understood, understand } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { typedAmount } from "./amount/read-amount.ts";
 import { messages } from "./messages.ts";
 import { useOtherAccounts } from "./own-accounts.ts";
-import { contactsNamed, type Payee, type Understood, understand } from "./payee.ts";
 import { recentFirst } from "./recent-first.ts";
 import { RecipientList } from "./recipient-list.tsx";
 import { CodeReader } from "./scan/reader.ts";

@@ -2,9 +2,9 @@ import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
 import { Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { InProgressNotice, type InProgressNoticeProps } from "../payments/in-progress-notice.tsx";
+import type { Payee } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { describeEarlierPayments } from "./earlier-payment.ts";
-import type { Payee } from "./payee.ts";
 
 /** Warns if a payment request has already been paid, or if a payment to the same recipient is in progress or recent. */
 export function RepeatWarning({

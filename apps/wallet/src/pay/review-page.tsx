@@ -1,16 +1,16 @@
 import { amount as amountText, Fold, LinkButton, Money, Notice, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
+import { FiatValue } from "../prices/fiat-value.tsx";
+import { isRequestedAmount } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
-import { FiatValue } from "../settings/rates/fiat-value.tsx";
+import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
+import type { ShownReview } from "../spend/use-spend-review.ts";
 import { messages } from "./messages.ts";
 import type { Order } from "./pay-flow.ts";
-import { isRequestedAmount } from "./payee.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { PrivacySummary } from "./privacy-summary.tsx";
 import { RepeatWarning } from "./repeat-warning.tsx";
-import { ConfirmButton, ReviewFacts } from "./spend/review-parts.tsx";
-import type { ShownReview } from "./spend/use-spend-review.ts";
 import "./actions.css";
 import "./review-page.css";
 

@@ -1,7 +1,8 @@
 import { mainnet, testnet } from "@mobilecoin-ts/sdk";
 import type { ComponentChildren } from "preact";
+import { presetSource } from "../network/rates/rate-preset.ts";
+import { BURN, type Payee } from "../recipients/payee.ts";
 import { SessionProvider, tokenOf } from "../session/index.ts";
-import { presetSource } from "../session/rate-preset.ts";
 import {
   emptyView,
   SAMPLE_CODE,
@@ -11,16 +12,15 @@ import {
   sampleContacts,
   sampleSession,
 } from "../session/testing/sample-session.ts";
+import { PasswordSheet } from "../spend/password-sheet.tsx";
+import type { Cost, ReviewState } from "../spend/spend-review.ts";
 import { AmountPage } from "./amount-page.tsx";
 import { MergePage } from "./merge-page.tsx";
 import type { MergeState } from "./merging.ts";
-import { PasswordSheet } from "./password-sheet.tsx";
 import type { Draft, Order } from "./pay-flow.ts";
-import { BURN, type Payee } from "./payee.ts";
 import { RecipientPage } from "./recipient-page.tsx";
 import { ReviewPage } from "./review-page.tsx";
 import { ScanView } from "./scan/scan-sheet.tsx";
-import type { Cost, ReviewState } from "./spend/spend-review.ts";
 
 const MOB = 10n ** 12n;
 const noop = () => {};

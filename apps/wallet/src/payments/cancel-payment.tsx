@@ -1,11 +1,11 @@
 import { Button, Sheet, toast } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import { cancelPaymentSpend } from "../pay/spend/payment-spend.ts";
-import { SpendSheet } from "../pay/spend/spend-sheet.tsx";
-import { useSpender } from "../pay/spend/use-spend-review.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
+import { isStoppedByUser } from "../session/payments/status.ts";
+import { cancelPaymentSpend } from "../spend/payment-spend.ts";
+import { SpendSheet } from "../spend/spend-sheet.tsx";
+import { useSpender } from "../spend/use-spend-review.ts";
 import { messages } from "./messages.ts";
-import { isStoppedByUser } from "./status.ts";
 
 interface CancelPaymentProps {
   readonly payment: PagePayment;

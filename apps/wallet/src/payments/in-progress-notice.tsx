@@ -2,11 +2,11 @@ import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { amount, LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
+import type { SpendIntent } from "../session/payments/spend-intents.ts";
+import { statusPath } from "../session/payments/status.ts";
+import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { messages } from "./messages.ts";
 import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
-import type { SpendIntent } from "./spend-intents.ts";
-import { statusPath } from "./status.ts";
-import { useUnjournaled } from "./use-intents.ts";
 import { usePayee } from "./use-payee.ts";
 
 export interface InProgressNoticeProps {

@@ -1,12 +1,12 @@
 import { Money, Section, When } from "@mobilecoin-ts/ui";
 import { type AccountView, type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
-import { amountsOf } from "./amounts.ts";
+import { amountsOf } from "../session/payments/amounts.ts";
+import type { SpendIntent } from "../session/payments/spend-intents.ts";
+import { type Status, statusOf } from "../session/payments/status.ts";
+import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { messages } from "./messages.ts";
 import { IntentStatus, PaymentStatus } from "./payment-status.tsx";
 import { listUnsynced } from "./recent-payments.ts";
-import type { SpendIntent } from "./spend-intents.ts";
-import { type Status, statusOf } from "./status.ts";
-import { useUnjournaled } from "./use-intents.ts";
 import { usePayee } from "./use-payee.ts";
 import "./outbox.css";
 

@@ -1,20 +1,20 @@
 import { Button, Icon, type IconName, LinkButton, number, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { failureReasonOf } from "../pay/failure.ts";
+import { failureReasonOf } from "../errors/transfers/failure.ts";
+import { SCAN_PATH } from "../navigation/account-paths.ts";
 import { messages as payMessages } from "../pay/messages.ts";
-import { resendSpend } from "../pay/spend/payment-spend.ts";
-import { ConfirmButton, ReviewFacts } from "../pay/spend/review-parts.tsx";
-import { useSpendReview } from "../pay/spend/use-spend-review.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
-import { SCAN_PATH } from "../settings/accounts/paths.ts";
-import { amountsOf } from "./amounts.ts";
+import { amountsOf } from "../session/payments/amounts.ts";
+import { LINK_PREFIX, type SpendIntent } from "../session/payments/spend-intents.ts";
+import { isStoppedByUser, type Status, statusOf, statusPath } from "../session/payments/status.ts";
+import { useIntents } from "../session/payments/use-intents.ts";
+import { resendSpend } from "../spend/payment-spend.ts";
+import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
+import { useSpendReview } from "../spend/use-spend-review.ts";
 import { estimateDuration } from "./block-time.ts";
 import { CancelPayment } from "./cancel-payment.tsx";
 import { messages } from "./messages.ts";
-import { LINK_PREFIX, type SpendIntent } from "./spend-intents.ts";
-import { isStoppedByUser, type Status, statusOf, statusPath } from "./status.ts";
-import { useIntents } from "./use-intents.ts";
 import "./payment-status.css";
 
 const ICONS: Readonly<Record<Status, IconName>> = {

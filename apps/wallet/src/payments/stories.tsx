@@ -1,7 +1,8 @@
 import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import { Page } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
-import { CONFIRMED_PREFIX } from "../local-storage.ts";
+import { CONFIRMED_PREFIX } from "../browser/local-storage.ts";
+import { StatusPage } from "../pay/status-page.tsx";
 import { type PagePayment, SessionProvider } from "../session/index.ts";
 import {
   SAMPLE_CODE,
@@ -13,7 +14,6 @@ import {
 import { AccountPage } from "../settings/accounts/account-page.tsx";
 import { PreparePayment } from "../settings/signing/prepare-payment.tsx";
 import { Outbox } from "./outbox.tsx";
-import { StatusPage } from "./status-page.tsx";
 
 const key = new Uint8Array(32);
 const address = {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
-import { type Payee, understand } from "../pay/payee.ts";
+import { type Payee, understand } from "../recipients/payee.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
-import type { SpendIntent } from "./spend-intents.ts";
+import type { SpendIntent } from "../session/payments/spend-intents.ts";
 
 /** Returns a payment's only recipient, or undefined while it loads or if there is not exactly one. */
 export function usePayee(payment: PagePayment | SpendIntent): Payee | undefined {

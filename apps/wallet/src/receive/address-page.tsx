@@ -11,11 +11,11 @@ import {
   When,
 } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
-import { MaskableMoney } from "../home/maskable-money.tsx";
 import { VerifyAddress } from "../ledger-device/verify-address.tsx";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
-import { CodeCard } from "./code-card.tsx";
-import { mobLink } from "./links.ts";
+import { CodeCard } from "../sharing/code-card.tsx";
+import { mobLink } from "../sharing/links.ts";
 import { messages } from "./messages.ts";
 import { type RequestState, requestStateOf, type StoredRequest } from "./requests.ts";
 import { SyncNotice } from "./sync-notice.tsx";

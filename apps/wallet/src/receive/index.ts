@@ -1,4 +1,4 @@
-import type { Pages } from "../shell/page-table.ts";
+import type { Pages } from "../navigation/page-table.ts";
 import { ReceivePage } from "./receive-page.tsx";
 
 export const pages: Pages = { receive: ReceivePage };

@@ -1,11 +1,11 @@
 import { amount, Button, CopyButton, Money, Notice, Page, Section, ShareButton } from "@mobilecoin-ts/ui";
-import { EntryDays } from "../home/entry-days.tsx";
-import { entryPage } from "../home/history/entry-pages.ts";
-import { OlderHistory } from "../home/history/older-history.tsx";
+import { EntryDays } from "../activity/entry-days.tsx";
+import { entryPage } from "../activity/entry-pages.ts";
+import { OlderHistory } from "../activity/older-history.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
-import { CodeCard } from "./code-card.tsx";
-import { ForOtherWallets } from "./for-other-wallets.tsx";
-import { mobLink, webLink } from "./links.ts";
+import { CodeCard } from "../sharing/code-card.tsx";
+import { ForOtherWallets } from "../sharing/for-other-wallets.tsx";
+import { mobLink, webLink } from "../sharing/links.ts";
 import { messages } from "./messages.ts";
 import { type RequestState, requestStateOf, type StoredRequest } from "./requests.ts";
 import { SyncNotice } from "./sync-notice.tsx";

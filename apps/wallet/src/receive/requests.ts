@@ -1,7 +1,7 @@
 import { list, optional, type Shape, struct, text, u64 } from "@mobilecoin-ts/documents";
 import type { ReadonlySignal } from "@preact/signals";
 import type { HistoryEntry } from "../session/session.ts";
-import { moment, type VaultData, VaultRecord } from "../session/vault-record.ts";
+import { moment, type VaultData, VaultRecord } from "../vault/records/vault-record.ts";
 
 /** A payment request that the user has created. */
 export interface StoredRequest {

@@ -1,9 +1,9 @@
 import { Notice } from "@mobilecoin-ts/ui";
-import { ClockNotice } from "../home/clock-notice.tsx";
-import { ResyncNotice } from "../home/resync-notice.tsx";
 import { useAccount } from "../session/index.ts";
 import { isChainChanged } from "../session/resync.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
+import { ClockNotice } from "../sync/clock-notice.tsx";
+import { ResyncNotice } from "../sync/resync-notice.tsx";
 import { messages } from "./messages.ts";
 
 /** Warns if incoming payments may not be visible yet. */

@@ -2,7 +2,7 @@ import { AccountKey, encodePrintable, GIFT_CODE_SUBADDRESS, generateMnemonic } f
 import { mainnet, openWallet } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { statusOf } from "../payments/status.ts";
+import { statusOf } from "./payments/status.ts";
 import type { OpenAccount } from "./session.ts";
 import { ledgerWithDecoys } from "./testing/decoys.ts";
 import { TestBrowser } from "./testing/test-browser.ts";

@@ -2,9 +2,10 @@ import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import { isSameVault } from "../vault/identity.ts";
+import { type AccountRecord, openAccountRecord } from "../vault/records/account-record.ts";
+import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { AccountHistory, type AccountHistoryOptions } from "./account-history.ts";
-import { type AccountRecord, openAccountRecord } from "./account-record.ts";
 import { DeviceAlerts } from "./device-alerts.ts";
 import { migrateLegacyPayments } from "./legacy-payments.ts";
 import { OwnOffers } from "./own-offers.ts";
@@ -12,7 +13,6 @@ import { PaymentJournal } from "./payment-journal.ts";
 import { archivePayments, isChainChanged, startNextStore } from "./resync.ts";
 import type { AccountView, OpenAccount, SyncStatus } from "./session.ts";
 import { ignoreAbsentSigner } from "./signer-absence.ts";
-import type { VaultRecord } from "./vault-record.ts";
 
 /** The polling intervals for a visible and a hidden page, in milliseconds. */
 const VISIBLE_POLL_MS = 4_000;

@@ -1,6 +1,6 @@
 import { formatNetwork, mainnet, type Network, testnet } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { servedNetwork } from "../served-network.ts";
+import { servedNetwork } from "../network/served-network.ts";
 import { chooseNetwork, chosenNetwork } from "./chosen-network.ts";
 
 let isVaultStored: boolean;

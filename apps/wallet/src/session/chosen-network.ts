@@ -1,7 +1,7 @@
 import { mainnet, type Network, testnet } from "@mobilecoin-ts/sdk/worker";
-import { STORAGE_KEYS } from "../local-storage.ts";
-import { isSameFog, networkKind } from "../network-kind.ts";
-import { cachedServedNetwork, cacheServedNetwork, fetchServedNetwork } from "../served-network.ts";
+import { STORAGE_KEYS } from "../browser/local-storage.ts";
+import { isSameFog, networkKind } from "../network/network-kind.ts";
+import { cachedServedNetwork, cacheServedNetwork, fetchServedNetwork } from "../network/served-network.ts";
 import { hasStoredVault } from "../vault/stored-vault.ts";
 
 /**
@@ -36,7 +36,7 @@ export async function chosenNetwork(hasVault = hasStoredVault): Promise<NetworkR
   const choice = readChoice();
   if (choice === "served") return resolveServed(hasVault);
   if (typeof choice === "string") return resolvePreset({ mainnet, testnet }[choice]);
-  return { kind: "ready", network: (await import("../network-files.ts")).parseNetwork(choice.file) };
+  return { kind: "ready", network: (await import("../network/network-files.ts")).parseNetwork(choice.file) };
 }
 
 async function resolveServed(hasVault: () => Promise<boolean>): Promise<NetworkResolution> {
@@ -90,7 +90,7 @@ export function isSameChain(a: Network, b: Network): boolean {
 /** Selects the network to use after the next reload. @throws SdkError `InvalidNetwork` if the file is invalid */
 export async function chooseNetwork(choice: NetworkChoice | Network): Promise<void> {
   if (typeof choice === "string") return localStorage.setItem(STORAGE_KEYS.network, choice);
-  const { formatNetwork, parseNetwork } = await import("../network-files.ts");
+  const { formatNetwork, parseNetwork } = await import("../network/network-files.ts");
   localStorage.setItem(
     STORAGE_KEYS.network,
     `file ${formatNetwork("file" in choice ? parseNetwork(choice.file) : choice)}`,

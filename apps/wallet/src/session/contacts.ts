@@ -3,8 +3,8 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { bool, list, type Shape, struct, text, withDefault } from "@mobilecoin-ts/documents";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { computed } from "@preact/signals";
+import { type VaultData, VaultRecord } from "../vault/records/vault-record.ts";
 import type { Contact, Contacts } from "./session.ts";
-import { type VaultData, VaultRecord } from "./vault-record.ts";
 
 export const contactsSchema: Shape<readonly Contact[]> = list(
   struct<Contact>({

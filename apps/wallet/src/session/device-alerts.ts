@@ -5,10 +5,10 @@
  */
 import type { HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
-import type { AccountRecord } from "./account-record.ts";
+import type { AccountRecord } from "../vault/records/account-record.ts";
+import type { VaultData, VaultRecord } from "../vault/records/vault-record.ts";
 import { measureEffect } from "./history.ts";
 import { joinTakenOffers } from "./known-swaps.ts";
-import type { VaultData, VaultRecord } from "./vault-record.ts";
 
 /** All of the account's entries in one block. */
 type Block = readonly LedgerEntry[];

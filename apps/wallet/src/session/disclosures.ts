@@ -1,8 +1,8 @@
 import { list, mapped, refuseValue, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { batch, computed, signal } from "@preact/signals";
+import { moment, type VaultData, VaultRecord } from "../vault/records/vault-record.ts";
 import type { Disclosure, Disclosures } from "./session.ts";
-import { moment, type VaultData, VaultRecord } from "./vault-record.ts";
 
 const ACTIONS: readonly Disclosure["action"][] = [
   "sync",

@@ -1,6 +1,6 @@
 import type { EnclaveCheck, Network } from "@mobilecoin-ts/sdk";
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { originOf } from "../allow-connections.ts";
+import { originOf } from "../network/allow-connections.ts";
 
 /** The latest attestation check for each enclave and server. */
 export class EnclaveLog {

@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { isFresh } from "../network/rates/rate.ts";
+import { presetSource } from "../network/rates/rate-preset.ts";
 import { followRate } from "./exchange-rate.ts";
-import { isFresh } from "./rate.ts";
-import { presetSource } from "./rate-preset.ts";
 import type { RateSource, SettingValues } from "./session.ts";
 
 const MINUTE = 60_000;

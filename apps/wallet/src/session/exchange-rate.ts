@@ -1,7 +1,7 @@
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
+import { FRESH_MS, type Rate } from "../network/rates/rate.ts";
+import { fetchPrices, rateFrom } from "../network/rates/rate-response.ts";
 import type { Device } from "./device.ts";
-import { FRESH_MS, type Rate } from "./rate.ts";
-import { fetchPrices, rateFrom } from "./rate-response.ts";
 import type { Disclosures, RateSource, Settings } from "./session.ts";
 
 const POLL_MS = 5 * 60_000;

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
-import type { AccountRecord } from "./account-record.ts";
+import type { AccountRecord } from "../vault/records/account-record.ts";
 import { listPositions } from "./entry-positions.ts";
 import { joinSwaps, joinTakenOffers } from "./known-swaps.ts";
 import { formatChangeNoteKey, noteOfAddress } from "./notes.ts";

@@ -4,7 +4,7 @@
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
-import type { KnownSwap, OwnOffer } from "./account-record.ts";
+import type { KnownSwap, OwnOffer } from "../vault/records/account-record.ts";
 
 type Block = readonly LedgerEntry[];
 

@@ -2,12 +2,12 @@
 import { list, optional, readJson, type Shape, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
-import { BURN_CODE } from "../pay/burn-address.ts";
-import { redemptionMemo } from "../pay/redemption.ts";
+import { BURN_CODE } from "../codes/burn-address.ts";
+import { redemptionMemo } from "../codes/redemption.ts";
+import type { AccountRecord } from "../vault/records/account-record.ts";
+import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault } from "../vault/vault.ts";
-import type { AccountRecord } from "./account-record.ts";
 import type { HistoryEntry, Notes, PagePayment } from "./session.ts";
-import type { VaultRecord } from "./vault-record.ts";
 
 interface SentPayment {
   readonly id: string;

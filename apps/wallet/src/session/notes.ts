@@ -1,8 +1,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { record, text } from "@mobilecoin-ts/documents";
+import { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { Notes } from "./session.ts";
-import { VaultRecord } from "./vault-record.ts";
 
 export const notesShape = record(text);
 

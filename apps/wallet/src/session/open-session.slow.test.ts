@@ -2,8 +2,8 @@ import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { mainnet, openWallet, testnet } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { beforeEach, expect, test, vi } from "vitest";
+import { openNetworkRecord } from "../vault/records/network-record.ts";
 import type { Vault } from "../vault/vault.ts";
-import { openNetworkRecord } from "./network-record.ts";
 import { openSession } from "./open-session.ts";
 import { PASSWORD, TestBrowser } from "./testing/test-browser.ts";
 

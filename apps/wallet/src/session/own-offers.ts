@@ -1,8 +1,8 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
-import type { AccountRecord, OwnOffer } from "./account-record.ts";
-import type { VaultRecord } from "./vault-record.ts";
+import type { AccountRecord, OwnOffer } from "../vault/records/account-record.ts";
+import type { VaultRecord } from "../vault/records/vault-record.ts";
 
 /**
  * The user's open swap offers. The SDK's store is not part of a backup, so the vault has a copy from which the SDK gets

@@ -1,10 +1,10 @@
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { AccountRecord } from "./account-record.ts";
+import type { AccountRecord } from "../vault/records/account-record.ts";
+import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { PagePayment, Payments, SendAttempt } from "./session.ts";
 import { ignoreAbsentSigner } from "./signer-absence.ts";
-import type { VaultRecord } from "./vault-record.ts";
 
 /** The prefixes of the locks that a tab holds while it signs or sends a payment, and only while it sends one. */
 const HOLD_LOCK = "mobilecoin-wallet payment ";

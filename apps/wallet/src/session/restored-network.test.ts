@@ -1,8 +1,8 @@
 import { mainnet, memoryStore, type Network, testnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
+import { openNetworkRecord, recordProviderUse } from "../vault/records/network-record.ts";
 import { openTab } from "../vault/testing/open-tab.ts";
 import type { Vault } from "../vault/vault.ts";
-import { openNetworkRecord, recordProviderUse } from "./network-record.ts";
 import { recordNetwork } from "./restored-network.ts";
 
 const OTHER_FOG = { ...mainnet, fog: testnet.fog! };

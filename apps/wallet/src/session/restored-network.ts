@@ -1,9 +1,9 @@
 import type { Network } from "@mobilecoin-ts/sdk/worker";
-import { fogProviderOf } from "../network-kind.ts";
+import { fogProviderOf } from "../network/network-kind.ts";
 import { isSameVault } from "../vault/identity.ts";
+import { openNetworkRecord } from "../vault/records/network-record.ts";
 import type { Vault } from "../vault/vault.ts";
 import { isCutOff, isSameChain, type NetworkChange } from "./chosen-network.ts";
-import { openNetworkRecord } from "./network-record.ts";
 
 /**
  * Records the network in the unlocked vault. If the vault was restored from a backup that used another Fog provider,
@@ -15,7 +15,7 @@ export async function recordNetwork(vault: Vault, network: Network): Promise<Net
   const [record, origin, { formatNetwork, parseNetwork }] = await Promise.all([
     openNetworkRecord(vault, network.chainId),
     vault.origin(),
-    import("../network-files.ts"),
+    import("../network/network-files.ts"),
   ]);
   const [file, provider] = [formatNetwork(network), fogProviderOf(network)];
   const accept = () => record.change((last) => ({ ...last, file, provider, vault: origin }));

@@ -4,9 +4,9 @@
  */
 import { list, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
-import type { AccountRecord } from "./account-record.ts";
+import type { AccountRecord } from "../vault/records/account-record.ts";
+import { moment, type VaultData, VaultRecord } from "../vault/records/vault-record.ts";
 import type { SyncStatus } from "./session.ts";
-import { moment, type VaultData, VaultRecord } from "./vault-record.ts";
 
 /** A payment that was confirmed or could still be confirmed when its account was resynced. */
 interface ArchivedPayment {

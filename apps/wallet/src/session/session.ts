@@ -11,8 +11,8 @@ import type {
 import { findToken } from "@mobilecoin-ts/sdk/internal/values";
 import type { FromWorker, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import type { ReadonlySignal } from "@preact/signals";
+import type { Rate } from "../network/rates/rate.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
-import type { Rate } from "./rate.ts";
 
 /** The state of an unlocked wallet. Screens read its signals and call its methods. It does no rendering. */
 export interface Session {

@@ -9,9 +9,9 @@ import {
   u64,
   withDefault,
 } from "@mobilecoin-ts/documents";
+import { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { RateSource, Settings, SettingValues } from "./session.ts";
-import { VaultRecord } from "./vault-record.ts";
 
 const DEFAULTS: SettingValues = {
   lockAfterMinutes: 10,

@@ -1,7 +1,7 @@
 import { Button, Field, number, TextArea } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { readTextFile } from "../read-text-file.ts";
+import { readTextFile } from "../browser/read-text-file.ts";
 import { messages } from "./messages.ts";
 import "./file-field.css";
 

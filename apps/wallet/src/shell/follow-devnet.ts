@@ -1,6 +1,6 @@
 import { isDevnet } from "@mobilecoin-ts/sdk/internal/values";
 import { computed } from "@preact/signals";
-import { isSameNetwork } from "../network-kind.ts";
+import { isSameNetwork } from "../network/network-kind.ts";
 import { chosenNetwork } from "../session/chosen-network.ts";
 import type { Session } from "../session/index.ts";
 import { reloadPage } from "../session/reload-guard.ts";

@@ -1,4 +1,4 @@
-import { STORAGE_KEYS } from "../local-storage.ts";
+import { STORAGE_KEYS } from "../browser/local-storage.ts";
 
 /** The events that indicate user activity. */
 const ACTIVITY_EVENTS = ["pointerdown", "keydown", "wheel", "touchstart"] as const;

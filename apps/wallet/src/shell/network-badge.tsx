@@ -1,5 +1,5 @@
 import type { Network } from "@mobilecoin-ts/sdk";
-import { networkKind } from "../network-kind.ts";
+import { networkKind } from "../network/network-kind.ts";
 import { messages } from "./messages.ts";
 import "./network-badge.css";
 

@@ -1,5 +1,5 @@
 import type { ComponentType } from "preact";
-import type { Pages } from "./page-table.ts";
+import type { Pages } from "../navigation/page-table.ts";
 
 /** A group of pages that loads when one of them is opened, or in the background. */
 interface PageGroup {

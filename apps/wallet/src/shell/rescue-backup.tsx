@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { BackupButton } from "../start/backup-button.tsx";
+import { BackupButton } from "../credentials/backup-button.tsx";
 import { openVault, type Vault } from "../vault/index.ts";
 import { messages } from "./messages.ts";
 

@@ -1,7 +1,7 @@
 import { Fold } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { BackupButton } from "../start/backup-button.tsx";
-import { ShowPhrase } from "../start/show-phrase.tsx";
+import { BackupButton } from "../credentials/backup-button.tsx";
+import { ShowPhrase } from "../credentials/show-phrase.tsx";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { messages } from "./messages.ts";
 

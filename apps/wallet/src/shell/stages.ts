@@ -7,12 +7,12 @@ import type { ComponentChild } from "preact";
 import { chosenNetwork, type NetworkResolution } from "../session/chosen-network.ts";
 import { guardVault } from "../session/reload-guard.ts";
 import { messages as startMessages } from "../start/messages.ts";
-import { startVault } from "../startup.ts";
 import type { Vault } from "../vault/index.ts";
 import { type BrowserProblem, findBrowserProblem } from "./browser-support.ts";
 import { lockWhenIdle } from "./idle-lock.ts";
 import { messages } from "./messages.ts";
 import { preloadWallet } from "./preload.ts";
+import { startVault } from "./start-vault.ts";
 
 export type Stage =
   | { readonly kind: "opening" }

@@ -1,6 +1,6 @@
 import { Button, Notice } from "@mobilecoin-ts/ui";
+import { BackupButton } from "../credentials/backup-button.tsx";
 import type { Vault } from "../vault/vault.ts";
-import { BackupButton } from "./backup-button.tsx";
 import { messages } from "./messages.ts";
 import { StartPage } from "./start-page.tsx";
 

@@ -1,6 +1,6 @@
 import { Button } from "@mobilecoin-ts/ui";
+import { EnterPhrase, type EnterPhraseProps } from "../credentials/enter-phrase.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
-import { EnterPhrase, type EnterPhraseProps } from "./enter-phrase.tsx";
 import { messages } from "./messages.ts";
 import { StartPage } from "./start-page.tsx";
 

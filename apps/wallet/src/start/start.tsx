@@ -1,21 +1,21 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { Button, Notice, route, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo } from "preact/hooks";
+import { readReturnUrl } from "../codes/return-url.ts";
+import { NewPassword } from "../credentials/new-password.tsx";
+import { PasswordPrompt } from "../credentials/password-prompt.tsx";
+import { explainError } from "../errors/explain-error.ts";
+import { useTask } from "../errors/use-task.ts";
 import { ConnectDevice } from "../ledger-device/connect-device.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
-import { GiftGate, isPaymentLink } from "../pay/gifts/gift-gate.tsx";
-import { readReturnUrl } from "../pay/return-url.ts";
 import type { Vault } from "../vault/vault.ts";
-import { explainError } from "./explain-error.ts";
 import { ForgotPassword } from "./forgot-password.tsx";
+import { GiftGate, isPaymentLink } from "./gift-gate.tsx";
 import { messages } from "./messages.ts";
-import { NewPassword } from "./new-password.tsx";
-import { PasswordPrompt } from "./password-prompt.tsx";
 import { Restore } from "./restore.tsx";
 import { isDamage, StartFlow } from "./start-flow.ts";
 import { StartPage } from "./start-page.tsx";
 import { Unlock } from "./unlock.tsx";
-import { useTask } from "./use-task.ts";
 import { Welcome } from "./welcome.tsx";
 
 export interface StartProps {

@@ -1,10 +1,10 @@
 import { Button, LinkButton, Notice, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { BackupButton } from "../credentials/backup-button.tsx";
+import { useTask } from "../errors/use-task.ts";
 import { VaultError } from "../vault/error.ts";
 import type { Vault } from "../vault/vault.ts";
-import { BackupButton } from "./backup-button.tsx";
 import { messages } from "./messages.ts";
-import { useTask } from "./use-task.ts";
 import "./start.css";
 
 export interface StorageWarningProps {

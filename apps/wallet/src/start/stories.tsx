@@ -1,11 +1,11 @@
+import { PhraseQuiz, QuizDone } from "../credentials/phrase-quiz.tsx";
+import { PhraseSheet, ShowPhrase } from "../credentials/show-phrase.tsx";
 import { sampleSession } from "../session/testing/sample-session.ts";
 import { VaultError } from "../vault/error.ts";
 import type { PhraseMistake, PhraseReading } from "../vault/vault.ts";
 import { ForgotPassword } from "./forgot-password.tsx";
 import { messages } from "./messages.ts";
-import { PhraseQuiz, QuizDone } from "./phrase-quiz.tsx";
 import { Restore } from "./restore.tsx";
-import { PhraseSheet, ShowPhrase } from "./show-phrase.tsx";
 import { ChoosePassword, Failed, NoAccount, OpenBackup } from "./start.tsx";
 import { StartPage } from "./start-page.tsx";
 import { StorageWarning } from "./storage-warning.tsx";

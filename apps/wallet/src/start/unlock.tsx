@@ -1,8 +1,8 @@
 import { Button, LanguageSelect, Notice } from "@mobilecoin-ts/ui";
+import { PasswordPrompt } from "../credentials/password-prompt.tsx";
+import { useTask } from "../errors/use-task.ts";
 import { messages } from "./messages.ts";
-import { PasswordPrompt } from "./password-prompt.tsx";
 import { StartPage } from "./start-page.tsx";
-import { useTask } from "./use-task.ts";
 
 export interface UnlockProps {
   /** Whether the page was opened with a payment link. */

@@ -1,8 +1,8 @@
 import { Button, LanguageSelect, Notice } from "@mobilecoin-ts/ui";
+import { NewPassword } from "../credentials/new-password.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
-import { ReturnLink } from "../pay/return-link.tsx";
+import { ReturnLink } from "../pay/return-link/return-link.tsx";
 import { messages } from "./messages.ts";
-import { NewPassword } from "./new-password.tsx";
 import { StartPage } from "./start-page.tsx";
 
 export interface WelcomeProps {

@@ -3,7 +3,7 @@ import type { Network, RestorableOutputs, ScanPlan } from "@mobilecoin-ts/sdk";
 import type { DeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
 import { type FromWorker, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { Link } from "@mobilecoin-ts/sdk/worker/link";
-import { type LocalValues, readLocalStorage, restoreLocalStorage } from "../local-storage.ts";
+import { type LocalValues, readLocalStorage, restoreLocalStorage } from "../browser/local-storage.ts";
 import type { DeviceGate } from "./device-gate.ts";
 import { VaultError, type VaultErrorCode } from "./error.ts";
 import { isSameVault, type VaultIdentity } from "./identity.ts";

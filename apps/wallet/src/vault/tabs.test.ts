@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { mainnet, memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { STORAGE_KEYS } from "../local-storage.ts";
+import { STORAGE_KEYS } from "../browser/local-storage.ts";
 import { StartFlow } from "../start/start-flow.ts";
 import { openTab as openUntrackedTab } from "./testing/open-tab.ts";
 import type { Vault } from "./vault.ts";

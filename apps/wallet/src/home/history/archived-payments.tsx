@@ -1,8 +1,8 @@
 import { Fold, ShortCode, When } from "@mobilecoin-ts/ui";
+import { MaskableMoney } from "../../masking/maskable-money.tsx";
 import { tokenOf, useSession } from "../../session/index.ts";
 import { perAccount } from "../../session/per-account.ts";
 import { openPaymentArchive } from "../../session/resync.ts";
-import { MaskableMoney } from "../maskable-money.tsx";
 import { messages } from "../messages.ts";
 
 const useArchive = perAccount(({ vault, network }, { id }) =>

@@ -1,11 +1,11 @@
 import { Empty, LinkButton, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useRef } from "preact/hooks";
+import { OlderHistory } from "../../activity/older-history.tsx";
 import { useAccount } from "../../session/index.ts";
 import { EntryHead } from "./entry-head.tsx";
 import { EntryNote } from "./entry-note.tsx";
 import { EntrySummary } from "./entry-summary.tsx";
 import { messages } from "./messages.ts";
-import { OlderHistory } from "./older-history.tsx";
 import { PaymentReceipts } from "./payment-receipts.tsx";
 import "./entry-details.css";
 

@@ -1,7 +1,7 @@
 import { Money } from "@mobilecoin-ts/ui";
+import { labelEntry } from "../../activity/entry-title.ts";
+import { listedAmount } from "../../activity/listed-amount.ts";
 import { type HistoryEntry, tokenOf, useSession } from "../../session/index.ts";
-import { labelEntry } from "../entry-title.ts";
-import { listedAmount } from "../listed-amount.ts";
 import { messages } from "./messages.ts";
 
 /** Shows an entry's label and amount. The amount is never masked, because the user opened the entry to see it. */

@@ -2,9 +2,9 @@ import { Waiting } from "@mobilecoin-ts/ui";
 import type { Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
+import { EntryDays } from "../../activity/entry-days.tsx";
+import { entryPage, PAGE_LENGTH } from "../../activity/entry-pages.ts";
 import type { HistoryEntry } from "../../session/index.ts";
-import { EntryDays } from "../entry-days.tsx";
-import { entryPage, PAGE_LENGTH } from "./entry-pages.ts";
 import "./entry-list.css";
 
 export interface EntryListProps {

@@ -1,11 +1,11 @@
 import { amount, Code, date, exactTime, type Fact, Facts, Link, number, Seal, time } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { addressHashOf, timeOf } from "../../activity/entry-facts.ts";
+import { feeOf } from "../../activity/entry-totals.ts";
 import { messages as receiveMessages } from "../../receive/messages.ts";
 import { requestStateOf } from "../../receive/requests.ts";
 import { useRequests } from "../../receive/use-requests.ts";
 import { type HistoryEntry, tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { addressHashOf, timeOf } from "../entry-facts.ts";
-import { feeOf } from "../entry-totals.ts";
 import { useLocalServices } from "../local-services.ts";
 import { messages as homeMessages } from "../messages.ts";
 import { messages } from "./messages.ts";

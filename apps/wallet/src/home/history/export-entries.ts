@@ -8,9 +8,9 @@ import {
 } from "@mobilecoin-ts/documents/internal";
 import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import type { Token } from "@mobilecoin-ts/ui/format";
+import { addressHashOf, splitByToken, timeOf } from "../../activity/entry-facts.ts";
+import { feeOf } from "../../activity/entry-totals.ts";
 import type { HistoryEntry } from "../../session/session.ts";
-import { addressHashOf, splitByToken, timeOf } from "../entry-facts.ts";
-import { feeOf } from "../entry-totals.ts";
 
 interface CsvLabels {
   /** The column headings, in order: date, time, type, counterparty, note, amount, fee, token, exact amount, block. */

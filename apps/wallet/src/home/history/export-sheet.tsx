@@ -1,8 +1,8 @@
 import type { NumberFormat } from "@mobilecoin-ts/documents/internal";
 import { Button, Choice, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { saveFile } from "../../browser/save-file.ts";
 import { type HistoryEntry, tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { saveFile } from "../../start/save-file.ts";
 import { messages as homeMessages } from "../messages.ts";
 import { decimalSeparator } from "./decimal-separator.ts";
 import { entriesToCsv, entriesToJson } from "./export-entries.ts";

@@ -1,8 +1,8 @@
 import { Choice, Field, Select } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
+import { splitByToken } from "../../activity/entry-facts.ts";
+import { TotalsTable } from "../../activity/totals-table.tsx";
 import { tokenOf, useSession } from "../../session/index.ts";
-import { splitByToken } from "../entry-facts.ts";
-import { TotalsTable } from "../totals-table.tsx";
 import type { HistoryState } from "./history-state.ts";
 import { messages } from "./messages.ts";
 import "./filters.css";

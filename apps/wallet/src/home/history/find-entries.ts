@@ -1,10 +1,10 @@
 import { formatDecimal } from "@mobilecoin-ts/documents/internal";
 import { date } from "@mobilecoin-ts/ui/format";
+import { splitByToken, timeOf } from "../../activity/entry-facts.ts";
+import { labelEntry } from "../../activity/entry-title.ts";
+import { listedAmount } from "../../activity/listed-amount.ts";
 import { toAsciiDigits } from "../../pay/amount/digits.ts";
 import type { HistoryEntry } from "../../session/session.ts";
-import { splitByToken, timeOf } from "../entry-facts.ts";
-import { labelEntry } from "../entry-title.ts";
-import { listedAmount } from "../listed-amount.ts";
 
 export interface EntryFilter {
   /** The search terms. Each must match the entry's label, name, note, amount, block or date. */

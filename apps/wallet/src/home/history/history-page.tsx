@@ -1,15 +1,16 @@
 import { Button, Empty, LinkButton, Notice, number, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { OlderHistory } from "../../activity/older-history.tsx";
+import { useListPosition } from "../../navigation/list-position.ts";
+import { SidePanel } from "../../navigation/side-panel.tsx";
+import { isWideScreen } from "../../navigation/wide-screen.ts";
 import { type AccountView, useAccount, useWholeHistory } from "../../session/index.ts";
 import { isChainChanged } from "../../session/resync.ts";
 import { isClockSuspect } from "../../session/wrong-clock.ts";
-import { ClockNotice } from "../clock-notice.tsx";
-import { useListPosition } from "../list-position.ts";
+import { ClockNotice } from "../../sync/clock-notice.tsx";
+import { ResyncNotice } from "../../sync/resync-notice.tsx";
+import { ScanProgress } from "../../sync/scan-progress.tsx";
 import { messages as homeMessages } from "../messages.ts";
-import { ResyncNotice } from "../resync-notice.tsx";
-import { ScanProgress } from "../scan-progress.tsx";
-import { SidePanel } from "../side-panel.tsx";
-import { isWideScreen } from "../wide-screen.ts";
 import { ArchivedPayments } from "./archived-payments.tsx";
 import { EntryDetails } from "./entry-details.tsx";
 import { EntryList } from "./entry-list.tsx";
@@ -18,7 +19,6 @@ import { Filters } from "./filters.tsx";
 import { NO_FILTER } from "./find-entries.ts";
 import { type HistoryState, useHistoryState } from "./history-state.ts";
 import { messages } from "./messages.ts";
-import { OlderHistory } from "./older-history.tsx";
 import { ReceiptPage } from "./receipt-page.tsx";
 
 export function HistoryPage() {

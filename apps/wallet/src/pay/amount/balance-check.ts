@@ -1,7 +1,7 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { useEffect, useState } from "preact/hooks";
 import { useAccount } from "../../session/index.ts";
-import { estimateMax } from "../fees.ts";
+import { estimateMax } from "../../spend/fees.ts";
 import { messages } from "./messages.ts";
 import { shortfallOf } from "./shortfall.ts";
 

@@ -1,6 +1,6 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import type { Language } from "@mobilecoin-ts/ui";
-import { isFresh, type Rate } from "../../session/rate.ts";
+import { isFresh, type Rate } from "../../network/rates/rate.ts";
 import { readAmount, typedAmount } from "./read-amount.ts";
 
 /** The precision of a converted amount. More digits would be harder to check, and prices are not that exact. */

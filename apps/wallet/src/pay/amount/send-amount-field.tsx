@@ -1,10 +1,10 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { amount as amountText, Button, language } from "@mobilecoin-ts/ui";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { isFresh } from "../../network/rates/rate.ts";
+import { EnablePricesSheet } from "../../prices/enable-prices-sheet.tsx";
+import { FiatValue, TestFundsNote } from "../../prices/fiat-value.tsx";
 import { useSession } from "../../session/index.ts";
-import { isFresh } from "../../session/rate.ts";
-import { EnablePricesSheet } from "../../settings/rates/enable-prices-sheet.tsx";
-import { FiatValue, TestFundsNote } from "../../settings/rates/fiat-value.tsx";
 import { AmountField } from "./amount-field.tsx";
 import { Available } from "./available.tsx";
 import { fiatToToken, fiatUnit, tokenToFiat } from "./fiat-entry.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { estimateMax } from "../fees.ts";
+import { estimateMax } from "../../spend/fees.ts";
 import { shortfallOf } from "./shortfall.ts";
 
 test.each([

@@ -1,9 +1,9 @@
 import { go, Money, Notice, Page, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { PaymentStatus } from "../../payments/payment-status.tsx";
 import { usePayment } from "../../payments/use-payment.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
 import type { GiftList } from "./gift-list.ts";
 import { messages } from "./messages.ts";

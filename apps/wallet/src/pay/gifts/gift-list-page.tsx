@@ -11,14 +11,14 @@ import {
   Section,
   Waiting,
 } from "@mobilecoin-ts/ui";
+import type { FailureReason } from "../../errors/transfers/failure.ts";
 import { type PagePayment, tokenOf, useSession } from "../../session/index.ts";
 import { isCanceling } from "../../session/payment-journal.ts";
-import type { FailureReason } from "../failure.ts";
+import type { GiftRecord } from "../../vault/records/gift-records.ts";
 import { messages as payMessages } from "../messages.ts";
 import { fundingPath } from "./funding-page.tsx";
 import type { ListedGift } from "./gift-list.ts";
 import { InterruptedNotice } from "./gift-notices.tsx";
-import type { GiftRecord } from "./gift-records.ts";
 import { messages } from "./messages.ts";
 import "./gifts.css";
 import "../actions.css";

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { memoryVault } from "../../session/testing/memory-vault.ts";
 import { MemoryWallet } from "../../session/testing/memory-wallet.ts";
+import { openGiftRecords } from "../../vault/records/gift-records.ts";
 import { GiftList } from "./gift-list.ts";
-import { openGiftRecords } from "./gift-records.ts";
 
 const MOB = 10n ** 12n;
 const DAY_MS = 24 * 60 * 60 * 1000;

@@ -1,11 +1,11 @@
 import type { Gift } from "@mobilecoin-ts/sdk";
 import { createIdempotencyKey, type FromWorker, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
+import { sanitizeText } from "../../codes/untrusted-text.ts";
+import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import type { PagePayment } from "../../session/index.ts";
-import { sanitizeText } from "../../untrusted-text.ts";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
-import type { PaymentCall } from "../spend/journaled.ts";
-import type { GiftRecord, GiftRecords } from "./gift-records.ts";
+import type { PaymentCall } from "../../spend/journaled.ts";
+import type { GiftRecord, GiftRecords } from "../../vault/records/gift-records.ts";
 
 type PageGift = FromWorker<Gift>;
 type GiftWallet = Pick<PageWallet, "gifts" | "payment">;

@@ -1,8 +1,8 @@
 import { amount as amountText, Button, LinkButton, Notice, toast } from "@mobilecoin-ts/ui";
 import { messages as paymentMessages } from "../../payments/messages.ts";
 import { tokenOf, useSession } from "../../session/index.ts";
+import type { GiftRecord } from "../../vault/records/gift-records.ts";
 import type { ListedGift } from "./gift-list.ts";
-import type { GiftRecord } from "./gift-records.ts";
 import { messages } from "./messages.ts";
 
 function useDescription({ value, tokenId, note }: Pick<ListedGift, "value" | "tokenId" | "note">): string {

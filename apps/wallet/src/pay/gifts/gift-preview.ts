@@ -1,8 +1,8 @@
 import type { GiftStatus, Network } from "@mobilecoin-ts/sdk";
 import { openWallet, type PageWallet, type PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
-import { createConnectOptions } from "../../connect-options.ts";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
-import { understand } from "../payee.ts";
+import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
+import { createConnectOptions } from "../../network/connect-options.ts";
+import { understand } from "../../recipients/payee.ts";
 
 /** The progress or result of looking up a gift code. */
 export type GiftPreview =

@@ -9,14 +9,14 @@ import {
   sampleSession,
   sampleView,
 } from "../../session/testing/sample-session.ts";
+import { GiftWelcomeView } from "../../start/gift-welcome.tsx";
+import type { GiftRecord } from "../../vault/records/gift-records.ts";
 import { ClaimView, EnterGift } from "./claim-page.tsx";
 import { FundingPage } from "./funding-page.tsx";
 import type { ListedGift } from "./gift-list.ts";
 import { GiftListPage, type GiftListPageProps } from "./gift-list-page.tsx";
 import { GiftPage } from "./gift-page.tsx";
 import type { GiftPreview } from "./gift-preview.ts";
-import type { GiftRecord } from "./gift-records.ts";
-import { GiftWelcomeView } from "./gift-welcome.tsx";
 import { NewGiftPage } from "./new-gift-page.tsx";
 
 const MOB = 10n ** 12n;

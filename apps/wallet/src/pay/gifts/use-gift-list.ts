@@ -1,6 +1,6 @@
 import { perAccount } from "../../session/per-account.ts";
+import { openGiftRecords } from "../../vault/records/gift-records.ts";
 import { GiftList } from "./gift-list.ts";
-import { openGiftRecords } from "./gift-records.ts";
 
 /** Returns the current account's gifts, or undefined while the stored records load. */
 export const useGiftList = perAccount<GiftList>(

@@ -13,6 +13,8 @@ import {
 import { useState } from "preact/hooks";
 import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import type { Cost } from "../../spend/spend-review.ts";
+import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { AmountField } from "../amount/amount-field.tsx";
 import { Available } from "../amount/available.tsx";
 import { useBalanceCheck } from "../amount/balance-check.ts";
@@ -20,8 +22,6 @@ import { useOwnTokens } from "../amount/own-tokens.ts";
 import { readAmount } from "../amount/read-amount.ts";
 import { MergeFor } from "../merge-for.tsx";
 import { messages as payMessages } from "../messages.ts";
-import type { Cost } from "../spend/spend-review.ts";
-import { SpendSheet } from "../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
 
 /** The available offer lifetimes, in blocks. */

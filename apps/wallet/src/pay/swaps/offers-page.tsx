@@ -15,16 +15,16 @@ import {
   Waiting,
 } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { offerPath, offerText } from "../../codes/offer-text.ts";
+import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { estimateDuration } from "../../payments/block-time.ts";
-import { appLink } from "../../receive/links.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { appLink } from "../../sharing/links.ts";
+import { cancelOfferSpend } from "../../spend/link-spends.ts";
 import { CancelButton } from "../cancel-button.tsx";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
-import { cancelOfferSpend } from "../spend/link-spends.ts";
 import { useAsync } from "../use-async.ts";
 import { messages } from "./messages.ts";
-import { offerPath, offerText } from "./offer-text.ts";
 import "../actions.css";
 
 /** One of the account's offers, with the link that shares it. */

@@ -14,17 +14,17 @@ import {
   Waiting,
 } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { readTextFile } from "../../read-text-file.ts";
+import { readTextFile } from "../../browser/read-text-file.ts";
+import { MAX_OFFER_TEXT_LENGTH, offerPath, readOfferText } from "../../codes/offer-text.ts";
+import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { swapSpend } from "../../spend/link-spends.ts";
+import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { AmountField } from "../amount/amount-field.tsx";
 import { useBalanceCheck } from "../amount/balance-check.ts";
 import { readAmount, typedAmount } from "../amount/read-amount.ts";
-import { type FailureReason, failureReasonOf } from "../failure.ts";
 import { messages as payMessages } from "../messages.ts";
-import { swapSpend } from "../spend/link-spends.ts";
-import { SpendSheet } from "../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
-import { MAX_OFFER_TEXT_LENGTH, offerPath, readOfferText } from "./offer-text.ts";
 
 /** The progress or result of looking up an offer. */
 export type OfferLookup =

@@ -2,8 +2,8 @@ import type { Balance, EnclaveCheck, Network } from "@mobilecoin-ts/sdk";
 import { mainnet } from "@mobilecoin-ts/sdk";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
+import type { Rate } from "../../network/rates/rate.ts";
 import type { Vault, VaultAccount } from "../../vault/vault.ts";
-import type { Rate } from "../rate.ts";
 import type {
   AccountView,
   Contact,

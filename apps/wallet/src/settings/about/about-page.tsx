@@ -2,8 +2,8 @@ import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { Button, Facts, Fold, Link, language, Notice, Page, Section } from "@mobilecoin-ts/ui";
 import { isNewerReady } from "@mobilecoin-ts/ui/newest-version";
 import { useEffect, useState } from "preact/hooks";
+import { saveFile } from "../../browser/save-file.ts";
 import { useAccount, useSession } from "../../session/index.ts";
-import { saveFile } from "../../start/save-file.ts";
 import { messages } from "./messages.ts";
 import { reportOf } from "./report.ts";
 

@@ -1,15 +1,15 @@
 import { Button, Field, go, LinkButton, List, Notice, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { PasswordPrompt } from "../../credentials/password-prompt.tsx";
+import { PhraseQuiz } from "../../credentials/phrase-quiz.tsx";
+import { useTask } from "../../errors/use-task.ts";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
-import { useUnjournaled } from "../../payments/use-intents.ts";
+import { phrasePath, SCAN_PATH, verifyPath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
-import { PasswordPrompt } from "../../start/password-prompt.tsx";
-import { PhraseQuiz } from "../../start/phrase-quiz.tsx";
-import { useTask } from "../../start/use-task.ts";
+import { useUnjournaled } from "../../session/payments/use-intents.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { ActionRow } from "./action-row.tsx";
 import { messages } from "./messages.ts";
-import { phrasePath, SCAN_PATH, verifyPath } from "./paths.ts";
 import { NoPhraseNotice, PhraseState } from "./phrase-state.tsx";
 
 interface AccountProps {

@@ -1,13 +1,13 @@
 import { Empty, Icon, Initial, LinkButton, List, Page, Row, route, Section } from "@mobilecoin-ts/ui";
+import { BackupButton } from "../../credentials/backup-button.tsx";
+import { accountPath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
-import { BackupButton } from "../../start/backup-button.tsx";
 import { AccountPage } from "./account-page.tsx";
 import { ActionRow } from "./action-row.tsx";
 import { AddAccount } from "./add-account.tsx";
 import { ErasePage } from "./erase-page.tsx";
 import { messages } from "./messages.ts";
 import { ChangePassword } from "./password-page.tsx";
-import { accountPath } from "./paths.ts";
 import { PhraseState } from "./phrase-state.tsx";
 import { ScanPage } from "./scan-page.tsx";
 

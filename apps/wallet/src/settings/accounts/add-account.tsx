@@ -1,14 +1,14 @@
 import { Button, Field, go, Notice, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { EnterPhrase } from "../../credentials/enter-phrase.tsx";
+import { PasswordPrompt } from "../../credentials/password-prompt.tsx";
+import { useTask } from "../../errors/use-task.ts";
 import { ConnectDevice } from "../../ledger-device/connect-device.tsx";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
+import { phrasePath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
-import { EnterPhrase } from "../../start/enter-phrase.tsx";
-import { PasswordPrompt } from "../../start/password-prompt.tsx";
-import { useTask } from "../../start/use-task.ts";
 import type { AccountSource } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
-import { phrasePath } from "./paths.ts";
 
 /** Creates or restores an additional account, then selects it. */
 export function AddAccount() {

@@ -1,12 +1,12 @@
 import { HoldButton, LinkButton, list, Notice, Page, Switch } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import { clearLocalStorage } from "../../local-storage.ts";
+import { clearLocalStorage } from "../../browser/local-storage.ts";
+import { useTask } from "../../errors/use-task.ts";
+import { verifyPath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
 import { reloadPage } from "../../session/reload-guard.ts";
-import { useTask } from "../../start/use-task.ts";
 import { removeWalletStores } from "../../vault/wallet-store.ts";
 import { messages } from "./messages.ts";
-import { verifyPath } from "./paths.ts";
 
 /** Deletes all wallet data from this browser, after the user acknowledges any funds that could be lost. */
 export function ErasePage() {

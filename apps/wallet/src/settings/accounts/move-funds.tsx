@@ -2,10 +2,10 @@ import type { RestorableOutputs } from "@mobilecoin-ts/sdk";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { amount, Button, Notice, number, Section } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { paymentSpend } from "../../pay/spend/payment-spend.ts";
-import { SpendSheet } from "../../pay/spend/spend-sheet.tsx";
-import { useSpender } from "../../pay/spend/use-spend-review.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { paymentSpend } from "../../spend/payment-spend.ts";
+import { SpendSheet } from "../../spend/spend-sheet.tsx";
+import { useSpender } from "../../spend/use-spend-review.ts";
 import { messages } from "./messages.ts";
 import { type Move, type MovePlan, planMoves } from "./plan-moves.ts";
 

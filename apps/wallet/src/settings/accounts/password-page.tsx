@@ -1,8 +1,8 @@
 import { LinkButton, Notice, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { NewPassword } from "../../credentials/new-password.tsx";
+import { PasswordPrompt } from "../../credentials/password-prompt.tsx";
 import { useSession } from "../../session/index.ts";
-import { NewPassword } from "../../start/new-password.tsx";
-import { PasswordPrompt } from "../../start/password-prompt.tsx";
 import { messages } from "./messages.ts";
 
 export function ChangePassword() {

@@ -1,10 +1,10 @@
 import { go, Page, route } from "@mobilecoin-ts/ui";
+import { PhraseQuiz } from "../../credentials/phrase-quiz.tsx";
+import { ShowPhrase } from "../../credentials/show-phrase.tsx";
+import { accountPath, phrasePath, verifyPath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
-import { PhraseQuiz } from "../../start/phrase-quiz.tsx";
-import { ShowPhrase } from "../../start/show-phrase.tsx";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
-import { accountPath, phrasePath, verifyPath } from "./paths.ts";
 import { NoPhraseNotice } from "./phrase-state.tsx";
 
 /**

@@ -1,6 +1,6 @@
 import { date, Notice } from "@mobilecoin-ts/ui";
+import { quizDueAt } from "../../credentials/quiz-plan.ts";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
-import { quizDueAt } from "../../start/quiz-plan.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { messages } from "./messages.ts";
 

@@ -1,6 +1,6 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
-import type { ProviderUse } from "../../session/network-record.ts";
+import type { ProviderUse } from "../../vault/records/network-record.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 
 export interface ScanState {

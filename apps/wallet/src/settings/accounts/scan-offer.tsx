@@ -1,13 +1,13 @@
 import { list, text as textShape } from "@mobilecoin-ts/documents";
 import { Button, LinkButton, Notice } from "@mobilecoin-ts/ui";
-import { fogProviderOf } from "../../network-kind.ts";
+import { useTask } from "../../errors/use-task.ts";
+import { SCAN_PATH } from "../../navigation/account-paths.ts";
+import { fogProviderOf } from "../../network/network-kind.ts";
 import { useAccount, useSession } from "../../session/index.ts";
-import { openNetworkRecord, usedUnder } from "../../session/network-record.ts";
 import { perAccount } from "../../session/per-account.ts";
-import { VaultRecord } from "../../session/vault-record.ts";
-import { useTask } from "../../start/use-task.ts";
+import { openNetworkRecord, usedUnder } from "../../vault/records/network-record.ts";
+import { VaultRecord } from "../../vault/records/vault-record.ts";
 import { messages } from "./messages.ts";
-import { SCAN_PATH } from "./paths.ts";
 import { RecoveryScan, scanReason } from "./recovery-scan.ts";
 import { useCoverage } from "./use-coverage.ts";
 

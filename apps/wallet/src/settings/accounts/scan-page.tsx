@@ -1,13 +1,13 @@
 import { Button, Fold, go, Notice, number, Page } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
+import { OtherWallets } from "../../credentials/other-wallets.tsx";
+import { useTask } from "../../errors/use-task.ts";
+import { accountPath } from "../../navigation/account-paths.ts";
 import { useAccount, useSession } from "../../session/index.ts";
-import { OtherWallets } from "../../start/other-wallets.tsx";
-import { useTask } from "../../start/use-task.ts";
+import { ScanStartForm } from "../../sync/scan-start.tsx";
 import { messages } from "./messages.ts";
 import { MoveFunds } from "./move-funds.tsx";
-import { accountPath } from "./paths.ts";
 import { RecoveryScan } from "./recovery-scan.ts";
-import { ScanStartForm } from "./scan-start.tsx";
 import { SubaddressSearch } from "./subaddress-search.tsx";
 import { useCoverage } from "./use-coverage.ts";
 import "./accounts.css";

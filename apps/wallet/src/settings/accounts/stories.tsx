@@ -3,15 +3,15 @@ import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { Button, Page } from "@mobilecoin-ts/ui";
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
 import { SessionProvider } from "../../session/index.ts";
 import { sampleSession, sampleView } from "../../session/testing/sample-session.ts";
-import { ConfirmPassword } from "../../start/confirm-password.tsx";
+import { ScanStartForm } from "../../sync/scan-start.tsx";
 import { messages as lockMessages } from "../lock/messages.ts";
 import { AccountPage } from "./account-page.tsx";
 import { RecoveryScan } from "./recovery-scan.ts";
 import { ScanOffer, SubaddressOffer } from "./scan-offer.tsx";
 import { ScanPage } from "./scan-page.tsx";
-import { ScanStartForm } from "./scan-start.tsx";
 import "../settings.css";
 
 const never = () => new Promise<never>(() => {});

@@ -1,7 +1,7 @@
 import { Button, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { useTask } from "../../errors/use-task.ts";
 import { useAccount } from "../../session/index.ts";
-import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
 import { useCoverage } from "./use-coverage.ts";
 

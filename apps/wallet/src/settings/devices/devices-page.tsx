@@ -11,7 +11,7 @@ import {
   Section,
   toast,
 } from "@mobilecoin-ts/ui";
-import { listedAmount } from "../../home/listed-amount.ts";
+import { listedAmount } from "../../activity/listed-amount.ts";
 import { messages as homeMessages } from "../../home/messages.ts";
 import { readDeviceStatus } from "../../session/device-status.ts";
 import { tokenOf, useSession } from "../../session/index.ts";

@@ -1,6 +1,6 @@
 import { Button, Icon, Link } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import { STORAGE_KEYS } from "../../local-storage.ts";
+import { STORAGE_KEYS } from "../../browser/local-storage.ts";
 import { type InstallState, installState } from "./install-state.ts";
 import { messages } from "./messages.ts";
 import "./install.css";

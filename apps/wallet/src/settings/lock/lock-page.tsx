@@ -1,9 +1,9 @@
 import { Button, Field, language, Notice, Page, Section, Select, Switch } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
+import { useTask } from "../../errors/use-task.ts";
 import { typedAmount } from "../../pay/amount/read-amount.ts";
 import { tokenOf, useSession } from "../../session/index.ts";
-import { ConfirmPassword } from "../../start/confirm-password.tsx";
-import { useTask } from "../../start/use-task.ts";
 import { messages } from "./messages.ts";
 import { PasskeySection } from "./passkey-section.tsx";
 import { readLimit } from "./read-limit.ts";

@@ -1,8 +1,8 @@
 import { Notice, Section, Switch, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
+import { useTask } from "../../errors/use-task.ts";
 import { useSession } from "../../session/index.ts";
-import { ConfirmPassword } from "../../start/confirm-password.tsx";
-import { useTask } from "../../start/use-task.ts";
 import { createPasskey, type PasskeySupport, passkeySupport } from "../../vault/webauthn.ts";
 import { messages } from "./messages.ts";
 

@@ -1,7 +1,7 @@
 import type { Network } from "@mobilecoin-ts/sdk/worker";
 import { useState } from "preact/hooks";
+import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
 import { useSession } from "../../session/index.ts";
-import { ConfirmPassword } from "../../start/confirm-password.tsx";
 import { messages } from "./messages.ts";
 
 /**

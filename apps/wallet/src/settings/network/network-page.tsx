@@ -1,9 +1,9 @@
 import { mainnet, type Network, testnet } from "@mobilecoin-ts/sdk/worker";
 import { Fold, Page, Section } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { originOf, servicesOf } from "../../allow-connections.ts";
-import { isSameNetwork } from "../../network-kind.ts";
-import { servedNetwork } from "../../served-network.ts";
+import { originOf, servicesOf } from "../../network/allow-connections.ts";
+import { isSameNetwork } from "../../network/network-kind.ts";
+import { servedNetwork } from "../../network/served-network.ts";
 import { chooseNetwork, type NetworkChoice, readChoice } from "../../session/chosen-network.ts";
 import { useSession } from "../../session/index.ts";
 import { useNetworkApproval } from "../lock/use-network-approval.tsx";

@@ -1,9 +1,9 @@
 import { Button, Field, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { allowConnections, servicesOf } from "../../allow-connections.ts";
+import { allowConnections, servicesOf } from "../../network/allow-connections.ts";
+import { fetchPrices, RateError } from "../../network/rates/rate-response.ts";
+import { chooseRateService } from "../../network/rates/rate-service.ts";
 import { type RateSource, useSession } from "../../session/index.ts";
-import { fetchPrices, RateError } from "../../session/rate-response.ts";
-import { chooseRateService } from "../../session/rate-service.ts";
 import { RestartPrompt } from "../restart-prompt.tsx";
 import { messages } from "./messages.ts";
 import { PriceChoice } from "./price-choice.tsx";

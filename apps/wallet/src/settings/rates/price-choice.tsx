@@ -1,10 +1,10 @@
 import { Empty, Field, language, Notice } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { sanitizeText } from "../../codes/untrusted-text.ts";
+import { type FoundNumber, numbersIn } from "../../network/rates/rate-response.ts";
+import { currencyIn, isCurrency } from "../../prices/fiat-text.ts";
 import { type RateSource, useSession } from "../../session/index.ts";
-import { type FoundNumber, numbersIn } from "../../session/rate-response.ts";
-import { sanitizeText } from "../../untrusted-text.ts";
 import { Options } from "../options.tsx";
-import { currencyIn, isCurrency } from "./fiat-text.ts";
 import { messages } from "./messages.ts";
 
 export interface PriceChoiceProps {

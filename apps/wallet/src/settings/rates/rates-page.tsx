@@ -1,11 +1,11 @@
 import { amount, Fold, Notice, Page, time } from "@mobilecoin-ts/ui";
+import { isPreset } from "../../network/rates/rate-preset.ts";
+import { fiatTextOf } from "../../prices/fiat-text.ts";
+import { TestFundsNote } from "../../prices/fiat-value.tsx";
+import { PresetForm, providerOf } from "../../prices/preset-form.tsx";
 import { tokenOf, useSession } from "../../session/index.ts";
-import { isPreset } from "../../session/rate-preset.ts";
 import { CustomSource, type CustomSourceProps } from "./custom-source.tsx";
-import { fiatTextOf } from "./fiat-text.ts";
-import { TestFundsNote } from "./fiat-value.tsx";
 import { messages } from "./messages.ts";
-import { PresetForm, providerOf } from "./preset-form.tsx";
 
 /** Renders the local currency settings. */
 export function RatesPage(props: Omit<CustomSourceProps, "source">) {

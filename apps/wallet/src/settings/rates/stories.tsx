@@ -1,13 +1,13 @@
 import type { ComponentChildren } from "preact";
+import { presetSource } from "../../network/rates/rate-preset.ts";
+import { RateError } from "../../network/rates/rate-response.ts";
+import { EnablePricesSheet } from "../../prices/enable-prices-sheet.tsx";
 import { SessionProvider } from "../../session/index.ts";
-import { presetSource } from "../../session/rate-preset.ts";
-import { RateError } from "../../session/rate-response.ts";
 import {
   SAMPLE_NOW,
   type SampleSessionOptions,
   sampleSession,
 } from "../../session/testing/sample-session.ts";
-import { EnablePricesSheet } from "./enable-prices-sheet.tsx";
 import { RatesPage } from "./rates-page.tsx";
 
 const rate = { value: 0.0841, currency: "EUR", at: SAMPLE_NOW };

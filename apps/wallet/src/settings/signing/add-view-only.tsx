@@ -1,9 +1,9 @@
 import { Button, Field, Fold, go } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useSession } from "../../session/index.ts";
+import { ScanStartForm } from "../../sync/scan-start.tsx";
 import { VaultError } from "../../vault/error.ts";
 import type { ScanStart } from "../../vault/vault.ts";
-import { ScanStartForm } from "../accounts/scan-start.tsx";
 import { FileField } from "../file-field.tsx";
 import { messages } from "./messages.ts";
 

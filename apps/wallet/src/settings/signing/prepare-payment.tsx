@@ -3,12 +3,12 @@ import { useState } from "preact/hooks";
 import { useBalanceCheck, useMaxAmount } from "../../pay/amount/balance-check.ts";
 import { readAmount } from "../../pay/amount/read-amount.ts";
 import { messages as payMessages } from "../../pay/messages.ts";
-import { type Payee, understand } from "../../pay/payee.ts";
 import { PayeeHead } from "../../pay/payee-head.tsx";
 import { RepeatWarning } from "../../pay/repeat-warning.tsx";
-import { quoteFee } from "../../pay/spend/spend-review.ts";
-import { SpendSheet } from "../../pay/spend/spend-sheet.tsx";
+import { type Payee, understand } from "../../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { quoteFee } from "../../spend/spend-review.ts";
+import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
 
 type Problem = "invalidRecipient" | "invalidAmount";

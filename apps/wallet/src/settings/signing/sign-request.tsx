@@ -12,12 +12,12 @@ import {
   Section,
 } from "@mobilecoin-ts/ui";
 import { useRef, useState } from "preact/hooks";
-import { needsPassword } from "../../pay/needs-password.ts";
+import { saveFile } from "../../browser/save-file.ts";
+import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
+import { useTask } from "../../errors/use-task.ts";
 import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { ConfirmPassword } from "../../start/confirm-password.tsx";
-import { saveFile } from "../../start/save-file.ts";
-import { useTask } from "../../start/use-task.ts";
+import { needsPassword } from "../../spend/needs-password.ts";
 import { FileField } from "../file-field.tsx";
 import { messages } from "./messages.ts";
 import { outflowsOf } from "./outflows.ts";

@@ -1,9 +1,9 @@
 import { Button, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { saveFile } from "../../browser/save-file.ts";
+import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
 import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
-import { ConfirmPassword } from "../../start/confirm-password.tsx";
-import { saveFile } from "../../start/save-file.ts";
 import { AddViewOnly } from "./add-view-only.tsx";
 import { messages } from "./messages.ts";
 import { SignRequest } from "./sign-request.tsx";

@@ -1,8 +1,8 @@
 import { amount, Button, LinkButton, Notice, Section } from "@mobilecoin-ts/ui";
-import { statusPath } from "../../payments/status.ts";
+import { saveFile } from "../../browser/save-file.ts";
+import { useTask } from "../../errors/use-task.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { saveFile } from "../../start/save-file.ts";
-import { useTask } from "../../start/use-task.ts";
+import { statusPath } from "../../session/payments/status.ts";
 import { messages } from "./messages.ts";
 
 /** Lists payments that are awaiting a signature, or are signed and ready to send. */

@@ -1,8 +1,8 @@
 import { amount, Button, Notice, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { saveFile } from "../../browser/save-file.ts";
+import { useTask } from "../../errors/use-task.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { saveFile } from "../../start/save-file.ts";
-import { useTask } from "../../start/use-task.ts";
 import { FileField } from "../file-field.tsx";
 import { messages } from "./messages.ts";
 import { PreparePayment } from "./prepare-payment.tsx";

@@ -1,5 +1,5 @@
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import { mergeUserData } from "../../session/merge-user-data.ts";
+import { mergeUserData } from "../records/merge-user-data.ts";
 import { formatData, parseData } from "../user-data-json.ts";
 import { tooNew } from "./keyring.ts";
 import type { VaultLock } from "./vault-lock.ts";

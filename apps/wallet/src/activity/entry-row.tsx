@@ -1,0 +1,73 @@
+import { type IconName, Initial, Row, RowIcon, Seal, time, Verbatim } from "@mobilecoin-ts/ui";
+import { messages } from "../home/messages.ts";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
+import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
+import { timeOf } from "./entry-facts.ts";
+import { labelEntry } from "./entry-title.ts";
+import { listedAmount } from "./listed-amount.ts";
+
+const ICONS: Readonly<Record<HistoryEntry["category"], IconName>> = {
+  received: "receive",
+  sent: "pay",
+  selfTransfer: "token",
+  incomplete: "info",
+  merged: "token",
+  giftCreated: "gift",
+  giftClaimed: "gift",
+  giftCanceled: "gift",
+  giftReceived: "gift",
+  swapped: "swap",
+  offerCanceled: "swap",
+  paymentCanceled: "close",
+  fee: "token",
+};
+
+export interface EntryRowProps {
+  readonly entry: HistoryEntry;
+  /** Whether this entry's details are open. */
+  readonly current?: boolean | undefined;
+  /** Whether to omit the counterparty because the list covers a single contact. */
+  readonly hideCounterparty?: boolean | undefined;
+}
+
+/** Renders one history row with counterparty or label, note and amount, linked to the entry's page. */
+export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowProps) {
+  const { network } = useSession();
+  const { person, category, proceeds } = entry;
+  const isPayment = category === "received" || category === "sent";
+  const name = isPayment && !hideCounterparty && !entry.isTransfer ? entry.name : undefined;
+  const timestamp = timeOf(entry);
+  const isClaim = category === "giftClaimed";
+  const remark = isClaim ? messages.alreadyDeducted : undefined;
+  return (
+    <Row
+      to={`/history/${encodeURIComponent(entry.id)}`}
+      current={current}
+      leading={
+        name === undefined ? <RowIcon name={ICONS[category]} /> : <Initial name={name} id={person?.id} />
+      }
+      title={
+        name === undefined ? (
+          labelEntry(entry)
+        ) : (
+          <>
+            <Verbatim>{name}</Verbatim>{" "}
+            {person !== undefined && category === "received" && (
+              <Seal small label={messages.verifiedSender} />
+            )}
+          </>
+        )
+      }
+      detail={entry.note ?? (timestamp === undefined ? undefined : time(timestamp))}
+      trailing={
+        <span class={isClaim ? "quiet" : "entry-amounts"}>
+          {proceeds && (
+            <MaskableMoney value={proceeds.value} sign="always" token={tokenOf(network, proceeds.tokenId)} />
+          )}
+          <MaskableMoney {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />
+        </span>
+      }
+      trailingDetail={entry.isPending ? messages.pending : remark}
+    />
+  );
+}

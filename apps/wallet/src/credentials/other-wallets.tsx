@@ -1,0 +1,27 @@
+import { Fold } from "@mobilecoin-ts/ui";
+import { messages } from "../start/messages.ts";
+
+/**
+ * Explains how to import a phrase from other MobileCoin wallets.
+ *
+ * Signal derives account 0 from 24 words, with its own Fog report server and authority (signalapp/Signal-Android,
+ * Wallet.java and MobileCoinMainNetConfig.java). The desktop wallet imports a mnemonic or 64 hex digits of root entropy,
+ * and uses Fog only on request (mobilecoinofficial/desktop-wallet, AuthPage.presenter.tsx).
+ */
+export function OtherWallets() {
+  const text = messages.otherWallets;
+  return (
+    <div>
+      <Fold title={text.signalTitle}>
+        <p>{text.signalPhrase}</p>
+        <p>{text.signalScan}</p>
+        <p>{text.signalLimits}</p>
+      </Fold>
+      <Fold title={text.desktopTitle}>
+        <p>{text.desktopPhrase}</p>
+        <p>{text.desktopScan}</p>
+        <p>{text.desktopLimits}</p>
+      </Fold>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+import { Button } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
+import { useTask } from "../errors/use-task.ts";
+import { messages } from "../start/messages.ts";
+import { HiddenUsername, PasswordField } from "./password-field.tsx";
+import "../start/start.css";
+
+export interface PasswordPromptProps {
+  /** The submit button's label. */
+  readonly action: string;
+  /** Whether the screen has another primary action. The field then does not take focus. */
+  readonly isSecondary?: boolean;
+  /** Called with the password. If it rejects, the error appears below the field. */
+  readonly onSubmit: (password: string) => Promise<unknown>;
+}
+
+/** Prompts for the existing password. */
+export function PasswordPrompt({ action, isSecondary = false, onSubmit }: PasswordPromptProps) {
+  const [password, setPassword] = useState("");
+  const { isBusy, run, error } = useTask();
+  return (
+    <form
+      class="start-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (password !== "") void run(() => onSubmit(password));
+      }}
+    >
+      <HiddenUsername />
+      <PasswordField
+        autoFocus={!isSecondary}
+        label={messages.password}
+        value={password}
+        onInput={setPassword}
+        error={error}
+      />
+      <Button type="submit" kind={isSecondary ? "plain" : "main"} full busy={isBusy}>
+        {action}
+      </Button>
+    </form>
+  );
+}

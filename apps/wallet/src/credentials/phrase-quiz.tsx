@@ -1,0 +1,79 @@
+import { Button, date, Field, Notice } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
+import { useTask } from "../errors/use-task.ts";
+import { messages } from "../start/messages.ts";
+import type { VaultAccount } from "../vault/vault.ts";
+import { quizDueAt, quizPositions } from "./quiz-plan.ts";
+
+export interface PhraseQuizProps {
+  readonly account: VaultAccount;
+  /** Verifies the answers. See `vault.checkWords`. */
+  readonly check: (answers: ReadonlyMap<number, string>) => Promise<boolean>;
+  readonly onDone: () => void;
+  /** Called if the user has lost their copy of the phrase, in order to show it again. */
+  readonly onLost: () => void;
+  readonly positions?: readonly number[];
+}
+
+/** Asks for three words, so that a lost recovery phrase is noticed while the funds are still accessible. */
+export function PhraseQuiz({ account, check, onDone, onLost, positions: fixedPositions }: PhraseQuizProps) {
+  const [positions] = useState(fixedPositions ?? quizPositions(account.wordCount));
+  const [answers, setAnswers] = useState<ReadonlyMap<number, string>>(new Map());
+  const [result, setResult] = useState<boolean | undefined>();
+  const { isBusy, run, error } = useTask();
+  if (result) return <QuizDone account={account} onDone={onDone} />;
+  const isComplete = positions.every((position) => (answers.get(position) ?? "").trim() !== "");
+  const labelOf = account.wordCount === 16 ? messages.groupLabel : messages.wordLabel;
+  return (
+    <form
+      class="start-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isComplete) void run(async () => setResult(await check(answers)));
+      }}
+    >
+      <p>{messages.quizText}</p>
+      {positions.map((position) => (
+        <Field
+          key={position}
+          label={labelOf(position)}
+          value={answers.get(position) ?? ""}
+          onInput={(word) => {
+            setAnswers(new Map(answers).set(position, word));
+            setResult(undefined);
+          }}
+          spellcheck={false}
+          autocomplete="off"
+        />
+      ))}
+      {(error !== undefined || result === false) && (
+        <Notice tone="failed" title={error ?? messages.quizWrong} />
+      )}
+      <Button type="submit" kind="main" full busy={isBusy} disabled={!isComplete}>
+        {messages.verify}
+      </Button>
+      <Button kind="quiet" full onClick={onLost}>
+        {messages.phraseLost}
+      </Button>
+    </form>
+  );
+}
+
+export interface QuizDoneProps {
+  readonly account: VaultAccount;
+  readonly onDone: () => void;
+}
+
+export function QuizDone({ account, onDone }: QuizDoneProps) {
+  const next = quizDueAt({ ...account, provenAt: Date.now() });
+  return (
+    <div class="start-form">
+      <Notice tone="good" title={messages.quizDone}>
+        {messages.quizDoneText(date(next))}
+      </Notice>
+      <Button kind="main" full onClick={onDone}>
+        {messages.done}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+import { AccountKey, encodePrintable, shortAddressHash } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { BURN_CODE } from "../codes/burn-address.ts";
+import { offerText } from "../codes/offer-text.ts";
+import { recentFirst } from "../pay/recent-first.ts";
+import { MemoryWallet } from "../session/testing/memory-wallet.ts";
+import { sampleContacts } from "../session/testing/sample-session.ts";
+import { contactsNamed, understand } from "./payee.ts";
+
+const account = new MemoryWallet([5n]);
+const address = AccountKey.random().defaultSubaddress;
+const code = encodePrintable({ kind: "publicAddress", address });
+const addressHash = bytesToHex(shortAddressHash(address));
+
+let wallet: PageWallet;
+beforeAll(async () => {
+  wallet = await account.open();
+});
+afterAll(() => account[Symbol.asyncDispose]());
+
+const read = (text: string) => understand(text, wallet, sampleContacts);
+
+test.each([
+  ["an address", code],
+  ["a link", `mob:///b58/${code}`],
+  ["a link that this wallet shares", `https://wallet.example/a/#/pay?code=${code}`],
+  [
+    "a link from a browser protocol handler",
+    `http://localhost/wallet/#/pay?code=mob%3A%2F%2F%2Fb58%2F${code}`,
+  ],
+  ["a code wrapped over several lines", ` ${code.slice(0, 60)}\n ${code.slice(60)}\n`],
+  ["a code surrounded by words", `Hi, my address: ${code}. Thanks`.replace(". T", " T")],
+  ["a link surrounded by words", `Pay me: mob:///b58/${code} thanks`],
+])("recognizes %s as a recipient", async (_, text) => {
+  expect(await read(text)).toMatchObject({
+    kind: "payee",
+    payee: { address: code, addressHash, isBurn: false, asked: undefined },
+  });
+});
+
+test("reads a payment request and leaves its unspecified fields open", async () => {
+  const { uri, id } = await wallet.paymentRequest({ amount: 7n, tokenId: 1n, note: " Tea " });
+  const asked = { id, amount: 7n, tokenId: 1n, note: "Tea" };
+  expect(await read(uri)).toMatchObject({ kind: "payee", payee: { asked } });
+  const open = await wallet.paymentRequest();
+  expect(await read(open.code)).toMatchObject({
+    payee: { asked: { amount: undefined, tokenId: 0n, note: "" } },
+  });
+});
+
+test("extracts a request's address, and removes control characters from its note", async () => {
+  const request = { address, value: 1n, tokenId: 0n, paymentId: 0n, memo: "Tea\n\u202eBOM 001" };
+  expect(await read(encodePrintable({ kind: "paymentRequest", request }))).toMatchObject({
+    payee: { address: code, asked: { note: "Tea BOM 001" } },
+  });
+});
+
+test("classifies input that is not an address", async () => {
+  expect(await read(" ")).toEqual({ kind: "nothing" });
+  expect(await read(BURN_CODE)).toMatchObject({ kind: "payee", payee: { isBurn: true } });
+  const bytes = crypto.getRandomValues(new Uint8Array(5_000));
+  expect(await read(offerText(bytes))).toEqual({ kind: "offer", bytes });
+});
+
+test.each([
+  ["mistyped", `${code.slice(0, 20)}${code[20] === "7" ? "8" : "7"}${code.slice(21)}`],
+  ["mistyped", code.slice(0, 60)],
+  ["otherCurrency", "0x71C7656EC7ab88b098defB751B7401B5f6d8976F"],
+  ["otherCurrency", "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq"],
+  ["phrase", "legal winner thank year wave sausage worth useful legal winner thank yellow"],
+])("%s: %s", async (problem, text) => {
+  expect(await read(text)).toEqual({ kind: "problem", problem });
+});
+
+test("finds contacts by name prefix, ignoring accents", async () => {
+  expect(await read("more ALI")).toEqual({ kind: "people", people: [sampleContacts[0]] });
+  expect(await read("schillingsfurst")).toEqual({ kind: "people", people: [sampleContacts[2]] });
+  expect(await read("ice")).toEqual({ kind: "people", people: [] });
+  expect(contactsNamed("", sampleContacts)).toEqual(sampleContacts);
+});
+
+test("sorts the most recently used contacts first", () => {
+  const [alice, bakery, wolfgang] = sampleContacts;
+  const history = [{ person: undefined }, { person: wolfgang }, { person: alice }, { person: wolfgang }];
+  expect(recentFirst(sampleContacts, history)).toEqual([wolfgang, alice, bakery]);
+});

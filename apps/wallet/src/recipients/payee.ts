@@ -1,0 +1,142 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { PageWallet, ReadCode } from "@mobilecoin-ts/sdk/worker";
+import { BURN_ADDRESS_HASH, BURN_CODE } from "../codes/burn-address.ts";
+import { codesIn } from "../codes/codes-in.ts";
+import { readOfferText } from "../codes/offer-text.ts";
+import { sanitizeText } from "../codes/untrusted-text.ts";
+import type { Contact } from "../session/session.ts";
+import { hostOf } from "./servers.ts";
+
+/** A recipient, and the payment they requested, if any. */
+export interface Payee {
+  /** The address or payment request to pass to the wallet. */
+  readonly code: string;
+  /** The address alone, as a printable code. */
+  readonly address: string;
+  /** The short address hash in hex, which identifies contacts. */
+  readonly addressHash: string;
+  /** Whether this is the burn address. */
+  readonly isBurn: boolean;
+  /** The recipient's Fog report server, if any. It learns that someone is about to send a payment. */
+  readonly fogHost: string | undefined;
+  readonly asked: RequestedPayment | undefined;
+}
+
+/** The contents of a payment request. */
+interface RequestedPayment {
+  /** The request id to include in the payment's memo, or undefined if the request has none. */
+  readonly id: bigint | undefined;
+  /** The amount in smallest units, or undefined if the sender chooses it. */
+  readonly amount: bigint | undefined;
+  readonly tokenId: bigint;
+  readonly note: string;
+}
+
+/** Returns whether a payment's amount and token are those that the payee requested. */
+export function isRequestedAmount({ asked }: Payee, amount: bigint | undefined, tokenId: bigint): boolean {
+  return amount !== undefined && asked?.amount === amount && asked.tokenId === tokenId;
+}
+
+/** The burn address. Funds sent to it can never be spent. */
+export const BURN: Payee = {
+  ...{ code: BURN_CODE, address: BURN_CODE, addressHash: BURN_ADDRESS_HASH, isBurn: true },
+  ...{ fogHost: undefined, asked: undefined },
+};
+
+/** The interpretation of the text in the recipient field. */
+export type Understood =
+  | { readonly kind: "nothing" }
+  /** The contacts matching the name. The list may be empty. */
+  | { readonly kind: "people"; readonly people: readonly Contact[] }
+  | { readonly kind: "payee"; readonly payee: Payee }
+  | { readonly kind: "gift"; readonly code: string }
+  | { readonly kind: "offer"; readonly bytes: Uint8Array }
+  | { readonly kind: "problem"; readonly problem: CodeProblem };
+
+export type CodeProblem =
+  /** The code is mistyped or incomplete. */
+  | "mistyped"
+  | "newer"
+  | "otherCurrency"
+  /** The text looks like a recovery phrase, which gives full access to an account. */
+  | "phrase";
+
+type CodeReader = Pick<PageWallet, "readCode" | "encodePrintable">;
+
+/** Interprets the text in the recipient field. @throws SdkError if the wallet's worker does not respond */
+export async function understand(
+  text: string,
+  wallet: CodeReader,
+  people: readonly Contact[],
+): Promise<Understood> {
+  const plain = text.trim();
+  if (plain === "") return { kind: "nothing" };
+  const codes = codesIn(plain);
+  for (const code of codes) {
+    const content = await readIfCode(wallet, code);
+    if (content === undefined) continue;
+    if (content.kind === "gift") return { kind: "gift", code };
+    if (content.kind === "unknown") return { kind: "problem", problem: "newer" };
+    return { kind: "payee", payee: await payeeOf(wallet, code, content) };
+  }
+  const bytes = await readOfferText(plain);
+  if (bytes !== undefined) return { kind: "offer", bytes };
+  if (codes.length > 0 || /^[1-9A-HJ-NP-Za-km-z]{45,}$/.test(plain)) return problem("mistyped");
+  if (/^(?:0x|bc1|ltc1|[13])(?=.*\d)[0-9a-z]{25,43}$/i.test(plain)) return problem("otherCurrency");
+  if (/^(?:\p{L}+[\s,]+){11,}\p{L}+$/u.test(plain)) return problem("phrase");
+  return { kind: "people", people: contactsNamed(plain, people) };
+}
+
+function problem(reason: CodeProblem): Understood {
+  return { kind: "problem", problem: reason };
+}
+
+/** Returns the contacts whose name has a word starting with each word of `text`, ignoring accents. */
+export function contactsNamed<Named extends Pick<Contact, "name">>(
+  text: string,
+  people: readonly Named[],
+): readonly Named[] {
+  const wanted = wordsOf(text);
+  return people.filter(({ name }) => {
+    const words = wordsOf(name);
+    return wanted.every((start) => words.some((word) => word.startsWith(start)));
+  });
+}
+
+/** Returns the words of a name, without case or accents. */
+export function wordsOf(text: string): readonly string[] {
+  const plain = text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+  return plain.split(/[^\p{L}\p{N}]+/u).filter((word) => word !== "");
+}
+
+/** Parses a code, or returns undefined if it is invalid. @throws SdkError if the wallet's worker does not respond */
+async function readIfCode(wallet: CodeReader, code: string): Promise<ReadCode | undefined> {
+  try {
+    return await wallet.readCode(code);
+  } catch (error) {
+    if (error instanceof Error && (error.name === "AccountError" || error.name === "WireError"))
+      return undefined;
+    throw error;
+  }
+}
+
+async function payeeOf(
+  wallet: CodeReader,
+  code: string,
+  content: Extract<ReadCode, { readonly addressHash: Uint8Array }>,
+): Promise<Payee> {
+  const { addressHash } = content;
+  const request = content.kind === "paymentRequest" ? content.request : undefined;
+  const address = content.kind === "paymentRequest" ? content.request.address : content.address;
+  const hash = bytesToHex(addressHash);
+  return {
+    ...{ code, addressHash: hash, isBurn: hash === BURN_ADDRESS_HASH },
+    address: await wallet.encodePrintable({ kind: "publicAddress", address }),
+    fogHost: hostOf(address.fogReportUrl),
+    asked: request && {
+      // For both fields, 0 means unspecified.
+      ...{ id: request.paymentId || undefined, amount: request.value || undefined },
+      ...{ tokenId: request.tokenId, note: sanitizeText(request.memo) },
+    },
+  };
+}

@@ -1,0 +1,59 @@
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
+import { Money, Sheet } from "@mobilecoin-ts/ui";
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
+import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import {
+  ConfirmButton,
+  type ConfirmButtonProps,
+  ReviewFacts,
+  type ReviewFactsProps,
+} from "./review-parts.tsx";
+import type { Cost, Spend } from "./spend-review.ts";
+import { useSpendReview } from "./use-spend-review.ts";
+
+export interface SpendSheetProps extends Omit<ReviewFactsProps & ConfirmButtonProps, "review"> {
+  readonly spend: Spend;
+  readonly title: string;
+  /** The amount to show at the top. */
+  readonly amount?: Amount;
+  /** The label above `amount`, for a review that shows two amounts. */
+  readonly amountLabel?: string;
+  readonly children?: ComponentChildren;
+  readonly onClose: () => void;
+  /** See `useSpendReview`. */
+  readonly onSent?: (id: string | undefined) => void;
+  /** Called if funds must be merged first. */
+  readonly onInPieces?: (cost: Cost) => void;
+}
+
+/** Renders a sheet in which the user reviews and confirms a spend. */
+export function SpendSheet(props: SpendSheetProps) {
+  const { spend, title, amount, amountLabel, children, onClose, onSent, onInPieces, ...parts } = props;
+  const { network } = useSession();
+  const { isLedgerDevice } = useAccount();
+  const review = useSpendReview(spend, onSent);
+  const { state } = review;
+  useLayoutEffect(() => {
+    if (state.is === "inPieces") onInPieces?.(state.cost);
+  }, [state]);
+  return (
+    <Sheet
+      open
+      title={title}
+      onClose={() => state.is !== "sending" && onClose()}
+      actions={<ConfirmButton {...parts} review={review} />}
+    >
+      {amount && (
+        <div>
+          {amountLabel !== undefined && <p class="quiet">{amountLabel}</p>}
+          <Money value={amount.value} token={tokenOf(network, amount.tokenId)} size="balance" />
+        </div>
+      )}
+      <ReviewFacts {...parts} review={review} />
+      {children}
+      {isLedgerDevice && <DevicePrompt />}
+    </Sheet>
+  );
+}

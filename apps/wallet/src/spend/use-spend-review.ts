@@ -1,0 +1,69 @@
+import type { PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
+import { go } from "@mobilecoin-ts/ui";
+import { useLayoutEffect, useMemo } from "preact/hooks";
+import { addReturnUrl } from "../codes/return-url.ts";
+import { ledgerDevice } from "../device-access/this-browser.ts";
+import { serversOf } from "../recipients/servers.ts";
+import { useAccount, useSession } from "../session/index.ts";
+import { statusPath } from "../session/payments/status.ts";
+import { useIntents } from "../session/payments/use-intents.ts";
+import type { Spender } from "./payment-spend.ts";
+import { type ReviewState, type Spend, SpendReview } from "./spend-review.ts";
+
+/** A review as one render shows it. */
+export interface ShownReview {
+  readonly state: ReviewState;
+  readonly outflow: Spend["outflow"];
+  readonly wasConfirmed?: boolean;
+  readonly outcome?: PaymentOutcome;
+  readonly confirm: () => void;
+  readonly quoteAgain: () => void;
+}
+
+/**
+ * Reviews a spend while the component is mounted. `spend` is read only on mount, and when the account changes.
+ *
+ * @param onSent called unless the user has left. By default, it opens the payment's status page.
+ */
+export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
+  const { disclosures, network } = useSession();
+  const { wallet } = useAccount();
+  const intents = useIntents();
+  const review = useMemo(() => new SpendReview(spend, intents), [wallet]);
+  useLayoutEffect(() => {
+    void review.quote();
+    return () => review.leave();
+  }, [review]);
+  const state = review.state.value;
+  const { action, outflow } = review.spend;
+  const confirm = async () => {
+    const sent = await review.confirm(state);
+    if (sent === undefined) return;
+    // A cancellation pays nothing to anyone.
+    if (action === "pay" && outflow?.value !== 0n) disclosures.note(action, "recipient");
+    if (action !== undefined)
+      for (const who of ["ledger", ...serversOf(network)]) disclosures.note(action, who);
+    if (!review.isLeft) onSent(sent.id);
+  };
+  return {
+    state,
+    outflow,
+    wasConfirmed: review.wasConfirmed,
+    outcome: review.outcome,
+    confirm: () => void confirm(),
+    quoteAgain: () => void review.quote(),
+  };
+}
+
+/** Opens a payment's status page. */
+export function openStatus(id: string | undefined, returnUrl?: URL): void {
+  if (id !== undefined) go(addReturnUrl(statusPath(id), returnUrl), { replace: true });
+}
+
+/** Returns the current account as the sender of a payment. */
+export function useSpender(): Spender {
+  const { notes } = useSession();
+  const { wallet, payments, isLedgerDevice } = useAccount();
+  const device = isLedgerDevice ? ledgerDevice : undefined;
+  return { wallet, payments, notes, device };
+}
