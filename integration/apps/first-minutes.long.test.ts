@@ -2,8 +2,10 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { messages as activityMessages } from "../../apps/wallet/src/activity/messages.ts";
 import { STORAGE_KEYS } from "../../apps/wallet/src/browser/local-storage.ts";
 import { messages as contacts } from "../../apps/wallet/src/contacts/messages.ts";
+import { messages as credentialMessages } from "../../apps/wallet/src/credentials/messages.ts";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as amounts } from "../../apps/wallet/src/pay/amount/messages.ts";
 import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
@@ -16,7 +18,10 @@ import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { Keyboard } from "./keyboard.ts";
 
 /** The payment's row in the recipient's activity. */
-const VERIFIED_PAYMENT = byRole("link", new RegExp(`Alice ${home.verifiedSender} .*\\+12\\.5 MOB`));
+const VERIFIED_PAYMENT = byRole(
+  "link",
+  new RegExp(`Alice ${activityMessages.verifiedSender} .*\\+12\\.5 MOB`),
+);
 const chromiumPath = findChromium();
 
 // These checks need Chromium's automation features. journeys.ts covers the main journeys in every engine.
@@ -48,8 +53,8 @@ describe("a new user's first minutes with the web wallet on a local network", ()
   test("creates a wallet, gets test funds and sends a payment using only the keyboard", async () => {
     const { screen } = alice.wallet;
     const keyboard = new Keyboard(alice.page, screen);
-    await keyboard.type(start.password, PASSWORD);
-    await keyboard.type(start.confirmPassword, PASSWORD);
+    await keyboard.type(credentialMessages.password, PASSWORD);
+    await keyboard.type(credentialMessages.confirmPassword, PASSWORD);
     await keyboard.press(start.createWallet);
     await keyboard.press(home.faucetRequest);
     await screen.find(byRole("link", containing("+100 MOB")));

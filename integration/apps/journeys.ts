@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { messages as home } from "../../apps/wallet/src/home/messages.ts";
+import { messages as activityMessages } from "../../apps/wallet/src/activity/messages.ts";
 import { messages as gifts } from "../../apps/wallet/src/pay/gifts/messages.ts";
 import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
 import { byRole, withText } from "../../testkit/apps/screen.ts";
@@ -14,7 +14,7 @@ export interface EngineChoice {
   readonly start: (() => Promise<Engine>) | "" | undefined;
 }
 
-const { sent, received, giftCreated, giftClaimed, giftReceived } = home.categories;
+const { sent, received, giftCreated, giftClaimed, giftReceived } = activityMessages.categories;
 
 /** Waits for Home to show a balance, and checks that it shows no theft alarm and exactly these rows, newest first. */
 async function expectHome(wallet: WalletPage, balance: string, rows: readonly string[]): Promise<void> {

@@ -2,11 +2,14 @@ import { readFileSync } from "node:fs";
 import { addressOfPrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { messages as credentialMessages } from "../../apps/wallet/src/credentials/messages.ts";
+import { messages as transferMessages } from "../../apps/wallet/src/errors/transfers/messages.ts";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as text } from "../../apps/wallet/src/ledger-device/messages.ts";
 import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
 import { messages as accounts } from "../../apps/wallet/src/settings/accounts/messages.ts";
-import { messages as start } from "../../apps/wallet/src/start/messages.ts";
+import { messages as spendMessages } from "../../apps/wallet/src/spend/messages.ts";
+import { messages as syncMessages } from "../../apps/wallet/src/sync/messages.ts";
 import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { byRole, withText } from "../../testkit/apps/screen.ts";
@@ -46,10 +49,10 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
 
     await screen.click(button(text.connect));
     await screen.click(button(text.connectAction));
-    await screen.find(notice(pay.failures.deviceNotConnected));
+    await screen.find(notice(transferMessages.failures.deviceNotConnected));
     usb.device = device.connect;
     await screen.click(button(text.connectAction));
-    await screen.click(button(start.continue));
+    await screen.click(button(credentialMessages.continue));
     await wallet.create();
     await wallet.go("/receive");
     await screen.click(withText("summary", text.address.title));
@@ -82,10 +85,10 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
       await screen.click(button(pay.continue));
     };
     await review();
-    const expectFailure = async (reason: keyof typeof pay.failures) => {
-      await screen.find(notice(pay.failures[reason]));
+    const expectFailure = async (reason: keyof typeof transferMessages.failures) => {
+      await screen.find(notice(transferMessages.failures[reason]));
       expect([await screen.has(notice(text.notSent)), usb.isOpen]).toEqual([true, false]);
-      await screen.click(button(pay.tryAgain));
+      await screen.click(button(spendMessages.tryAgain));
     };
     const confirm = () => screen.click(button(text.confirm));
 
@@ -161,15 +164,15 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await screen.fill(byRole("textbox", text.options.index), "2");
     await page.getByLabel(text.options.fog).click();
     await screen.click(button(text.connectAction));
-    await page.getByLabel(accounts.scanStart.label).selectOption("new");
-    await screen.click(button(start.continue));
+    await page.getByLabel(syncMessages.scanStart.label).selectOption("new");
+    await screen.click(button(credentialMessages.continue));
     await screen.find(withText(".account-switch-name", "Savings"));
     await wallet.getTestFunds();
     await wallet.home("the balance", ({ balances }) => balances.MOB === "100");
 
     await wallet.go("/settings/accounts");
     const download = page.waitForEvent("download");
-    await screen.click(button(start.downloadBackup));
+    await screen.click(button(credentialMessages.downloadBackup));
     await using other = await apps.newVisitor({ serviceWorkers: "block" });
     (await UsbPort.attach(other)).device = usb.device;
     const otherPage = await other.newPage();

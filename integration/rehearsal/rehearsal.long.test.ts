@@ -7,9 +7,9 @@ import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing"
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { z } from "zod";
+import { messages as credentialMessages } from "../../apps/wallet/src/credentials/messages.ts";
 import { messages as ledgerText } from "../../apps/wallet/src/ledger-device/messages.ts";
-import { messages as accounts } from "../../apps/wallet/src/settings/accounts/messages.ts";
-import { messages as start } from "../../apps/wallet/src/start/messages.ts";
+import { messages as syncMessages } from "../../apps/wallet/src/sync/messages.ts";
 import { findChromium } from "../../scripts/find-program.ts";
 import { byRole } from "../../testkit/apps/screen.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
@@ -207,8 +207,8 @@ describe(`a rehearsal with ${BLOCKS} blocks`, { timeout }, () => {
       usb.device = simulatedLedgerDevice({ mnemonic: phrase }).connect;
       await wallet.screen.click(button(ledgerText.connect));
       await wallet.screen.click(button(ledgerText.connectAction));
-      await page.getByLabel(accounts.scanStart.label).selectOption("new", { timeout: 0 });
-      await wallet.screen.click(button(start.continue));
+      await page.getByLabel(syncMessages.scanStart.label).selectOption("new", { timeout: 0 });
+      await wallet.screen.click(button(credentialMessages.continue));
       await wallet.create();
       await wallet.waitForBlock(rehearsal.devnet.store.latestBlock().index);
     });

@@ -1,6 +1,6 @@
 /** Chooses and performs the users' actions. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { messages as pay } from "../../apps/wallet/src/pay/messages.ts";
+import { messages as spendMessages } from "../../apps/wallet/src/spend/messages.ts";
 import { byRole, withText } from "../../testkit/apps/screen.ts";
 import type { Confirm } from "../../testkit/apps/wallet-page.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
@@ -238,7 +238,7 @@ export class Walker {
       ? wallet.review(this.#world.addressOf(to), amount)
       : wallet.reviewGift(amount));
     await this.#world.setFee(tab, 2n * FEE);
-    const retry = byRole("button", pay.tryAgain);
+    const retry = byRole("button", spendMessages.tryAgain);
     for (let tries = 0; ; tries++) {
       // One more failure can come from a connection to the node that was restarted.
       if (tries === 3) throw new Error("the wallet keeps failing after a fee change");
@@ -246,7 +246,7 @@ export class Walker {
         await wallet.screen.click(retry);
         continue;
       }
-      const { name } = await wallet.screen.find(withText("dl", pay.fee));
+      const { name } = await wallet.screen.find(withText("dl", spendMessages.fee));
       await this.#logConfirmation(tab, intent, /[\d.]+/.exec(name)?.[0]);
       await wallet.confirm();
       const paid = { css: "[data-status=confirmed], .gift-summary" };

@@ -2,8 +2,8 @@
 import { mnemonicFromEntropy } from "@mobilecoin-ts/account";
 import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { BrowserContext } from "playwright-core";
+import { messages as activityMessages } from "../../apps/wallet/src/activity/messages.ts";
 import { CONFIRMED_PREFIX } from "../../apps/wallet/src/browser/local-storage.ts";
-import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
 import type { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { ALARM_TITLE, WalletPage } from "../../testkit/apps/wallet-page.ts";
@@ -129,9 +129,9 @@ export class World {
     await this.#waitForInterrupted(wallet, actor);
     const { balances, payments } = await wallet.home();
     const categoryOf = (title: string) => {
-      if (title.startsWith(home.transferTo(""))) return "sent";
-      if (title.startsWith(home.transferFrom(""))) return "received";
-      return Object.entries(home.categories).find(([, label]) => label === title)?.[0];
+      if (title.startsWith(activityMessages.transferTo(""))) return "sent";
+      if (title.startsWith(activityMessages.transferFrom(""))) return "received";
+      return Object.entries(activityMessages.categories).find(([, label]) => label === title)?.[0];
     };
     const activity = rows.map(({ title, ...row }) => ({ ...row, category: categoryOf(title) }));
     return { ...actor, balances, activity, outbox: payments.map(({ id }) => id) };

@@ -1,3 +1,4 @@
+import { messages as credentialMessages } from "../../apps/wallet/src/credentials/messages.ts";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { messages as amounts } from "../../apps/wallet/src/pay/amount/messages.ts";
 import { messages as gifts } from "../../apps/wallet/src/pay/gifts/messages.ts";
@@ -101,8 +102,8 @@ export class WalletPage {
 
   /** Chooses a password on the welcome screen, or after entering a recovery phrase. */
   async create(password = PASSWORD): Promise<void> {
-    await this.screen.fill(field(start.password), password);
-    await this.screen.fill(field(start.confirmPassword), password);
+    await this.screen.fill(field(credentialMessages.password), password);
+    await this.screen.fill(field(credentialMessages.confirmPassword), password);
     await this.screen.click(SUBMIT);
     await this.screen.find(UNLOCKED);
   }
@@ -121,7 +122,7 @@ export class WalletPage {
 
   /** Types the password without submitting it. */
   enterPassword(password = PASSWORD): Promise<void> {
-    return this.screen.fill(field(start.password), password);
+    return this.screen.fill(field(credentialMessages.password), password);
   }
 
   async unlock(password = PASSWORD): Promise<void> {
@@ -140,8 +141,8 @@ export class WalletPage {
     await this.go("/settings/phrase");
     await this.enterPassword(password);
     await this.screen.click(SUBMIT);
-    await this.screen.hold(button(start.holdToReveal));
-    await this.screen.find(button(start.hidePhrase));
+    await this.screen.hold(button(credentialMessages.holdToReveal));
+    await this.screen.find(button(credentialMessages.hidePhrase));
     const words = await this.screen.all({ css: "ol li > :last-child" });
     return words.map(({ name }) => name).join(" ");
   }
@@ -313,8 +314,8 @@ export class WalletPage {
   }
 
   async #enterPhrase(phrase: string): Promise<void> {
-    await this.screen.paste(field(start.wordLabel(1)), phrase);
-    await this.screen.find(withText("[role=status]", start.phraseValid));
+    await this.screen.paste(field(credentialMessages.wordLabel(1)), phrase);
+    await this.screen.find(withText("[role=status]", credentialMessages.phraseValid));
     await this.screen.click(SUBMIT);
   }
 

@@ -1,7 +1,7 @@
 import { day, List } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import type { DayOfEntries } from "./entry-pages.ts";
 import { EntryRow } from "./entry-row.tsx";
+import { messages } from "./messages.ts";
 import "./entry-days.css";
 
 export interface EntryDaysProps {

@@ -1,10 +1,10 @@
 import { type IconName, Initial, Row, RowIcon, Seal, time, Verbatim } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
 import { timeOf } from "./entry-facts.ts";
 import { labelEntry } from "./entry-title.ts";
 import { listedAmount } from "./listed-amount.ts";
+import { messages } from "./messages.ts";
 
 const ICONS: Readonly<Record<HistoryEntry["category"], IconName>> = {
   received: "receive",

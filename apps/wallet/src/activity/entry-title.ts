@@ -1,5 +1,5 @@
-import { messages } from "../home/messages.ts";
 import type { HistoryEntry } from "../session/session.ts";
+import { messages } from "./messages.ts";
 
 /** Returns the label for a transfer between the user's accounts, or else for the entry's category. */
 export function labelEntry({ category, isTransfer, name = "" }: HistoryEntry): string {

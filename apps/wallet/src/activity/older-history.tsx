@@ -1,6 +1,6 @@
 import { Notice, Waiting } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import { useAccount } from "../session/index.ts";
+import { messages } from "./messages.ts";
 
 /** Stands in for the part of the history that is still loading or could not be read. */
 export function OlderHistory() {

@@ -1,8 +1,8 @@
 import { Facts } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
 import { totalsOf } from "./entry-totals.ts";
+import { messages } from "./messages.ts";
 
 /** Shows the nonzero totals of a list of entries, for each token. */
 export function TotalsTable({ entries }: { readonly entries: readonly HistoryEntry[] }) {

@@ -2,8 +2,8 @@ import { Button, Notice } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { backupName, saveFile } from "../browser/save-file.ts";
 import { useTask } from "../errors/use-task.ts";
-import { messages } from "../start/messages.ts";
 import type { Vault } from "../vault/vault.ts";
+import { messages } from "./messages.ts";
 
 export interface BackupButtonProps {
   readonly vault: Pick<Vault, "backup">;

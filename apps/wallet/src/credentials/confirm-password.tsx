@@ -1,7 +1,7 @@
 import { Sheet } from "@mobilecoin-ts/ui";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { useSession } from "../session/index.ts";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 import { PasswordPrompt } from "./password-prompt.tsx";
 
 export interface ConfirmPasswordProps {

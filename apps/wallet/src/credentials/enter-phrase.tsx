@@ -2,8 +2,8 @@ import { Button, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { readTextFile } from "../browser/read-text-file.ts";
 import { useTask } from "../errors/use-task.ts";
-import { messages } from "../start/messages.ts";
 import type { PhraseMistake, PhraseReading, Vault } from "../vault/vault.ts";
+import { messages } from "./messages.ts";
 import { OtherWallets } from "./other-wallets.tsx";
 import { PhraseBox, PhraseWords } from "./phrase-box.tsx";
 import {
@@ -15,6 +15,7 @@ import {
   type PhraseEntry,
 } from "./phrase-entry.ts";
 import { MistakeNotice } from "./phrase-mistake.tsx";
+import "./forms.css";
 
 export interface EnterPhraseProps {
   readonly vault: Pick<Vault, "wordList" | "readPhrase">;
@@ -73,7 +74,7 @@ export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseP
   const isEmpty = entry.words.length === 0 && entry.draft === "";
   return (
     <form
-      class="start-form"
+      class="credentials-form"
       onSubmit={(event) => {
         event.preventDefault();
         void run(submit);
@@ -146,7 +147,7 @@ export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseP
 function FileButton({ onFile }: { readonly onFile: (file: File | undefined) => void }) {
   const picker = useRef<HTMLInputElement>(null);
   return (
-    <div class="start-other">
+    <div class="credentials-other">
       <Button full onClick={() => picker.current?.click()}>
         {messages.chooseFile}
       </Button>
@@ -160,7 +161,7 @@ function FileButton({ onFile }: { readonly onFile: (file: File | undefined) => v
           currentTarget.value = "";
         }}
       />
-      <p class="quiet small start-drop">{messages.dropFile}</p>
+      <p class="quiet small credentials-drop">{messages.dropFile}</p>
     </div>
   );
 }

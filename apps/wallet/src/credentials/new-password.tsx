@@ -2,8 +2,9 @@ import { findPasswordProblem } from "@mobilecoin-ts/sdk/internal/values";
 import { Button, Notice } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useTask } from "../errors/use-task.ts";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 import { HiddenUsername, PasswordField } from "./password-field.tsx";
+import "./forms.css";
 
 export interface NewPasswordProps {
   readonly label: string;
@@ -23,7 +24,7 @@ export function NewPassword({ label, action, onSubmit }: NewPasswordProps) {
   const isSame = password === repeated;
   return (
     <form
-      class="start-form"
+      class="credentials-form"
       onSubmit={(event) => {
         event.preventDefault();
         setSubmitted(true);

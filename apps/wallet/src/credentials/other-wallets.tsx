@@ -1,5 +1,5 @@
 import { Fold } from "@mobilecoin-ts/ui";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 
 /**
  * Explains how to import a phrase from other MobileCoin wallets.

@@ -1,6 +1,6 @@
 import { Button, Field } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 
 export interface PasswordFieldProps {
   readonly label: string;

@@ -1,9 +1,9 @@
 import { Button } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useTask } from "../errors/use-task.ts";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 import { HiddenUsername, PasswordField } from "./password-field.tsx";
-import "../start/start.css";
+import "./forms.css";
 
 export interface PasswordPromptProps {
   /** The submit button's label. */
@@ -20,7 +20,7 @@ export function PasswordPrompt({ action, isSecondary = false, onSubmit }: Passwo
   const { isBusy, run, error } = useTask();
   return (
     <form
-      class="start-form"
+      class="credentials-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (password !== "") void run(() => onSubmit(password));

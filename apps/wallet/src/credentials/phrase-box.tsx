@@ -1,6 +1,6 @@
 import { Button, Verbatim } from "@mobilecoin-ts/ui";
 import { useId, useRef } from "preact/hooks";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 import {
   applyInput,
   commitDraft,

@@ -1,6 +1,6 @@
 import { Button, Notice, Verbatim } from "@mobilecoin-ts/ui";
-import { messages } from "../start/messages.ts";
 import type { PhraseMistake } from "../vault/vault.ts";
+import { messages } from "./messages.ts";
 
 export interface MistakeNoticeProps {
   readonly mistake: PhraseMistake;

@@ -1,9 +1,10 @@
 import { Button, date, Field, Notice } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useTask } from "../errors/use-task.ts";
-import { messages } from "../start/messages.ts";
 import type { VaultAccount } from "../vault/vault.ts";
+import { messages } from "./messages.ts";
 import { quizDueAt, quizPositions } from "./quiz-plan.ts";
+import "./forms.css";
 
 export interface PhraseQuizProps {
   readonly account: VaultAccount;
@@ -26,7 +27,7 @@ export function PhraseQuiz({ account, check, onDone, onLost, positions: fixedPos
   const labelOf = account.wordCount === 16 ? messages.groupLabel : messages.wordLabel;
   return (
     <form
-      class="start-form"
+      class="credentials-form"
       onSubmit={(event) => {
         event.preventDefault();
         if (isComplete) void run(async () => setResult(await check(answers)));
@@ -67,7 +68,7 @@ export interface QuizDoneProps {
 export function QuizDone({ account, onDone }: QuizDoneProps) {
   const next = quizDueAt({ ...account, provenAt: Date.now() });
   return (
-    <div class="start-form">
+    <div class="credentials-form">
       <Notice tone="good" title={messages.quizDone}>
         {messages.quizDoneText(date(next))}
       </Notice>

@@ -1,7 +1,8 @@
 import { Button, CopyButton, Fold, HoldButton, Verbatim } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
-import { messages } from "../start/messages.ts";
+import { messages } from "./messages.ts";
 import { PasswordPrompt } from "./password-prompt.tsx";
+import "./forms.css";
 import "./phrase.css";
 
 export interface ShowPhraseProps {
@@ -17,7 +18,7 @@ export function ShowPhrase({ wordCount, words: read, onWritten }: ShowPhraseProp
   const [phrase, setPhrase] = useState<string | undefined>();
   if (phrase !== undefined) return <PhraseSheet phrase={phrase} onWritten={onWritten} />;
   return (
-    <div class="start-form">
+    <div class="credentials-form">
       <p>{messages.phraseText(wordCount)}</p>
       <ul class="phrase-tips">
         <li>{messages.phrasePrivate}</li>
@@ -54,7 +55,7 @@ export function PhraseSheet({ phrase, onWritten, isShown: isInitiallyShown = fal
   };
   const parts = phrase.split(" ");
   return (
-    <div class="start-form">
+    <div class="credentials-form">
       {parts.some((part) => /\d/.test(part)) && <p>{messages.legacyPhrase}</p>}
       <ol
         class="phrase-words phrase-words-read"

@@ -1,5 +1,5 @@
-import { messages } from "../start/messages.ts";
 import { VaultError } from "../vault/error.ts";
+import { messages } from "./messages.ts";
 
 /** Returns a localized, user-facing message for a vault error. */
 export function explainError(error: unknown): string {

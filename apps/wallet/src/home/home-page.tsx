@@ -1,6 +1,7 @@
 import { Button, Empty, Later, Link, LinkButton, Notice, Page, Section, Waiting } from "@mobilecoin-ts/ui";
 import { EntryDays } from "../activity/entry-days.tsx";
 import { entryPage } from "../activity/entry-pages.ts";
+import { messages as activityMessages } from "../activity/messages.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { DueGifts } from "../pay/gifts/due-gifts.tsx";
 import { Outbox } from "../payments/outbox.tsx";
@@ -11,6 +12,7 @@ import { isClockSuspect } from "../session/wrong-clock.ts";
 import { ScanOffer, SubaddressOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
 import { ClockNotice } from "../sync/clock-notice.tsx";
+import { messages as syncMessages } from "../sync/messages.ts";
 import { ResyncNotice } from "../sync/resync-notice.tsx";
 import { ScanProgress } from "../sync/scan-progress.tsx";
 import { AccountSwitch } from "./accounts.tsx";
@@ -52,7 +54,7 @@ export function Home({ faucet }: { readonly faucet?: string | undefined }) {
         <OtherDeviceNotice view={view} />
         <OtherAccountNotices />
         {(view.hasUnsavedRecords || intents.hasFailed.value) && (
-          <Notice tone="failed" title={messages.saveFailed}>
+          <Notice tone="failed" title={syncMessages.saveFailed}>
             {messages.saveFailedAdvice}
           </Notice>
         )}
@@ -135,7 +137,7 @@ interface ActivityProps {
 }
 
 function Activity({ view: { history, historyState }, faucet }: ActivityProps) {
-  if (historyState === "failed") return <Empty>{messages.historyFailed}</Empty>;
+  if (historyState === "failed") return <Empty>{activityMessages.historyFailed}</Empty>;
   if (history.length === 0) {
     return (
       <Section title={messages.activity}>

@@ -3,9 +3,11 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { timeOf } from "../activity/entry-facts.ts";
 import { listedAmount } from "../activity/listed-amount.ts";
+import { messages as activityMessages } from "../activity/messages.ts";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { readDeviceStatus } from "../session/device-status.ts";
 import { type AccountView, type HistoryEntry, tokenOf, useAccount, useSession } from "../session/index.ts";
+import { messages as syncMessages } from "../sync/messages.ts";
 import { messages } from "./messages.ts";
 import "./notices.css";
 
@@ -79,7 +81,7 @@ export function OtherDeviceNotice({ view: { madeElsewhere } }: { readonly view: 
         title={messages.otherDeviceTitle}
         action={
           <div class="button-row">
-            <Button onClick={() => void acceptElsewhere().catch(() => toast(messages.saveFailed))}>
+            <Button onClick={() => void acceptElsewhere().catch(() => toast(syncMessages.saveFailed))}>
               {messages.recognized}
             </Button>
             <Button
@@ -120,7 +122,7 @@ function OtherDeviceEntry({ entry }: { readonly entry: HistoryEntry }) {
   return (
     <li>
       <Link to={`/history/${encodeURIComponent(entry.id)}`}>
-        {timestamp === undefined ? messages.categories[entry.category] : <When time={timestamp} />}
+        {timestamp === undefined ? activityMessages.categories[entry.category] : <When time={timestamp} />}
       </Link>
       <MaskableMoney {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />
     </li>

@@ -1,10 +1,10 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { Button, Field, Fold, Notice, Switch } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { messages as credentialMessages } from "../credentials/messages.ts";
 import { hasWebHid, ledgerDevice } from "../device-access/this-browser.ts";
+import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import { useTask } from "../errors/use-task.ts";
-import { messages as payMessages } from "../pay/messages.ts";
-import { messages as startMessages } from "../start/messages.ts";
 import { ScanStartForm } from "../sync/scan-start.tsx";
 import type { AccountSource, Vault } from "../vault/vault.ts";
 import { DevicePrompt } from "./device-prompt.tsx";
@@ -40,7 +40,7 @@ export function ChooseStart({
       <ScanStartForm
         plan={(since, signal) => vault.planScan(network, since, signal)}
         offersNew
-        action={startMessages.continue}
+        action={credentialMessages.continue}
         onSubmit={(firstBlock) =>
           onAccount({ ...account, scanStart: { chainId: network.chainId, firstBlock } })
         }
@@ -108,7 +108,7 @@ export function ReadKeys({
 export function Unsupported() {
   return (
     <Notice tone="warning" title={messages.unsupported}>
-      {payMessages.failures.deviceNoWebHid}
+      {transferMessages.failures.deviceNoWebHid}
     </Notice>
   );
 }

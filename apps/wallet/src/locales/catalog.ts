@@ -1,16 +1,23 @@
 import type { UiMessages } from "@mobilecoin-ts/ui";
+import type { messages as activity } from "../activity/messages.ts";
 import type { messages as contacts } from "../contacts/messages.ts";
+import type { messages as credentials } from "../credentials/messages.ts";
+import type { messages as errors } from "../errors/messages.ts";
+import type { messages as errorsTransfers } from "../errors/transfers/messages.ts";
 import type { messages as gateway } from "../gateway/messages.ts";
 import type { messages as homeHistory } from "../home/history/messages.ts";
 import type { messages as home } from "../home/messages.ts";
 import type { messages as ledgerDevice } from "../ledger-device/messages.ts";
+import type { messages as masking } from "../masking/messages.ts";
 import type { messages as notifications } from "../notifications/messages.ts";
 import type { messages as payAmount } from "../pay/amount/messages.ts";
 import type { messages as payGifts } from "../pay/gifts/messages.ts";
 import type { messages as pay } from "../pay/messages.ts";
+import type { messages as payReturnLink } from "../pay/return-link/messages.ts";
 import type { messages as payScan } from "../pay/scan/messages.ts";
 import type { messages as paySwaps } from "../pay/swaps/messages.ts";
 import type { messages as payments } from "../payments/messages.ts";
+import type { messages as prices } from "../prices/messages.ts";
 import type { messages as receive } from "../receive/messages.ts";
 import type { messages as settingsAbout } from "../settings/about/messages.ts";
 import type { messages as settingsAccounts } from "../settings/accounts/messages.ts";
@@ -24,24 +31,34 @@ import type { messages as settingsPrivacy } from "../settings/privacy/messages.t
 import type { messages as settingsRates } from "../settings/rates/messages.ts";
 import type { messages as settingsSigning } from "../settings/signing/messages.ts";
 import type { messages as settingsVerification } from "../settings/verification/messages.ts";
+import type { messages as sharing } from "../sharing/messages.ts";
 import type { messages as shell } from "../shell/messages.ts";
+import type { messages as spend } from "../spend/messages.ts";
 import type { messages as start } from "../start/messages.ts";
+import type { messages as sync } from "../sync/messages.ts";
 
 /** The messages that every translation must provide, by the section name passed to `defineMessages`. */
 export interface Catalog {
   readonly ui: UiMessages;
+  readonly activity: typeof activity;
   readonly contacts: typeof contacts;
+  readonly credentials: typeof credentials;
+  readonly errors: typeof errors;
+  readonly "errors/transfers": typeof errorsTransfers;
   readonly gateway: typeof gateway;
   readonly home: typeof home;
   readonly "home/history": typeof homeHistory;
   readonly "ledger-device": typeof ledgerDevice;
+  readonly masking: typeof masking;
   readonly notifications: typeof notifications;
   readonly pay: typeof pay;
   readonly "pay/amount": typeof payAmount;
   readonly "pay/gifts": typeof payGifts;
+  readonly "pay/return-link": typeof payReturnLink;
   readonly "pay/scan": typeof payScan;
   readonly "pay/swaps": typeof paySwaps;
   readonly payments: typeof payments;
+  readonly prices: typeof prices;
   readonly receive: typeof receive;
   readonly settings: typeof settings;
   readonly "settings/about": typeof settingsAbout;
@@ -55,6 +72,9 @@ export interface Catalog {
   readonly "settings/rates": typeof settingsRates;
   readonly "settings/signing": typeof settingsSigning;
   readonly "settings/verification": typeof settingsVerification;
+  readonly sharing: typeof sharing;
   readonly shell: typeof shell;
+  readonly spend: typeof spend;
   readonly start: typeof start;
+  readonly sync: typeof sync;
 }

@@ -1,6 +1,6 @@
 import { Money, type MoneyProps } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import { useHiddenAmounts } from "./hidden-amounts.ts";
+import { messages } from "./messages.ts";
 import "./maskable-money.css";
 
 /** Shows a private amount, masked with dots while amounts are hidden. */

@@ -1,4 +1,5 @@
 import { amount as amountText, Button, Money, Notice, number, Page } from "@mobilecoin-ts/ui";
+import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
@@ -35,7 +36,7 @@ export function MergePage(props: MergePageProps) {
         <div class="stack merge-plan">
           {state.is === "failed" && (
             <Notice tone="failed" title={messages.mergeStopped}>
-              <p>{messages.failures[state.reason]}</p>
+              <p>{transferMessages.failures[state.reason]}</p>
               <p>{messages.mergeProgress(state.done)}</p>
             </Notice>
           )}

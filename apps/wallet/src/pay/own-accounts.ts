@@ -1,6 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { useAccount, useSession } from "../session/index.ts";
-import type { Contact } from "../session/session.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 
 /** One of the user's accounts as a recipient. */
 export type OwnAccount = Pick<Contact, "id" | "name" | "code">;

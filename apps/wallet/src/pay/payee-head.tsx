@@ -1,5 +1,6 @@
 import { Button, Code, Field, Icon, Initial, Seal, toast, Verbatim } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import type { Payee } from "../recipients/payee.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
@@ -61,7 +62,7 @@ function NameForm({ payee, onNamed }: { readonly payee: Payee; readonly onNamed:
       await people.add({ name: name.trim(), code: payee.code });
       onNamed();
     } catch {
-      toast(messages.failures.storage);
+      toast(transferMessages.failures.storage);
       setBusy(false);
     }
   };

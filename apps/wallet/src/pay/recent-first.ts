@@ -1,4 +1,5 @@
-import type { Contact, HistoryEntry } from "../session/session.ts";
+import type { HistoryEntry } from "../session/session.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 
 /** Sorts contacts by their most recent payment. Contacts without payments follow in their original order. */
 export function recentFirst(

@@ -11,7 +11,7 @@ import {
   Verbatim,
 } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
-import type { Contact } from "../session/session.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 import { messages } from "./messages.ts";
 import type { OwnAccount } from "./own-accounts.ts";
 

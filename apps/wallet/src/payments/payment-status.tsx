@@ -1,8 +1,8 @@
 import { Button, Icon, type IconName, LinkButton, number, toast } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { failureReasonOf } from "../errors/transfers/failure.ts";
+import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import { SCAN_PATH } from "../navigation/account-paths.ts";
-import { messages as payMessages } from "../pay/messages.ts";
 import { type PagePayment, useAccount } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "../session/payments/amounts.ts";
@@ -73,7 +73,7 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
         {hasCancelFailed && <p>{messages.cancellationFailed}</p>}
         {isProofRejected && <p>{messages.proofRejected}</p>}
         {isUnderpaid && <p>{messages.feeRose}</p>}
-        {reason !== undefined && <p>{payMessages.failures[reason]}</p>}
+        {reason !== undefined && <p>{transferMessages.failures[reason]}</p>}
         <p class="payment-status-detail">
           {detailOf(payment, status)} {status === "confirmed" && !isReviewed && messages.updatingBalance}
           {canExpire &&

@@ -1,5 +1,5 @@
 import { Sheet } from "@mobilecoin-ts/ui";
-import { messages } from "../settings/rates/messages.ts";
+import { messages } from "./messages.ts";
 import { PresetForm } from "./preset-form.tsx";
 
 /** Lets the user turn on local currency without leaving the page. */

@@ -1,7 +1,7 @@
 import { mainnet } from "@mobilecoin-ts/sdk/worker";
 import { useSession } from "../session/index.ts";
-import { messages } from "../settings/rates/messages.ts";
 import { fiatTextOf } from "./fiat-text.ts";
+import { messages } from "./messages.ts";
 
 export interface FiatValueProps {
   /** The amount in the token's smallest unit. */

@@ -9,7 +9,7 @@ import {
 } from "../network/rates/rate-preset.ts";
 import { chooseRateService } from "../network/rates/rate-service.ts";
 import { type RateSource, useSession } from "../session/index.ts";
-import { messages } from "../settings/rates/messages.ts";
+import { messages } from "./messages.ts";
 
 /** Turns the preset price source on or off, and selects its currency. */
 export function PresetForm({ onEnabled }: { readonly onEnabled?: () => void }) {

@@ -32,8 +32,6 @@ export const messages = defineMessages("receive", {
   wrongTokenExplanation: (symbol: string) =>
     `This request is for ${symbol}. Payments in other tokens are in your balance, but don’t count toward it.`,
   copyLink: "Copy link",
-  otherWallets: "Formats for other wallets",
-  appLink: "App link",
   requestCode: "Request code",
   delete: "Delete request",
   deleteExplanation: "This only removes the request from your list. Anyone with the link can still pay it.",

@@ -3,8 +3,8 @@ import { useState } from "preact/hooks";
 import { AmountField } from "../pay/amount/amount-field.tsx";
 import { readAmount } from "../pay/amount/read-amount.ts";
 import { tokenOf, useSession } from "../session/index.ts";
+import type { StoredRequest } from "../vault/records/request-records.ts";
 import { messages } from "./messages.ts";
-import type { StoredRequest } from "./requests.ts";
 
 export interface NewRequestPageProps {
   /** Creates the request. Rejects if it cannot be stored. */

@@ -1,10 +1,11 @@
 import { Empty, go, LinkButton, Page, route, toast, Waiting } from "@mobilecoin-ts/ui";
 import { useAccount, useWholeHistory } from "../session/index.ts";
+import type { StoredRequest } from "../vault/records/request-records.ts";
 import { AddressPage } from "./address-page.tsx";
 import { messages } from "./messages.ts";
 import { NewRequestPage } from "./new-request-page.tsx";
 import { RequestPage } from "./request-page.tsx";
-import type { Requests, StoredRequest } from "./requests.ts";
+import type { Requests } from "./requests.ts";
 import { useRequests } from "./use-requests.ts";
 
 /** Routes the pages under `#/receive`. */

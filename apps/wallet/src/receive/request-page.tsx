@@ -6,8 +6,9 @@ import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { CodeCard } from "../sharing/code-card.tsx";
 import { ForOtherWallets } from "../sharing/for-other-wallets.tsx";
 import { mobLink, webLink } from "../sharing/links.ts";
+import type { StoredRequest } from "../vault/records/request-records.ts";
 import { messages } from "./messages.ts";
-import { type RequestState, requestStateOf, type StoredRequest } from "./requests.ts";
+import { type RequestState, requestStateOf } from "./requests.ts";
 import { SyncNotice } from "./sync-notice.tsx";
 import "../pay/actions.css";
 

@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import type { HistoryEntry } from "../session/session.ts";
 import { memoryVault } from "../session/testing/memory-vault.ts";
 import { sampleEntry } from "../session/testing/sample-session.ts";
-import { Requests, requestStateOf, type StoredRequest } from "./requests.ts";
+import type { StoredRequest } from "../vault/records/request-records.ts";
+import { Requests, requestStateOf } from "./requests.ts";
 
 const request: StoredRequest = {
   ...{ id: (1n << 64n) - 1n, code: "code", amount: 10n, tokenId: 0n, note: "Tea" },

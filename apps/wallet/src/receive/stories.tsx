@@ -8,10 +8,10 @@ import {
   sampleEntry,
   sampleSession,
 } from "../session/testing/sample-session.ts";
+import type { StoredRequest } from "../vault/records/request-records.ts";
 import { AddressPage } from "./address-page.tsx";
 import { NewRequestPage } from "./new-request-page.tsx";
 import { RequestPage } from "./request-page.tsx";
-import type { StoredRequest } from "./requests.ts";
 
 const MOB = 10n ** 12n;
 const noop = () => {};

@@ -4,7 +4,7 @@ import { BURN_ADDRESS_HASH, BURN_CODE } from "../codes/burn-address.ts";
 import { codesIn } from "../codes/codes-in.ts";
 import { readOfferText } from "../codes/offer-text.ts";
 import { sanitizeText } from "../codes/untrusted-text.ts";
-import type { Contact } from "../session/session.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 import { hostOf } from "./servers.ts";
 
 /** A recipient, and the payment they requested, if any. */

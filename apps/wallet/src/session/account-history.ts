@@ -3,13 +3,14 @@ import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { AccountRecord } from "../vault/records/account-record.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { VaultAccount } from "../vault/vault.ts";
 import { type DeviceAlerts, formatCoverage, NO_REVIEW } from "./device-alerts.ts";
 import { describeHistory } from "./history.ts";
 import { extendWindow, type HistoryWindow, readWindow } from "./history-window.ts";
 import { formatChangeNoteKey } from "./notes.ts";
-import type { AccountView, Contact, HistoryEntry, Notes } from "./session.ts";
+import type { AccountView, HistoryEntry, Notes } from "./session.ts";
 
 export interface AccountHistoryOptions {
   /** The name that identifies the account and its network in the vault's records. */

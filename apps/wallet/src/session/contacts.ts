@@ -1,21 +1,11 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { bool, list, type Shape, struct, text, withDefault } from "@mobilecoin-ts/documents";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { computed } from "@preact/signals";
+import type { Contact } from "../vault/records/contact-records.ts";
+import { contactsSchema } from "../vault/records/contact-records.ts";
 import { type VaultData, VaultRecord } from "../vault/records/vault-record.ts";
-import type { Contact, Contacts } from "./session.ts";
-
-export const contactsSchema: Shape<readonly Contact[]> = list(
-  struct<Contact>({
-    id: ["id", text],
-    name: ["name", text],
-    code: ["code", text],
-    addressHash: ["address_hash", text],
-    isVerified: ["is_verified", withDefault(bool, () => false)],
-    note: ["note", withDefault(text, () => "")],
-  }),
-);
+import type { Contacts } from "./session.ts";
 
 /** Thrown when an address already belongs to a contact. */
 export class DuplicateContactError extends Error {

@@ -1,9 +1,10 @@
 import { signal } from "@preact/signals";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import type { RateSource } from "../network/rates/rate.ts";
 import { isFresh } from "../network/rates/rate.ts";
 import { presetSource } from "../network/rates/rate-preset.ts";
 import { followRate } from "./exchange-rate.ts";
-import type { RateSource, SettingValues } from "./session.ts";
+import type { SettingValues } from "./session.ts";
 
 const MINUTE = 60_000;
 const custom = { url: "https://rates.example/mob", path: ["eur"], currency: "EUR" };

@@ -1,8 +1,9 @@
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
+import type { RateSource } from "../network/rates/rate.ts";
 import { FRESH_MS, type Rate } from "../network/rates/rate.ts";
 import { fetchPrices, rateFrom } from "../network/rates/rate-response.ts";
 import type { Device } from "./device.ts";
-import type { Disclosures, RateSource, Settings } from "./session.ts";
+import type { Disclosures, Settings } from "./session.ts";
 
 const POLL_MS = 5 * 60_000;
 /** The minimum time between requests to one source, which keeps tab switching within its rate limit. */

@@ -2,10 +2,11 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
 import type { AccountRecord } from "../vault/records/account-record.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 import { listPositions } from "./entry-positions.ts";
 import { joinSwaps, joinTakenOffers } from "./known-swaps.ts";
 import { formatChangeNoteKey, noteOfAddress } from "./notes.ts";
-import type { Contact, EntryCategory, HistoryEntry } from "./session.ts";
+import type { EntryCategory, HistoryEntry } from "./session.ts";
 
 export interface HistoryLabels extends Pick<AccountRecord, "swaps" | "offers"> {
   /** The name that identifies the account and its network in the vault's records. */

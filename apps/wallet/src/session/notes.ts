@@ -1,10 +1,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { record, text } from "@mobilecoin-ts/documents";
+import { notesShape } from "../vault/records/note-records.ts";
 import { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault } from "../vault/vault.ts";
 import type { Notes } from "./session.ts";
-
-export const notesShape = record(text);
 
 export interface OpenNotes extends Notes {
   /** Reloads changes made by other tabs. */

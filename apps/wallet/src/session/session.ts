@@ -11,7 +11,8 @@ import type {
 import { findToken } from "@mobilecoin-ts/sdk/internal/values";
 import type { FromWorker, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import type { ReadonlySignal } from "@preact/signals";
-import type { Rate } from "../network/rates/rate.ts";
+import type { Rate, RateSource } from "../network/rates/rate.ts";
+import type { Contact } from "../vault/records/contact-records.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 
 /** The state of an unlocked wallet. Screens read its signals and call its methods. It does no rendering. */
@@ -190,18 +191,6 @@ export type HistoryEntry = ActivityEntry & {
   readonly paymentId: string | undefined;
 };
 
-export interface Contact {
-  readonly id: string;
-  readonly name: string;
-  /** Their address, as a printable code. */
-  readonly code: string;
-  /** The short address hash that identifies the contact in memos, as 32 hex digits. */
-  readonly addressHash: string;
-  /** Whether both parties have verified the address by reading it aloud. */
-  readonly isVerified: boolean;
-  readonly note: string;
-}
-
 export interface Contacts {
   /** The contacts, sorted by name. */
   readonly all: ReadonlySignal<readonly Contact[]>;
@@ -237,15 +226,6 @@ export interface SettingValues {
   readonly hidesBalances: boolean;
   /** The exchange rate source. No rates are requested unless it is set. */
   readonly rates: RateSource | undefined;
-}
-
-/** A JSON endpoint, and the location of the price of one MOB in its response. */
-export interface RateSource {
-  readonly url: string;
-  /** The keys leading to the price, such as `["mobilecoin", "eur"]`. */
-  readonly path: readonly string[];
-  /** An ISO 4217 code such as `EUR`. Empty until the user selects a value from the response. */
-  readonly currency: string;
 }
 
 export interface Settings {

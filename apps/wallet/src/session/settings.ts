@@ -9,9 +9,10 @@ import {
   u64,
   withDefault,
 } from "@mobilecoin-ts/documents";
+import type { RateSource } from "../network/rates/rate.ts";
 import { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault } from "../vault/vault.ts";
-import type { RateSource, Settings, SettingValues } from "./session.ts";
+import type { Settings, SettingValues } from "./session.ts";
 
 const DEFAULTS: SettingValues = {
   lockAfterMinutes: 10,

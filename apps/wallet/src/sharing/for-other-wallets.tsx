@@ -1,6 +1,6 @@
 import { Code, Fold } from "@mobilecoin-ts/ui";
-import { messages } from "../receive/messages.ts";
 import { mobLink } from "./links.ts";
+import { messages } from "./messages.ts";
 
 export interface ForOtherWalletsProps {
   readonly code: string;

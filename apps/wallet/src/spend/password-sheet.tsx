@@ -1,8 +1,8 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { amount as amountText } from "@mobilecoin-ts/ui";
 import { ConfirmPassword } from "../credentials/confirm-password.tsx";
-import { messages } from "../pay/messages.ts";
 import { tokenOf, useSession } from "../session/index.ts";
+import { messages } from "./messages.ts";
 
 export interface PasswordSheetProps {
   /** The token being sent. */

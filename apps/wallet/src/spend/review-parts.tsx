@@ -1,7 +1,8 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { Button, type Fact, Facts, HoldButton, Money, Notice } from "@mobilecoin-ts/ui";
-import { messages } from "../pay/messages.ts";
+import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { messages } from "./messages.ts";
 import { usePasswordGate } from "./password-gate.tsx";
 import type { ShownReview } from "./use-spend-review.ts";
 
@@ -23,7 +24,7 @@ export function ReviewFacts({ review: { state }, pays, receives, facts = [], fai
   if (state.is === "failed" || state.is === "inPieces") {
     return (
       <Notice tone="failed" title={failed ?? messages.cannotPrepare}>
-        {messages.failures[state.is === "failed" ? state.reason : state.is]}
+        {transferMessages.failures[state.is === "failed" ? state.reason : state.is]}
       </Notice>
     );
   }

@@ -2,6 +2,7 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { Button, Notice, route, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo } from "preact/hooks";
 import { readReturnUrl } from "../codes/return-url.ts";
+import { messages as credentialMessages } from "../credentials/messages.ts";
 import { NewPassword } from "../credentials/new-password.tsx";
 import { PasswordPrompt } from "../credentials/password-prompt.tsx";
 import { explainError } from "../errors/explain-error.ts";
@@ -120,7 +121,7 @@ export function ChoosePassword({ isLedgerDevice, onSubmit, onBack }: ChoosePassw
     <StartPage title={messages.newPasswordTitle} onBack={onBack}>
       <p class="quiet">{isLedgerDevice ? deviceMessages.passwordText : messages.newPasswordText}</p>
       <NewPassword
-        label={messages.password}
+        label={credentialMessages.password}
         action={isLedgerDevice ? messages.continue : messages.restoreWallet}
         onSubmit={onSubmit}
       />

@@ -1,3 +1,4 @@
+import { messages as credentialMessages } from "../credentials/messages.ts";
 import { PhraseQuiz, QuizDone } from "../credentials/phrase-quiz.tsx";
 import { PhraseSheet, ShowPhrase } from "../credentials/show-phrase.tsx";
 import { sampleSession } from "../session/testing/sample-session.ts";
@@ -89,22 +90,22 @@ export const stories = {
   ),
   "start/damaged": () => <Failed error={new VaultError("Damaged", "")} onRetry={noop} onRestore={noop} />,
   "start/phrase-password": () => (
-    <StartPage title={messages.phraseTitle}>
+    <StartPage title={credentialMessages.phraseTitle}>
       <ShowPhrase wordCount={24} words={never} onWritten={noop} />
     </StartPage>
   ),
   "start/phrase-hidden": () => (
-    <StartPage title={messages.phraseTitle}>
+    <StartPage title={credentialMessages.phraseTitle}>
       <PhraseSheet phrase={PHRASE} onWritten={noop} />
     </StartPage>
   ),
   "start/phrase-shown": () => (
-    <StartPage title={messages.phraseTitle}>
+    <StartPage title={credentialMessages.phraseTitle}>
       <PhraseSheet phrase={PHRASE} isShown onWritten={noop} />
     </StartPage>
   ),
   "start/phrase-digits": () => (
-    <StartPage title={messages.phraseTitle}>
+    <StartPage title={credentialMessages.phraseTitle}>
       <PhraseSheet phrase={Array(16).fill("0f3c").join(" ")} isShown onWritten={noop} />
     </StartPage>
   ),

@@ -1,4 +1,5 @@
 import { Button, LanguageSelect, Notice } from "@mobilecoin-ts/ui";
+import { messages as credentialMessages } from "../credentials/messages.ts";
 import { NewPassword } from "../credentials/new-password.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
 import { ReturnLink } from "../pay/return-link/return-link.tsx";
@@ -25,7 +26,7 @@ export function Welcome({ hasRequest, returnUrl, onCreate, onRestore, onDevice }
       ) : (
         <p class="quiet">{messages.welcomeText}</p>
       )}
-      <NewPassword label={messages.password} action={messages.createWallet} onSubmit={onCreate} />
+      <NewPassword label={credentialMessages.password} action={messages.createWallet} onSubmit={onCreate} />
       <Button kind="quiet" full onClick={onRestore}>
         {messages.haveWallet}
       </Button>

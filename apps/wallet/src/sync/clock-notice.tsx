@@ -1,5 +1,5 @@
 import { Button, Notice } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
+import { messages } from "./messages.ts";
 
 /** Asks the user to check the device's clock. It replaces the offline notice if the clock may be the cause. */
 export function ClockNotice({ onRetry }: { readonly onRetry?: () => void }) {

@@ -1,6 +1,6 @@
 import { Button, Notice, toast } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import { useAccount, useSession } from "../session/index.ts";
+import { messages } from "./messages.ts";
 
 /** Asks the user whether to resync. It replaces the offline notice if the chain was replaced or reverted. */
 export function ResyncNotice() {

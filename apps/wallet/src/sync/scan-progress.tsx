@@ -1,6 +1,6 @@
 import { Button, number } from "@mobilecoin-ts/ui";
-import { messages } from "../home/messages.ts";
 import { type SyncStatus, useAccount } from "../session/index.ts";
+import { messages } from "./messages.ts";
 import "./scan-progress.css";
 
 export interface ScanProgressProps {

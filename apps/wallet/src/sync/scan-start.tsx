@@ -3,7 +3,7 @@ import { Button, Notice, Select } from "@mobilecoin-ts/ui";
 import { locale } from "@mobilecoin-ts/ui/i18n";
 import { useEffect, useState } from "preact/hooks";
 import { useTask } from "../errors/use-task.ts";
-import { messages } from "../settings/accounts/messages.ts";
+import { messages } from "./messages.ts";
 
 /** The main network started in December 2020, so earlier months cannot shorten a scan. */
 const FIRST_MONTH = Date.UTC(2021, 0);

@@ -2,12 +2,12 @@ import { amount, Code, date, exactTime, type Fact, Facts, Link, number, Seal, ti
 import { useEffect, useState } from "preact/hooks";
 import { addressHashOf, timeOf } from "../../activity/entry-facts.ts";
 import { feeOf } from "../../activity/entry-totals.ts";
+import { messages as activityMessages } from "../../activity/messages.ts";
 import { messages as receiveMessages } from "../../receive/messages.ts";
 import { requestStateOf } from "../../receive/requests.ts";
 import { useRequests } from "../../receive/use-requests.ts";
 import { type HistoryEntry, tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { useLocalServices } from "../local-services.ts";
-import { messages as homeMessages } from "../messages.ts";
 import { messages } from "./messages.ts";
 
 /** Lists an entry's counterparty, date, fee and block. */
@@ -31,7 +31,7 @@ export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
         category === "selfTransfer"
           ? { name: messages.amount, value: amount(entry.amount, token) }
           : undefined,
-        { name: messages.status, value: entry.isPending ? homeMessages.pending : messages.confirmed },
+        { name: messages.status, value: entry.isPending ? activityMessages.pending : messages.confirmed },
         timestamp === undefined
           ? undefined
           : { name: messages.date, value: <span title={exactTime(timestamp)}>{date(timestamp)}</span> },
@@ -111,7 +111,9 @@ function Counterparty({ entry }: { readonly entry: HistoryEntry }) {
       <div class="entry-value">
         <Link to={`/people/${encodeURIComponent(person.id)}`}>{withOthers(person.name)}</Link>
         {isIncoming && (
-          <Seal label={homeMessages.verifiedSender}>{messages.verifiedSenderExplanation(person.name)}</Seal>
+          <Seal label={activityMessages.verifiedSender}>
+            {messages.verifiedSenderExplanation(person.name)}
+          </Seal>
         )}
       </div>
     );

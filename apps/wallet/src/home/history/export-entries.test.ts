@@ -1,15 +1,15 @@
 import type { NumberFormat } from "@mobilecoin-ts/documents/internal";
 import { expect, test } from "vitest";
+import { messages as activityMessages } from "../../activity/messages.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 import { sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
-import { messages as homeMessages } from "../messages.ts";
 import { giftHistory } from "../testing/gift-history.ts";
 import { entriesToCsv, entriesToJson } from "./export-entries.ts";
 import { messages } from "./messages.ts";
 
 const MOB = 10n ** 12n;
 const tokenOf = () => ({ symbol: "MOB", decimals: 12 });
-const labels = { columns: messages.columns, categories: homeMessages.categories };
+const labels = { columns: messages.columns, categories: activityMessages.categories };
 
 function linesOf(entries: readonly HistoryEntry[], numbers: NumberFormat = "point"): readonly string[] {
   const csv = entriesToCsv(entries, { tokenOf, numbers, labels });

@@ -1,9 +1,9 @@
 import type { NumberFormat } from "@mobilecoin-ts/documents/internal";
 import { Button, Choice, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { messages as activityMessages } from "../../activity/messages.ts";
 import { saveFile } from "../../browser/save-file.ts";
 import { type HistoryEntry, tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { messages as homeMessages } from "../messages.ts";
 import { decimalSeparator } from "./decimal-separator.ts";
 import { entriesToCsv, entriesToJson } from "./export-entries.ts";
 import { messages } from "./messages.ts";
@@ -28,7 +28,7 @@ export function ExportSheet({ open, onClose, entries, total }: ExportSheetProps)
     const token = (id: bigint) => tokenOf(network, id);
     if (format.value === "json") saveFile(file, entriesToJson(entries, token));
     else {
-      const labels = { columns: messages.columns, categories: homeMessages.categories };
+      const labels = { columns: messages.columns, categories: activityMessages.categories };
       saveFile(file, entriesToCsv(entries, { tokenOf: token, numbers: numbers.value, labels }));
     }
     onClose();

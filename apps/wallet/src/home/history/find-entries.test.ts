@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { messages } from "../../activity/messages.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 import { sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
-import { messages } from "../messages.ts";
 import { giftHistory } from "../testing/gift-history.ts";
 import { type EntryFilter, EntryFinder, NO_FILTER } from "./find-entries.ts";
 

@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
+import { messages } from "../../activity/messages.ts";
 import { type HistoryEntry, tokenOf, useSession } from "../../session/index.ts";
-import { messages } from "../messages.ts";
 import { decimalSeparator } from "./decimal-separator.ts";
 import { type EntryFilter, EntryFinder, NO_FILTER } from "./find-entries.ts";
 

@@ -64,23 +64,6 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     importBackupText:
       "Gib das Passwort für dieses Backup ein. Konten und Daten, die in dieser Wallet noch fehlen, werden hinzugefügt. Deine Einstellungen bleiben unverändert.",
 
-    scanStart: {
-      label: "Wann hat dieses Konto zum ersten Mal Geld erhalten?",
-      hint: "Frühere Zahlungen erscheinen nicht. In den Kontoeinstellungen kannst du später einen früheren Monat wählen.",
-      all: "Weiß nicht (alles prüfen)",
-      allHint: "Wähle einen Monat, damit die Suche schneller geht.",
-      unused: "Noch nie (neues Konto)",
-      estimating: "Downloadgröße wird geschätzt …",
-      estimate: (size) => `Download: etwa ${size}`,
-      covered: "Dieser Monat ist bereits enthalten. Wähle einen früheren.",
-      failed: "Der Download konnte nicht geschätzt werden. Prüfe deine Verbindung.",
-      retry: "Erneut versuchen",
-      earlier: "Frühere Monate durchsuchen",
-      earlierDetail: "Zahlungen vor dem Startdatum der Suche finden",
-      earlierText: (block) =>
-        `Dieses Konto zeigt Zahlungen ab Block ${block}. Mit einem früheren Monat beginnt die Suche neu, und du musst das Guthaben erneut mit deinem Signiergerät prüfen.`,
-      change: "Startmonat ändern",
-    },
     move: {
       title: "Gefundenes Guthaben umbuchen",
       intro:

@@ -2,8 +2,43 @@ import type { Catalog } from "../catalog.ts";
 
 export const home: Pick<
   Catalog,
-  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+  | "activity"
+  | "contacts"
+  | "home"
+  | "home/history"
+  | "masking"
+  | "notifications"
+  | "receive"
+  | "settings/devices"
+  | "settings/privacy"
+  | "sharing"
+  | "sync"
 > = {
+  activity: {
+    unknownDate: "Datum unbekannt",
+    verifiedSender: "Verifizierter Absender",
+    historyFailed: "Nicht alle Aktivitäten konnten geladen werden. Die Wallet versucht es weiter.",
+    pending: "Ausstehend",
+    transferTo: (name) => `Umbuchung auf ${name}`,
+    transferFrom: (name) => `Umbuchung von ${name}`,
+    alreadyDeducted: "Bereits abgebucht",
+    totals: { received: "Eingänge gesamt", sent: "Ausgänge gesamt", fees: "Gebühren gesamt" },
+    categories: {
+      selfTransfer: "An dich selbst gesendet",
+      incomplete: "Guthabenänderung",
+      received: "Erhalten",
+      sent: "Gesendet",
+      merged: "Guthaben gebündelt",
+      giftCreated: "Geschenk erstellt",
+      giftClaimed: "Geschenk eingelöst",
+      giftCanceled: "Geschenk storniert",
+      giftReceived: "Geschenk erhalten",
+      swapped: "Getauscht",
+      paymentCanceled: "Zahlung storniert",
+      offerCanceled: "Tauschangebot storniert",
+      fee: "Netzwerkgebühr",
+    },
+  },
   contacts: {
     title: "Kontakte",
     add: "Kontakt hinzufügen",
@@ -105,20 +140,8 @@ export const home: Pick<
     unreachable: "Netzwerk nicht erreichbar",
     unreachableAdvice:
       "Dein Kontostand wurde noch nicht geladen, dein Guthaben ist davon aber nicht betroffen. Prüfe deine Verbindung. Die Wallet versucht es automatisch weiter.",
-    chainChanged: "Der Verlauf des Netzwerks hat sich geändert",
-    chainChangedAdvice:
-      "Das Netzwerk wurde möglicherweise zurückgesetzt, daher ist dein Guthaben nicht aktuell. Wenn du das nicht erwartet hast, frage zuerst den Betreiber. Schlüssel, Kontakte und Zahlungsdaten bleiben erhalten, und nichts wird erneut gesendet. Eine ausstehende Zahlung kann noch bestätigt werden. Prüfe deine Aktivität, bevor du erneut zahlst.",
-    resync: "Neu synchronisieren",
     archivedPayments: "Zahlungen vor der Neusynchronisierung",
-    wrongClock: "Die Uhr dieses Geräts geht möglicherweise falsch",
-    wrongClockAdvice:
-      "Mit der Uhrzeit dieses Geräts kann die Wallet die Server nicht prüfen. Dein Guthaben ist davon nicht betroffen. Prüfe Datum, Uhrzeit und Zeitzone. Wenn sie stimmen, versuche es später erneut.",
     loading: "Dein Guthaben wird geladen. Beim ersten Mal dauert das ein paar Sekunden.",
-    scanProgress: (blocks, total) => `${blocks} von ${total} Blöcken durchsucht`,
-    pauseScan: "Pausieren",
-    resumeScan: "Fortsetzen",
-    scanExplanation:
-      "Dieses Konto durchsucht die Blockchain nach seinen Zahlungen. Der Fortschritt bleibt erhalten, auch wenn du die Wallet schließt.",
     available: (amount) => `${amount} zum Senden verfügbar`,
     availableExplanation: "Der Rest ist für ausstehende Zahlungen oder offene Tauschangebote reserviert.",
     unverified: (amount) =>
@@ -127,7 +150,6 @@ export const home: Pick<
     otherTokens: "Weitere Token",
     hide: "Guthaben verbergen",
     show: "Guthaben anzeigen",
-    hidden: "Verborgener Betrag",
     hiddenToast: "Dein Guthaben ist jetzt bei jedem Öffnen der Wallet verborgen",
     undo: "Rückgängig",
 
@@ -174,37 +196,13 @@ export const home: Pick<
     empty: "Noch keine Aktivitäten. Teile deine Adresse, um deine erste Zahlung zu erhalten.",
     emptyTestNetwork:
       "Noch keine Aktivitäten. Hol dir Test-MOB, um die Wallet auszuprobieren. Sie sind kostenlos und haben keinen echten Wert.",
-    unknownDate: "Datum unbekannt",
-    verifiedSender: "Verifizierter Absender",
     unchecked: (amount) => `${amount} noch nicht geprüft`,
     otherAccountTitle: (name) => `Aktivität in ${name} von einem anderen Gerät`,
     reviewActivity: "Aktivität prüfen",
     moreNotices: "Weitere Hinweise anzeigen",
     fewerNotices: "Weniger Hinweise anzeigen",
-    saveFailed: "Änderungen konnten in diesem Browser nicht gespeichert werden",
     saveFailedAdvice:
       "Dein Guthaben ist nicht betroffen. Prüfe, ob auf diesem Gerät Speicher frei ist. Die Wallet versucht es weiter.",
-    historyFailed: "Nicht alle Aktivitäten konnten geladen werden. Die Wallet versucht es weiter.",
-    pending: "Ausstehend",
-    transferTo: (name) => `Umbuchung auf ${name}`,
-    transferFrom: (name) => `Umbuchung von ${name}`,
-    alreadyDeducted: "Bereits abgebucht",
-    totals: { received: "Eingänge gesamt", sent: "Ausgänge gesamt", fees: "Gebühren gesamt" },
-    categories: {
-      selfTransfer: "An dich selbst gesendet",
-      incomplete: "Guthabenänderung",
-      received: "Erhalten",
-      sent: "Gesendet",
-      merged: "Guthaben gebündelt",
-      giftCreated: "Geschenk erstellt",
-      giftClaimed: "Geschenk eingelöst",
-      giftCanceled: "Geschenk storniert",
-      giftReceived: "Geschenk erhalten",
-      swapped: "Getauscht",
-      paymentCanceled: "Zahlung storniert",
-      offerCanceled: "Tauschangebot storniert",
-      fee: "Netzwerkgebühr",
-    },
   },
   "home/history": {
     title: "Aktivitäten",
@@ -339,6 +337,9 @@ export const home: Pick<
       "Block",
     ],
   },
+  masking: {
+    hidden: "Verborgener Betrag",
+  },
   notifications: {
     received: (amount) => `${amount} erhalten`,
     receivedFrom: (amount, sender) => `${amount} von ${sender} erhalten`,
@@ -394,8 +395,6 @@ export const home: Pick<
     wrongTokenExplanation: (symbol) =>
       `Diese Anfrage gilt für ${symbol}. Zahlungen in anderen Token werden dir gutgeschrieben, aber nicht auf die Anfrage angerechnet.`,
     copyLink: "Link kopieren",
-    otherWallets: "Formate für andere Wallets",
-    appLink: "App-Link",
     requestCode: "Anfragecode",
     delete: "Anfrage löschen",
     deleteExplanation:
@@ -499,6 +498,43 @@ export const home: Pick<
       whichIsReal: "Welcher der 11 Coins dir gehört",
       otherPayments: "Deine anderen Zahlungen",
       accounts: "Sämtliche Angaben zu deinen Konten",
+    },
+  },
+  sharing: {
+    otherWallets: "Formate für andere Wallets",
+    appLink: "App-Link",
+  },
+  sync: {
+    tryAgain: "Erneut versuchen",
+    chainChanged: "Der Verlauf des Netzwerks hat sich geändert",
+    chainChangedAdvice:
+      "Das Netzwerk wurde möglicherweise zurückgesetzt, daher ist dein Guthaben nicht aktuell. Wenn du das nicht erwartet hast, frage zuerst den Betreiber. Schlüssel, Kontakte und Zahlungsdaten bleiben erhalten, und nichts wird erneut gesendet. Eine ausstehende Zahlung kann noch bestätigt werden. Prüfe deine Aktivität, bevor du erneut zahlst.",
+    resync: "Neu synchronisieren",
+    wrongClock: "Die Uhr dieses Geräts geht möglicherweise falsch",
+    wrongClockAdvice:
+      "Mit der Uhrzeit dieses Geräts kann die Wallet die Server nicht prüfen. Dein Guthaben ist davon nicht betroffen. Prüfe Datum, Uhrzeit und Zeitzone. Wenn sie stimmen, versuche es später erneut.",
+    scanProgress: (blocks, total) => `${blocks} von ${total} Blöcken durchsucht`,
+    pauseScan: "Pausieren",
+    resumeScan: "Fortsetzen",
+    scanExplanation:
+      "Dieses Konto durchsucht die Blockchain nach seinen Zahlungen. Der Fortschritt bleibt erhalten, auch wenn du die Wallet schließt.",
+    saveFailed: "Änderungen konnten in diesem Browser nicht gespeichert werden",
+    scanStart: {
+      label: "Wann hat dieses Konto zum ersten Mal Geld erhalten?",
+      hint: "Frühere Zahlungen erscheinen nicht. In den Kontoeinstellungen kannst du später einen früheren Monat wählen.",
+      all: "Weiß nicht (alles prüfen)",
+      allHint: "Wähle einen Monat, damit die Suche schneller geht.",
+      unused: "Noch nie (neues Konto)",
+      estimating: "Downloadgröße wird geschätzt …",
+      estimate: (size) => `Download: etwa ${size}`,
+      covered: "Dieser Monat ist bereits enthalten. Wähle einen früheren.",
+      failed: "Der Download konnte nicht geschätzt werden. Prüfe deine Verbindung.",
+      retry: "Erneut versuchen",
+      earlier: "Frühere Monate durchsuchen",
+      earlierDetail: "Zahlungen vor dem Startdatum der Suche finden",
+      earlierText: (block) =>
+        `Dieses Konto zeigt Zahlungen ab Block ${block}. Mit einem früheren Monat beginnt die Suche neu, und du musst das Guthaben erneut mit deinem Signiergerät prüfen.`,
+      change: "Startmonat ändern",
     },
   },
 };

@@ -2,8 +2,77 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
+  | "errors/transfers"
+  | "gateway"
+  | "pay"
+  | "pay/amount"
+  | "pay/gifts"
+  | "pay/scan"
+  | "pay/swaps"
+  | "payments"
+  | "settings/signing"
+  | "spend"
 > = {
+  "errors/transfers": {
+    failures: {
+      unreachable: "Die Wallet kann das Netzwerk nicht erreichen. Prüfe deine Verbindung.",
+      notEnough: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
+      signerSyncNeeded:
+        "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
+      feeOutdated:
+        "Die Netzwerkgebühr ist seit der Vorbereitung dieser Zahlung gestiegen, daher würde das Netzwerk sie ablehnen. Versuche es später erneut, oder storniere sie und erstelle eine neue Zahlung, sobald sie als storniert angezeigt wird.",
+      nothingAfterFee: "Die Netzwerkgebühr würde den gesamten Betrag aufbrauchen, den du erhältst.",
+      feeChanged:
+        "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
+      feeTooHigh: "Die Netzwerkgebühr ist gerade ungewöhnlich hoch. Versuche es später erneut.",
+      fogCertificateExpired:
+        "Das Zertifikat deines Fog-Servers oder des Fog-Servers des Empfängers ist abgelaufen. Seine Nutzer können keine Zahlungen senden oder empfangen, bis der Betreiber es erneuert.",
+      recipientUnreachable:
+        "Der Server des Empfängers hat den nötigen Schlüssel nicht geliefert. Versuche es später erneut oder frag den Empfänger nach einer anderen Adresse.",
+      refused: "Das Netzwerk hat die Transaktion abgelehnt.",
+      expired: "Die Transaktion ist abgelaufen, bevor das Netzwerk sie bestätigt hat.",
+      spentElsewhere:
+        "Eine andere Zahlung von diesem Konto hat dieselben Coins verwendet. Prüfe dein Guthaben und deine Aktivitäten.",
+      wrongClock:
+        "Die Uhr dieses Geräts geht möglicherweise falsch, deshalb kann die Wallet den Server nicht prüfen. Prüfe Datum, Uhrzeit und Zeitzone und versuche es dann erneut.",
+      untrusted:
+        "Ein Server hat die Prüfung nicht bestanden und wird deshalb nicht verwendet. Versuche es später erneut.",
+      outdated: "Diese Version der Wallet ist veraltet. Lade die Seite neu, um sie zu aktualisieren.",
+      storage:
+        "Die Wallet kann in diesem Browser keine Daten speichern. Gib Speicherplatz frei und versuche es erneut.",
+      tooYoung:
+        "In diesem Netzwerk gibt es noch zu wenige Transaktionen, um deine privat zu halten. Versuche es später erneut.",
+      giftClaimed: "Dieses Geschenk wurde bereits eingelöst.",
+      giftCancelled: "Dieses Geschenk wurde storniert.",
+      giftPending: "Dieses Geschenk ist noch nicht bestätigt. Versuche es in einer Minute erneut.",
+      giftInvalid:
+        "Der Geschenkcode ist ungültig oder unvollständig. Bitte den Absender, ihn noch einmal zu schicken.",
+      offerGone: "Dieses Tauschangebot ist nicht mehr verfügbar. Bitte um ein neues.",
+      offerInvalid: "Dieses Tauschangebot ist ungültig. Bitte um ein neues.",
+      inPieces: "Dieser Betrag verteilt sich auf zu viele kleine Eingänge. Bündle zuerst dein Guthaben.",
+      fundsUnchecked:
+        "Für diesen Betrag wird Guthaben benötigt, das dein Ledger noch nicht geprüft hat. Wähle auf der Startseite „Mit Ledger prüfen“ und versuche es dann erneut.",
+      deviceNotConnected:
+        "Dein Ledger ist nicht verbunden oder wurde getrennt. Schließe ihn an, beende Ledger Live und versuche es erneut.",
+      deviceLocked: "Dein Ledger ist gesperrt. Gib darauf deine PIN ein und versuche es erneut.",
+      deviceWrongApp: "Öffne die MobileCoin-App auf deinem Ledger und versuche es erneut.",
+      deviceWrongAccount:
+        "Dieser Ledger enthält ein anderes Konto. Verbinde das Gerät, mit dem du dieses Konto hinzugefügt hast, und verwende dieselbe PIN.",
+      deviceRejected: "Die Anfrage wurde auf deinem Ledger abgelehnt oder nicht rechtzeitig bestätigt.",
+      deviceFailed:
+        "Dein Ledger konnte die Anfrage nicht abschließen. Öffne die MobileCoin-App neu und versuche es erneut.",
+      deviceUnsupported:
+        "Die MobileCoin-App auf deinem Ledger kann diese Transaktion nicht signieren, oder ihre Version wird nicht unterstützt.",
+      deviceNoWebHid:
+        "Für einen Ledger brauchst du Chrome, Edge oder einen anderen Chromium-Browser auf einem Computer und eine Website, die den Zugriff auf USB-Geräte (WebHID) erlaubt.",
+      deviceNotLoaded:
+        "Die Ledger-Unterstützung konnte nicht heruntergeladen werden. Prüfe deine Verbindung und lade die Seite neu.",
+      deviceCanceled:
+        "Du hast die Anfrage abgebrochen. Falls dein Ledger sie noch anzeigt, lehne sie dort ab. Wenn dein Ledger „Loading Transaction“ zeigt, drücke beide Tasten.",
+      unexpected:
+        "Ein unerwarteter Fehler ist aufgetreten. Lade die Seite neu und prüfe deine Aktivitäten, bevor du es erneut versuchst.",
+    },
+  },
   gateway: {
     unsupportedRecipient: "Über diese Website kannst du nicht an diese Adresse senden",
     unsupportedRecipientDetail: (host) =>
@@ -98,16 +167,9 @@ export const pay: Pick<
       "Dieser Browser unterstützt das nicht. Füge Zahlungslinks stattdessen unter „Senden“ ein.",
 
     review: "Prüfen",
-    fee: "Netzwerkgebühr",
-    total: "Gesamt",
-    youReceive: "Du erhältst",
-    remaining: "Restguthaben",
     holdToSend: (amount) => `Halten, um ${amount} zu senden`,
     holdToBurn: (amount) => `Halten, um ${amount} zu verbrennen`,
-    sending: "Wird gesendet…",
-    cannotPrepare: "Zahlung konnte nicht vorbereitet werden",
     actionFailed: "Etwas ist schiefgelaufen",
-    tryAgain: "Erneut versuchen",
     changeAmount: "Betrag ändern",
 
     privacy: "Wer diese Zahlung sehen kann",
@@ -119,67 +181,6 @@ export const pay: Pick<
       recipientServer: "Deine IP-Adresse und dass du gleich an einen seiner Nutzer zahlst.",
       public: "Dass es eine Zahlung gab, aber nicht den Absender, den Empfänger oder den Betrag.",
       burnPublic: "Den Betrag und das Memo, aber nicht, wer die Token verbrannt hat.",
-    },
-
-    passwordRequired: (amount) => `Ab ${amount} ist dein Passwort erforderlich.`,
-
-    failures: {
-      unreachable: "Die Wallet kann das Netzwerk nicht erreichen. Prüfe deine Verbindung.",
-      notEnough: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
-      signerSyncNeeded:
-        "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",
-      feeOutdated:
-        "Die Netzwerkgebühr ist seit der Vorbereitung dieser Zahlung gestiegen, daher würde das Netzwerk sie ablehnen. Versuche es später erneut, oder storniere sie und erstelle eine neue Zahlung, sobald sie als storniert angezeigt wird.",
-      nothingAfterFee: "Die Netzwerkgebühr würde den gesamten Betrag aufbrauchen, den du erhältst.",
-      feeChanged:
-        "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
-      feeTooHigh: "Die Netzwerkgebühr ist gerade ungewöhnlich hoch. Versuche es später erneut.",
-      fogCertificateExpired:
-        "Das Zertifikat deines Fog-Servers oder des Fog-Servers des Empfängers ist abgelaufen. Seine Nutzer können keine Zahlungen senden oder empfangen, bis der Betreiber es erneuert.",
-      recipientUnreachable:
-        "Der Server des Empfängers hat den nötigen Schlüssel nicht geliefert. Versuche es später erneut oder frag den Empfänger nach einer anderen Adresse.",
-      refused: "Das Netzwerk hat die Transaktion abgelehnt.",
-      expired: "Die Transaktion ist abgelaufen, bevor das Netzwerk sie bestätigt hat.",
-      spentElsewhere:
-        "Eine andere Zahlung von diesem Konto hat dieselben Coins verwendet. Prüfe dein Guthaben und deine Aktivitäten.",
-      wrongClock:
-        "Die Uhr dieses Geräts geht möglicherweise falsch, deshalb kann die Wallet den Server nicht prüfen. Prüfe Datum, Uhrzeit und Zeitzone und versuche es dann erneut.",
-      untrusted:
-        "Ein Server hat die Prüfung nicht bestanden und wird deshalb nicht verwendet. Versuche es später erneut.",
-      outdated: "Diese Version der Wallet ist veraltet. Lade die Seite neu, um sie zu aktualisieren.",
-      storage:
-        "Die Wallet kann in diesem Browser keine Daten speichern. Gib Speicherplatz frei und versuche es erneut.",
-      tooYoung:
-        "In diesem Netzwerk gibt es noch zu wenige Transaktionen, um deine privat zu halten. Versuche es später erneut.",
-      giftClaimed: "Dieses Geschenk wurde bereits eingelöst.",
-      giftCancelled: "Dieses Geschenk wurde storniert.",
-      giftPending: "Dieses Geschenk ist noch nicht bestätigt. Versuche es in einer Minute erneut.",
-      giftInvalid:
-        "Der Geschenkcode ist ungültig oder unvollständig. Bitte den Absender, ihn noch einmal zu schicken.",
-      offerGone: "Dieses Tauschangebot ist nicht mehr verfügbar. Bitte um ein neues.",
-      offerInvalid: "Dieses Tauschangebot ist ungültig. Bitte um ein neues.",
-      inPieces: "Dieser Betrag verteilt sich auf zu viele kleine Eingänge. Bündle zuerst dein Guthaben.",
-      fundsUnchecked:
-        "Für diesen Betrag wird Guthaben benötigt, das dein Ledger noch nicht geprüft hat. Wähle auf der Startseite „Mit Ledger prüfen“ und versuche es dann erneut.",
-      deviceNotConnected:
-        "Dein Ledger ist nicht verbunden oder wurde getrennt. Schließe ihn an, beende Ledger Live und versuche es erneut.",
-      deviceLocked: "Dein Ledger ist gesperrt. Gib darauf deine PIN ein und versuche es erneut.",
-      deviceWrongApp: "Öffne die MobileCoin-App auf deinem Ledger und versuche es erneut.",
-      deviceWrongAccount:
-        "Dieser Ledger enthält ein anderes Konto. Verbinde das Gerät, mit dem du dieses Konto hinzugefügt hast, und verwende dieselbe PIN.",
-      deviceRejected: "Die Anfrage wurde auf deinem Ledger abgelehnt oder nicht rechtzeitig bestätigt.",
-      deviceFailed:
-        "Dein Ledger konnte die Anfrage nicht abschließen. Öffne die MobileCoin-App neu und versuche es erneut.",
-      deviceUnsupported:
-        "Die MobileCoin-App auf deinem Ledger kann diese Transaktion nicht signieren, oder ihre Version wird nicht unterstützt.",
-      deviceNoWebHid:
-        "Für einen Ledger brauchst du Chrome, Edge oder einen anderen Chromium-Browser auf einem Computer und eine Website, die den Zugriff auf USB-Geräte (WebHID) erlaubt.",
-      deviceNotLoaded:
-        "Die Ledger-Unterstützung konnte nicht heruntergeladen werden. Prüfe deine Verbindung und lade die Seite neu.",
-      deviceCanceled:
-        "Du hast die Anfrage abgebrochen. Falls dein Ledger sie noch anzeigt, lehne sie dort ab. Wenn dein Ledger „Loading Transaction“ zeigt, drücke beide Tasten.",
-      unexpected:
-        "Ein unerwarteter Fehler ist aufgetreten. Lade die Seite neu und prüfe deine Aktivitäten, bevor du es erneut versuchst.",
     },
 
     mergeTitle: "Zuerst Guthaben bündeln",
@@ -626,5 +627,15 @@ export const pay: Pick<
     responseFile: "Datei von deinem Signiergerät",
     invalidResponse: "Diese Datei passt zu keiner Anfrage dieses Kontos.",
     responseImported: "Antwort importiert",
+  },
+  spend: {
+    fee: "Netzwerkgebühr",
+    total: "Gesamt",
+    youReceive: "Du erhältst",
+    remaining: "Restguthaben",
+    sending: "Wird gesendet…",
+    cannotPrepare: "Zahlung konnte nicht vorbereitet werden",
+    tryAgain: "Erneut versuchen",
+    passwordRequired: (amount) => `Ab ${amount} ist dein Passwort erforderlich.`,
   },
 };

@@ -2,6 +2,7 @@ import type { Catalog } from "../catalog.ts";
 
 export const settings: Pick<
   Catalog,
+  | "prices"
   | "settings"
   | "settings/about"
   | "settings/appearance"
@@ -11,6 +12,18 @@ export const settings: Pick<
   | "settings/rates"
   | "settings/verification"
 > = {
+  prices: {
+    title: "Landeswährung",
+    disclosure: (provider) =>
+      `Die Kurse stammen von ${provider}. Der Anbieter sieht deine IP-Adresse, deine Währung, die Website dieser Wallet und wann du die Wallet geöffnet hast. Deine Adressen, Guthaben und Zahlungen sieht er nie.`,
+    currency: "Währung",
+    currencyOption: (code, name) => `${code} – ${name}`,
+    turnOn: "Aktivieren",
+    turnOff: "Deaktivieren",
+    saveFailed: "Die Einstellung konnte nicht gespeichert werden. Versuche es erneut.",
+    approximately: (value) => `≈ ${value}`,
+    testFunds: "(Testguthaben ohne echten Wert)",
+  },
   settings: {
     title: "Einstellungen",
     walletSection: "Wallet",
@@ -226,23 +239,13 @@ export const settings: Pick<
     insecure: "Auf HTTPS-Websites blockieren Browser Adressen, die mit „insecure-“ beginnen.",
   },
   "settings/rates": {
-    title: "Landeswährung",
     intro: "Sieh, was deine MOB wert sind, und gib Beträge in deiner Währung ein. Kurse gibt es nur für MOB.",
-    disclosure: (provider) =>
-      `Die Kurse stammen von ${provider}. Der Anbieter sieht deine IP-Adresse, deine Währung, die Website dieser Wallet und wann du die Wallet geöffnet hast. Deine Adressen, Guthaben und Zahlungen sieht er nie.`,
-    currency: "Währung",
-    currencyOption: (code, name) => `${code} – ${name}`,
-    turnOn: "Aktivieren",
-    turnOff: "Deaktivieren",
-    saveFailed: "Die Einstellung konnte nicht gespeichert werden. Versuche es erneut.",
     price: (amount, value) => `${amount} ≈ ${value}`,
     priceTime: (time) =>
       `Stand: ${time}. Der Kurs wird alle 5 Minuten aktualisiert, solange die Wallet geöffnet ist.`,
     waiting: "Noch kein Kurs",
     waitingAdvice: (provider) =>
       `Die Wallet hat keinen aktuellen Kurs von ${provider} erhalten. Sie versucht es alle 5 Minuten erneut.`,
-    approximately: (value) => `≈ ${value}`,
-    testFunds: "(Testguthaben ohne echten Wert)",
 
     custom: "Eigene Kursquelle verwenden",
     url: "Kurs-URL",

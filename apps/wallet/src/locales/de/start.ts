@@ -1,6 +1,139 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+export const start: Pick<
+  Catalog,
+  "credentials" | "errors" | "ledger-device" | "pay/return-link" | "shell" | "start"
+> = {
+  credentials: {
+    continue: "Weiter",
+    done: "Fertig",
+    password: "Passwort",
+    confirmPassword: "Passwort bestätigen",
+    passwordHint:
+      "Entsperrt die Wallet auf diesem Gerät. Verwende mindestens 8 Zeichen, zum Beispiel vier zufällige Wörter.",
+    passwordTooShort: "Verwende mindestens 8 Zeichen.",
+    passwordTooEasy: "Dieses Passwort ist leicht zu erraten. Nimm lieber mehrere Wörter ohne Zusammenhang.",
+    passwordMismatch: "Die Passwörter stimmen nicht überein.",
+    show: "Anzeigen",
+    hide: "Verbergen",
+    showPassword: "Passwort anzeigen",
+    hidePassword: "Passwort verbergen",
+    capsLock: "Die Feststelltaste ist aktiviert.",
+    enterPassword: "Gib dein Passwort ein",
+
+    downloadBackup: "Backup herunterladen",
+    backupDownloaded: "Backup heruntergeladen",
+    restoreText: "Gib deine Wiederherstellungsphrase Wort für Wort ein oder füge sie komplett ein.",
+    wordLabel: (position) => `Wort ${position}`,
+    editWord: "Wort bearbeiten",
+    suggestions: "Wortvorschläge",
+    prefixHint: "Die ersten vier Buchstaben jedes Worts genügen.",
+    enteredWords: "Eingegebene Wörter",
+    wordCount: (count) => (count === 1 ? "1 Wort eingegeben" : `${count} Wörter eingegeben`),
+    phraseValid: "Die Wiederherstellungsphrase ist gültig",
+    shortPhrase: (count) => `Hat deine Phrase nur ${count} Wörter?`,
+    shortPhraseAdvice:
+      "Die meisten Wiederherstellungsphrasen haben 24 Wörter. Ein Teil einer Phrase kann gültig aussehen, öffnet aber ein anderes, leeres Konto. Wenn deine Kopie mehr Wörter hat, gib die restlichen ein.",
+    useShortPhrase: (count) => `Mit ${count} Wörtern fortfahren`,
+    rootEntropy: "Root-Entropie lässt sich nicht auf Tippfehler prüfen",
+    rootEntropyAdvice:
+      "Ein einziges falsches Zeichen öffnet ein anderes, leeres Konto. Vergleiche jedes Zeichen mit deiner Kopie.",
+    invalidRootEntropy: "Diese Root-Entropie ist ungültig",
+    invalidRootEntropyAdvice: (count) =>
+      `Root-Entropie hat 64 Zeichen und enthält nur 0–9 und a–f. Eingegebene Zeichen: ${count}.`,
+    unknownWord: (position, word) => `Wort ${position} („${word}“) ist ungültig`,
+    unknownWordAdvice: "Vergleiche die Schreibweise mit deiner Abschrift.",
+    wrongLength: (count) => (count === 1 ? "1 Wort erkannt" : `${count} Wörter erkannt`),
+    wrongLengthAdvice:
+      "Eine Wiederherstellungsphrase hat meist 12 oder 24 Wörter. Prüfe, ob Wörter fehlen oder doppelt eingegeben wurden.",
+    wrongChecksum: "Die Wiederherstellungsphrase ist ungültig",
+    wrongChecksumAdvice:
+      "Alle Wörter sind gültig, aber vielleicht ist eines falsch oder zwei sind vertauscht. Vergleiche sie mit deiner Abschrift.",
+    corrections: "Wähle eine Korrektur nur, wenn sie zu deiner Abschrift passt:",
+    useWord: (position, word) => `Wort ${position} in „${word}“ ändern`,
+    swapWords: (position) => `Wörter ${position} und ${position + 1} tauschen`,
+    chooseFile: "Backup oder Datei mit Phrase wählen",
+    dropFile: "Du kannst auch eine Datei hierher ziehen.",
+    fileTooLarge: "Diese Datei ist zu groß für ein Backup oder eine Wiederherstellungsphrase.",
+    otherWallets: {
+      signalTitle: "Du wechselst von Signal?",
+      signalPhrase:
+        "Öffne in Signal „Einstellungen“, dann „Zahlungen“, und wähle im Menü die Wiederherstellungsphrase. Gib diese 24 Wörter ein. Deine Signal-PIN und dein Backup-Schlüssel funktionieren hier nicht.",
+      signalScan:
+        "Signal nutzt für dasselbe Konto eine andere Adresse. Dein Guthaben kann daher unvollständig sein, bis du eine Guthabensuche durchführst. Für Zahlungen, die du später in Signal erhältst, kann eine weitere Suche nötig sein.",
+      signalLimits:
+        "Namen und Notizen aus Signal werden nicht übernommen. Nachdem du mit dieser Wallet etwas gesendet hast, zeigt Signal möglicherweise nicht mehr dein ganzes Guthaben an.",
+      desktopTitle: "Du wechselst von der Desktop-Wallet?",
+      desktopPhrase:
+        "Gib die 24 Wörter deines Kontos ein. Füge bei einem älteren Konto stattdessen die Entropie (64 Zeichen) ein. Gib niemals die Phrase einer Hardware-Wallet ein.",
+      desktopScan:
+        "Falls du für das Konto nicht den Fog-Dienst von MobileCoin aktiviert hattest, bekommst du hier eine neue Adresse, und dein Guthaben erscheint erst nach einer Guthabensuche. Für spätere Zahlungen an deine alte Adresse ist eine weitere Suche nötig.",
+      desktopLimits:
+        "Kontakte und nicht eingelöste Geschenkcodes werden nicht übernommen. Storniere diese Codes vorher in der Desktop-Wallet.",
+    },
+
+    // The soft hyphen lets the heading wrap on narrow screens.
+    phraseTitle: "Deine Wiederherstellungs\u00adphrase",
+    phraseText: (count) =>
+      `Mit diesen ${count} Wörtern stellst du dein Konto auf jedem Gerät wieder her, falls dieses Gerät verloren geht oder beschädigt wird. Wer sie kennt, kann dein Guthaben stehlen.`,
+    phrasePrivate: "Achte darauf, dass niemand deinen Bildschirm sieht.",
+    phrasePaper: "Schreib die Wörter auf Papier. An Fotos und Notiz-Apps kommen andere leichter heran.",
+    phraseNeverShare: "Gib sie niemals weiter. Kein Support-Team wird dich je danach fragen.",
+    holdToReveal: "Zum Anzeigen halten",
+    hidePhrase: "Phrase verbergen",
+    phraseHidden: "Wiederherstellungsphrase, verborgen",
+    phraseWritten: "Ich habe sie notiert",
+    passwordManager: "Im Passwortmanager speichern",
+    clipboardWarning:
+      "Andere Apps auf diesem Gerät können deine Zwischenablage lesen. Kopiere danach etwas anderes.",
+    copyPhrase: "Phrase kopieren",
+    legacyPhrase: "Dieses ältere Konto verwendet statt Wörtern 16 Gruppen mit je 4 Zeichen.",
+
+    quizText:
+      "Gib diese drei Wörter aus deiner Abschrift ein. So weißt du, dass du dein Konto wiederherstellen kannst.",
+    quizWrong:
+      "Die Wörter passen nicht zu deiner Wiederherstellungsphrase. Achte auf die Nummern und versuche es erneut.",
+    verify: "Bestätigen",
+    phraseLost: "Ich finde meine Phrase nicht",
+    groupLabel: (position) => `Gruppe ${position}`,
+    quizDone: "Wiederherstellungsphrase bestätigt",
+    quizDoneText: (date) =>
+      `Bewahre sie an einem sicheren, geheimen Ort auf. Am besten bestätigst du sie am ${date} noch einmal.`,
+  },
+  errors: {
+    errors: {
+      WrongPassphrase: "Falsches Passwort. Versuche es erneut.",
+      WrongPasskey: "Dieser Passkey entsperrt die Wallet nicht mehr. Verwende dein Passwort.",
+      PasskeyCanceled:
+        "Die Passkey-Anfrage wurde abgebrochen oder konnte nicht bestätigt werden. Versuche es erneut.",
+      PasskeyUnsupported:
+        "Dieser Browser oder Passkey-Anbieter kann die Wallet nicht entsperren. Verwende stattdessen dein Passwort.",
+      NoVault:
+        "In diesem Browser gibt es keine Wallet mehr. Lade die Seite neu, um eine zu erstellen oder wiederherzustellen.",
+      VaultExists:
+        "In diesem Browser wurde eine andere Wallet erstellt. Deshalb wurde nichts geändert. Öffne die Wallet in einem neuen Tab, um sie zu entsperren.",
+      Locked: "Die Wallet ist gesperrt. Entsperre sie und versuche es erneut.",
+      AccountExists: "Dieses Konto ist bereits in deiner Wallet.",
+      AccountsChanged:
+        "In einem anderen Tab wurde ein Konto hinzugefügt, daher wurde nichts geändert. Sichere seine Wiederherstellungsphrase oder lade ein neues Backup herunter. Geh dann zurück und beginne von vorn.",
+      UnknownAccount: "Dieses Konto wurde entfernt.",
+      InvalidPhrase: "Das ist keine gültige Wiederherstellungsphrase.",
+      UnsupportedAccountIndex:
+        "Diese Schlüsseldatei gehört zu einem Zusatzkonto einer Wiederherstellungsphrase. Diese Wallet kann nur das erste Konto wiederherstellen. Sende das Guthaben stattdessen mit der Wallet, aus der die Datei stammt.",
+      InvalidBackup:
+        "Diese Datei ist kein Wallet-Backup oder sie ist beschädigt. Versuche es mit einer anderen Kopie.",
+      Damaged:
+        "Ein Teil der Wallet-Daten in diesem Browser ist beschädigt. Dein Guthaben ist davon nicht betroffen. Stelle die Wallet mit deiner Wiederherstellungsphrase oder einem Backup wieder her.",
+      TooNew:
+        "Diese Daten stammen aus einer neueren Version der Wallet. Lade die Seite neu, um die Wallet zu aktualisieren.",
+      StorageFull: "Der Speicher dieses Geräts ist voll. Gib Speicherplatz frei und versuche es erneut.",
+      StorageUnavailable:
+        "Dieser Browser lässt die Wallet keine Daten speichern. Erlaube Websitedaten für diese Seite oder verwende ein normales statt eines privaten Fensters.",
+      WorkerUnavailable:
+        "Die Wallet konnte nicht gestartet werden. Lade die Seite neu oder aktualisiere deinen Browser.",
+    },
+    unexpectedError: "Etwas ist schiefgelaufen. Versuche es erneut.",
+  },
   "ledger-device": {
     connect: "Ledger verbinden",
     connectText: "Dein Ausgabeschlüssel bleibt auf deinem Ledger, und du bestätigst dort jede Zahlung.",
@@ -68,6 +201,9 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
       "Das Konto wird aus diesem Browser entfernt. Du kannst es mit deinem Ledger wieder hinzufügen.",
     unavailable:
       "Geschenke, Tauschangebote und Offline-Signieren sind für ein Ledger-Konto nicht verfügbar. Wechsle zu einem anderen Konto.",
+  },
+  "pay/return-link": {
+    returnTo: (host) => `Zurück zu ${host}`,
   },
   shell: {
     home: "Start",
@@ -177,7 +313,6 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     accountName: "Mein Konto",
     back: "Zurück",
     continue: "Weiter",
-    done: "Fertig",
     tryAgain: "Erneut versuchen",
 
     welcomeTitle: "Willkommen bei MobileCoin",
@@ -186,26 +321,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     createWallet: "Wallet erstellen",
     haveWallet: "Ich habe schon eine Wallet",
 
-    password: "Passwort",
-    confirmPassword: "Passwort bestätigen",
-    passwordHint:
-      "Entsperrt die Wallet auf diesem Gerät. Verwende mindestens 8 Zeichen, zum Beispiel vier zufällige Wörter.",
-    passwordTooShort: "Verwende mindestens 8 Zeichen.",
-    passwordTooEasy: "Dieses Passwort ist leicht zu erraten. Nimm lieber mehrere Wörter ohne Zusammenhang.",
-    passwordMismatch: "Die Passwörter stimmen nicht überein.",
-    show: "Anzeigen",
-    hide: "Verbergen",
-    showPassword: "Passwort anzeigen",
-    hidePassword: "Passwort verbergen",
-    capsLock: "Die Feststelltaste ist aktiviert.",
-    enterPassword: "Gib dein Passwort ein",
-
     request: "Zahlungsanfrage",
     requestLocked:
       "Entsperre deine Wallet, um die Anfrage zu prüfen. Ohne deine Bestätigung wird nichts gesendet.",
     requestNoWallet:
       "In diesem Browser gibt es noch keine Wallet. Stelle deine wieder her oder bezahle mit einer anderen Wallet-App. Eine neue Wallet ist leer und braucht zuerst Guthaben.",
-    returnTo: (host) => `Zurück zu ${host}`,
     unlockTitle: "Willkommen zurück",
     unlock: "Entsperren",
     unlockWithPasskey: "Mit Passkey entsperren",
@@ -218,62 +338,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     forgotWarningTitle: "Diese Wallet wird dabei ersetzt",
     forgotWarning:
       "Alle Konten, Kontakte und Notizen in diesem Browser werden ersetzt. Lade vorher ein Backup herunter, falls dir das Passwort später wieder einfällt.",
-    downloadBackup: "Backup herunterladen",
-    backupDownloaded: "Backup heruntergeladen",
     restoreWallet: "Wallet wiederherstellen",
 
     restoreTitle: "Wallet wiederherstellen",
-    restoreText: "Gib deine Wiederherstellungsphrase Wort für Wort ein oder füge sie komplett ein.",
-    wordLabel: (position) => `Wort ${position}`,
-    editWord: "Wort bearbeiten",
-    suggestions: "Wortvorschläge",
-    prefixHint: "Die ersten vier Buchstaben jedes Worts genügen.",
-    enteredWords: "Eingegebene Wörter",
-    wordCount: (count) => (count === 1 ? "1 Wort eingegeben" : `${count} Wörter eingegeben`),
-    phraseValid: "Die Wiederherstellungsphrase ist gültig",
-    shortPhrase: (count) => `Hat deine Phrase nur ${count} Wörter?`,
-    shortPhraseAdvice:
-      "Die meisten Wiederherstellungsphrasen haben 24 Wörter. Ein Teil einer Phrase kann gültig aussehen, öffnet aber ein anderes, leeres Konto. Wenn deine Kopie mehr Wörter hat, gib die restlichen ein.",
-    useShortPhrase: (count) => `Mit ${count} Wörtern fortfahren`,
-    rootEntropy: "Root-Entropie lässt sich nicht auf Tippfehler prüfen",
-    rootEntropyAdvice:
-      "Ein einziges falsches Zeichen öffnet ein anderes, leeres Konto. Vergleiche jedes Zeichen mit deiner Kopie.",
-    invalidRootEntropy: "Diese Root-Entropie ist ungültig",
-    invalidRootEntropyAdvice: (count) =>
-      `Root-Entropie hat 64 Zeichen und enthält nur 0–9 und a–f. Eingegebene Zeichen: ${count}.`,
-    unknownWord: (position, word) => `Wort ${position} („${word}“) ist ungültig`,
-    unknownWordAdvice: "Vergleiche die Schreibweise mit deiner Abschrift.",
-    wrongLength: (count) => (count === 1 ? "1 Wort erkannt" : `${count} Wörter erkannt`),
-    wrongLengthAdvice:
-      "Eine Wiederherstellungsphrase hat meist 12 oder 24 Wörter. Prüfe, ob Wörter fehlen oder doppelt eingegeben wurden.",
-    wrongChecksum: "Die Wiederherstellungsphrase ist ungültig",
-    wrongChecksumAdvice:
-      "Alle Wörter sind gültig, aber vielleicht ist eines falsch oder zwei sind vertauscht. Vergleiche sie mit deiner Abschrift.",
-    corrections: "Wähle eine Korrektur nur, wenn sie zu deiner Abschrift passt:",
-    useWord: (position, word) => `Wort ${position} in „${word}“ ändern`,
-    swapWords: (position) => `Wörter ${position} und ${position + 1} tauschen`,
-    chooseFile: "Backup oder Datei mit Phrase wählen",
-    dropFile: "Du kannst auch eine Datei hierher ziehen.",
-    fileTooLarge: "Diese Datei ist zu groß für ein Backup oder eine Wiederherstellungsphrase.",
     newPasswordTitle: "Passwort festlegen",
     newPasswordText: "Mit dem Passwort wird deine Wiederherstellungsphrase in diesem Browser verschlüsselt.",
-
-    otherWallets: {
-      signalTitle: "Du wechselst von Signal?",
-      signalPhrase:
-        "Öffne in Signal „Einstellungen“, dann „Zahlungen“, und wähle im Menü die Wiederherstellungsphrase. Gib diese 24 Wörter ein. Deine Signal-PIN und dein Backup-Schlüssel funktionieren hier nicht.",
-      signalScan:
-        "Signal nutzt für dasselbe Konto eine andere Adresse. Dein Guthaben kann daher unvollständig sein, bis du eine Guthabensuche durchführst. Für Zahlungen, die du später in Signal erhältst, kann eine weitere Suche nötig sein.",
-      signalLimits:
-        "Namen und Notizen aus Signal werden nicht übernommen. Nachdem du mit dieser Wallet etwas gesendet hast, zeigt Signal möglicherweise nicht mehr dein ganzes Guthaben an.",
-      desktopTitle: "Du wechselst von der Desktop-Wallet?",
-      desktopPhrase:
-        "Gib die 24 Wörter deines Kontos ein. Füge bei einem älteren Konto stattdessen die Entropie (64 Zeichen) ein. Gib niemals die Phrase einer Hardware-Wallet ein.",
-      desktopScan:
-        "Falls du für das Konto nicht den Fog-Dienst von MobileCoin aktiviert hattest, bekommst du hier eine neue Adresse, und dein Guthaben erscheint erst nach einer Guthabensuche. Für spätere Zahlungen an deine alte Adresse ist eine weitere Suche nötig.",
-      desktopLimits:
-        "Kontakte und nicht eingelöste Geschenkcodes werden nicht übernommen. Storniere diese Codes vorher in der Desktop-Wallet.",
-    },
 
     backupTitle: "Aus Backup wiederherstellen",
     backupText: (name) => `Gib das Passwort ein, mit dem du „${name}“ gespeichert hast.`,
@@ -285,34 +354,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
 
     failedTitle: "Wallet konnte nicht geöffnet werden",
 
-    // The soft hyphen lets the heading wrap on narrow screens.
-    phraseTitle: "Deine Wiederherstellungs\u00adphrase",
-    phraseText: (count) =>
-      `Mit diesen ${count} Wörtern stellst du dein Konto auf jedem Gerät wieder her, falls dieses Gerät verloren geht oder beschädigt wird. Wer sie kennt, kann dein Guthaben stehlen.`,
-    phrasePrivate: "Achte darauf, dass niemand deinen Bildschirm sieht.",
-    phrasePaper: "Schreib die Wörter auf Papier. An Fotos und Notiz-Apps kommen andere leichter heran.",
-    phraseNeverShare: "Gib sie niemals weiter. Kein Support-Team wird dich je danach fragen.",
-    holdToReveal: "Zum Anzeigen halten",
-    hidePhrase: "Phrase verbergen",
-    phraseHidden: "Wiederherstellungsphrase, verborgen",
-    phraseWritten: "Ich habe sie notiert",
-    passwordManager: "Im Passwortmanager speichern",
-    clipboardWarning:
-      "Andere Apps auf diesem Gerät können deine Zwischenablage lesen. Kopiere danach etwas anderes.",
-    copyPhrase: "Phrase kopieren",
-    legacyPhrase: "Dieses ältere Konto verwendet statt Wörtern 16 Gruppen mit je 4 Zeichen.",
-
     quizTitle: "Bestätige deine Phrase",
-    quizText:
-      "Gib diese drei Wörter aus deiner Abschrift ein. So weißt du, dass du dein Konto wiederherstellen kannst.",
-    quizWrong:
-      "Die Wörter passen nicht zu deiner Wiederherstellungsphrase. Achte auf die Nummern und versuche es erneut.",
-    verify: "Bestätigen",
-    phraseLost: "Ich finde meine Phrase nicht",
-    groupLabel: (position) => `Gruppe ${position}`,
-    quizDone: "Wiederherstellungsphrase bestätigt",
-    quizDoneText: (date) =>
-      `Bewahre sie an einem sicheren, geheimen Ort auf. Am besten bestätigst du sie am ${date} noch einmal.`,
 
     storageCleared: {
       title: "Tab nicht schließen oder neu laden",
@@ -329,37 +371,5 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     },
 
     damagedWarning: "Alle Konten, Kontakte und Notizen in diesem Browser werden ersetzt.",
-    errors: {
-      WrongPassphrase: "Falsches Passwort. Versuche es erneut.",
-      WrongPasskey: "Dieser Passkey entsperrt die Wallet nicht mehr. Verwende dein Passwort.",
-      PasskeyCanceled:
-        "Die Passkey-Anfrage wurde abgebrochen oder konnte nicht bestätigt werden. Versuche es erneut.",
-      PasskeyUnsupported:
-        "Dieser Browser oder Passkey-Anbieter kann die Wallet nicht entsperren. Verwende stattdessen dein Passwort.",
-      NoVault:
-        "In diesem Browser gibt es keine Wallet mehr. Lade die Seite neu, um eine zu erstellen oder wiederherzustellen.",
-      VaultExists:
-        "In diesem Browser wurde eine andere Wallet erstellt. Deshalb wurde nichts geändert. Öffne die Wallet in einem neuen Tab, um sie zu entsperren.",
-      Locked: "Die Wallet ist gesperrt. Entsperre sie und versuche es erneut.",
-      AccountExists: "Dieses Konto ist bereits in deiner Wallet.",
-      AccountsChanged:
-        "In einem anderen Tab wurde ein Konto hinzugefügt, daher wurde nichts geändert. Sichere seine Wiederherstellungsphrase oder lade ein neues Backup herunter. Geh dann zurück und beginne von vorn.",
-      UnknownAccount: "Dieses Konto wurde entfernt.",
-      InvalidPhrase: "Das ist keine gültige Wiederherstellungsphrase.",
-      UnsupportedAccountIndex:
-        "Diese Schlüsseldatei gehört zu einem Zusatzkonto einer Wiederherstellungsphrase. Diese Wallet kann nur das erste Konto wiederherstellen. Sende das Guthaben stattdessen mit der Wallet, aus der die Datei stammt.",
-      InvalidBackup:
-        "Diese Datei ist kein Wallet-Backup oder sie ist beschädigt. Versuche es mit einer anderen Kopie.",
-      Damaged:
-        "Ein Teil der Wallet-Daten in diesem Browser ist beschädigt. Dein Guthaben ist davon nicht betroffen. Stelle die Wallet mit deiner Wiederherstellungsphrase oder einem Backup wieder her.",
-      TooNew:
-        "Diese Daten stammen aus einer neueren Version der Wallet. Lade die Seite neu, um die Wallet zu aktualisieren.",
-      StorageFull: "Der Speicher dieses Geräts ist voll. Gib Speicherplatz frei und versuche es erneut.",
-      StorageUnavailable:
-        "Dieser Browser lässt die Wallet keine Daten speichern. Erlaube Websitedaten für diese Seite oder verwende ein normales statt eines privaten Fensters.",
-      WorkerUnavailable:
-        "Die Wallet konnte nicht gestartet werden. Lade die Seite neu oder aktualisiere deinen Browser.",
-    },
-    unexpectedError: "Etwas ist schiefgelaufen. Versuche es erneut.",
   },
 };

@@ -62,23 +62,6 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     importBackupText:
       "Escribe la contraseña de esta copia de seguridad. Se agregarán las cuentas y los datos que aún no estén en esta billetera. Tus ajustes no cambiarán.",
 
-    scanStart: {
-      label: "¿Cuándo recibió fondos esta cuenta por primera vez?",
-      hint: "Los pagos anteriores no aparecerán. Después podrás elegir un mes anterior en los ajustes de la cuenta.",
-      all: "No lo sé (revisar todo)",
-      allHint: "Elige un mes para acelerar la búsqueda.",
-      unused: "Nunca (cuenta nueva)",
-      estimating: "Calculando el tamaño de la descarga…",
-      estimate: (size) => `Descarga: aprox. ${size}`,
-      covered: "Este mes ya está incluido. Elige uno anterior.",
-      failed: "No se pudo calcular la descarga. Revisa tu conexión.",
-      retry: "Reintentar",
-      earlier: "Revisar meses anteriores",
-      earlierDetail: "Encuentra pagos anteriores a la fecha de inicio",
-      earlierText: (block) =>
-        `Esta cuenta muestra los pagos desde el bloque ${block}. Si eliges un mes anterior, la búsqueda se reinicia y necesitarás tu dispositivo de firma para volver a verificar el saldo.`,
-      change: "Cambiar el mes de inicio",
-    },
     move: {
       title: "Mover los fondos recuperados",
       intro:

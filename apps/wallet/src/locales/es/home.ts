@@ -2,8 +2,43 @@ import type { Catalog } from "../catalog.ts";
 
 export const home: Pick<
   Catalog,
-  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+  | "activity"
+  | "contacts"
+  | "home"
+  | "home/history"
+  | "masking"
+  | "notifications"
+  | "receive"
+  | "settings/devices"
+  | "settings/privacy"
+  | "sharing"
+  | "sync"
 > = {
+  activity: {
+    unknownDate: "Fecha desconocida",
+    verifiedSender: "Remitente verificado",
+    historyFailed: "No se pudo cargar toda tu actividad. La billetera seguirá intentándolo.",
+    pending: "Pendiente",
+    transferTo: (name) => `Transferencia a ${name}`,
+    transferFrom: (name) => `Transferencia desde ${name}`,
+    alreadyDeducted: "Ya descontado",
+    totals: { received: "Total recibido", sent: "Total enviado", fees: "Total de comisiones" },
+    categories: {
+      selfTransfer: "Enviado a tu propia cuenta",
+      incomplete: "Cambio de saldo",
+      received: "Recibido",
+      sent: "Enviado",
+      merged: "Fondos consolidados",
+      giftCreated: "Regalo creado",
+      giftClaimed: "Regalo canjeado",
+      giftCanceled: "Regalo cancelado",
+      giftReceived: "Regalo recibido",
+      swapped: "Intercambio",
+      paymentCanceled: "Pago cancelado",
+      offerCanceled: "Oferta de intercambio cancelada",
+      fee: "Comisión de red",
+    },
+  },
   contacts: {
     title: "Contactos",
     add: "Agregar contacto",
@@ -100,20 +135,8 @@ export const home: Pick<
     unreachable: "No hay conexión con la red",
     unreachableAdvice:
       "Tu saldo aún no se ha cargado, pero esto no afecta a tus fondos. Revisa tu conexión. La billetera seguirá intentándolo.",
-    chainChanged: "El historial de la red cambió",
-    chainChangedAdvice:
-      "Puede que la red se haya restablecido, así que tu saldo no está actualizado. Si no lo esperabas, consulta primero a su operador. Al resincronizar se conservan tus claves, contactos y registros de pagos, y no se reenvía nada. Un pago pendiente aún puede confirmarse, así que revisa tu actividad antes de volver a pagar.",
-    resync: "Resincronizar",
     archivedPayments: "Pagos anteriores a la resincronización",
-    wrongClock: "Puede que el reloj de este dispositivo esté mal",
-    wrongClockAdvice:
-      "La billetera no puede verificar los servidores con la hora de este dispositivo. Esto no afecta a tus fondos. Revisa la fecha, la hora y la zona horaria. Si son correctas, inténtalo más tarde.",
     loading: "Cargando tu saldo. La primera vez tarda unos segundos.",
-    scanProgress: (blocks, total) => `Bloques revisados: ${blocks} de ${total}`,
-    pauseScan: "Pausar",
-    resumeScan: "Reanudar",
-    scanExplanation:
-      "Esta cuenta revisa la cadena de bloques para encontrar sus pagos. El progreso se guarda aunque cierres la billetera.",
     available: (amount) => `Disponible para enviar: ${amount}`,
     availableExplanation: "El resto está reservado para pagos pendientes u ofertas de intercambio abiertas.",
     unverified: (amount) =>
@@ -122,7 +145,6 @@ export const home: Pick<
     otherTokens: "Otros tokens",
     hide: "Ocultar saldos",
     show: "Mostrar saldos",
-    hidden: "Importe oculto",
     hiddenToast: "Los saldos estarán ocultos cada vez que abras la billetera",
     undo: "Deshacer",
 
@@ -170,37 +192,13 @@ export const home: Pick<
     empty: "Aún no hay actividad. Comparte tu dirección para recibir tu primer pago.",
     emptyTestNetwork:
       "Aún no hay actividad. Para probar la billetera, obtén MOB de prueba. Son gratis y no tienen valor real.",
-    unknownDate: "Fecha desconocida",
-    verifiedSender: "Remitente verificado",
     unchecked: (amount) => `${amount} sin comprobar`,
     otherAccountTitle: (name) => `Actividad en ${name} desde otro dispositivo`,
     reviewActivity: "Revisar actividad",
     moreNotices: "Mostrar más avisos",
     fewerNotices: "Mostrar menos avisos",
-    saveFailed: "No se pudieron guardar los cambios en este navegador",
     saveFailedAdvice:
       "Tus fondos no se ven afectados. Comprueba que el dispositivo tenga espacio libre. La billetera seguirá intentándolo.",
-    historyFailed: "No se pudo cargar toda tu actividad. La billetera seguirá intentándolo.",
-    pending: "Pendiente",
-    transferTo: (name) => `Transferencia a ${name}`,
-    transferFrom: (name) => `Transferencia desde ${name}`,
-    alreadyDeducted: "Ya descontado",
-    totals: { received: "Total recibido", sent: "Total enviado", fees: "Total de comisiones" },
-    categories: {
-      selfTransfer: "Enviado a tu propia cuenta",
-      incomplete: "Cambio de saldo",
-      received: "Recibido",
-      sent: "Enviado",
-      merged: "Fondos consolidados",
-      giftCreated: "Regalo creado",
-      giftClaimed: "Regalo canjeado",
-      giftCanceled: "Regalo cancelado",
-      giftReceived: "Regalo recibido",
-      swapped: "Intercambio",
-      paymentCanceled: "Pago cancelado",
-      offerCanceled: "Oferta de intercambio cancelada",
-      fee: "Comisión de red",
-    },
   },
   "home/history": {
     title: "Actividad",
@@ -327,6 +325,9 @@ export const home: Pick<
       "Bloque",
     ],
   },
+  masking: {
+    hidden: "Importe oculto",
+  },
   notifications: {
     received: (amount) => `Recibiste ${amount}`,
     receivedFrom: (amount, sender) => `Recibiste ${amount} de ${sender}`,
@@ -382,8 +383,6 @@ export const home: Pick<
     wrongTokenExplanation: (symbol) =>
       `Esta solicitud es en ${symbol}. Los pagos en otros tokens están en tu saldo, pero no cuentan para la solicitud.`,
     copyLink: "Copiar enlace",
-    otherWallets: "Formatos para otras billeteras",
-    appLink: "Enlace para apps",
     requestCode: "Código de solicitud",
     delete: "Eliminar solicitud",
     deleteExplanation:
@@ -484,6 +483,43 @@ export const home: Pick<
       whichIsReal: "Cuál de las 11 monedas es la tuya",
       otherPayments: "Tus otros pagos",
       accounts: "Ningún dato de tus cuentas",
+    },
+  },
+  sharing: {
+    otherWallets: "Formatos para otras billeteras",
+    appLink: "Enlace para apps",
+  },
+  sync: {
+    tryAgain: "Reintentar",
+    chainChanged: "El historial de la red cambió",
+    chainChangedAdvice:
+      "Puede que la red se haya restablecido, así que tu saldo no está actualizado. Si no lo esperabas, consulta primero a su operador. Al resincronizar se conservan tus claves, contactos y registros de pagos, y no se reenvía nada. Un pago pendiente aún puede confirmarse, así que revisa tu actividad antes de volver a pagar.",
+    resync: "Resincronizar",
+    wrongClock: "Puede que el reloj de este dispositivo esté mal",
+    wrongClockAdvice:
+      "La billetera no puede verificar los servidores con la hora de este dispositivo. Esto no afecta a tus fondos. Revisa la fecha, la hora y la zona horaria. Si son correctas, inténtalo más tarde.",
+    scanProgress: (blocks, total) => `Bloques revisados: ${blocks} de ${total}`,
+    pauseScan: "Pausar",
+    resumeScan: "Reanudar",
+    scanExplanation:
+      "Esta cuenta revisa la cadena de bloques para encontrar sus pagos. El progreso se guarda aunque cierres la billetera.",
+    saveFailed: "No se pudieron guardar los cambios en este navegador",
+    scanStart: {
+      label: "¿Cuándo recibió fondos esta cuenta por primera vez?",
+      hint: "Los pagos anteriores no aparecerán. Después podrás elegir un mes anterior en los ajustes de la cuenta.",
+      all: "No lo sé (revisar todo)",
+      allHint: "Elige un mes para acelerar la búsqueda.",
+      unused: "Nunca (cuenta nueva)",
+      estimating: "Calculando el tamaño de la descarga…",
+      estimate: (size) => `Descarga: aprox. ${size}`,
+      covered: "Este mes ya está incluido. Elige uno anterior.",
+      failed: "No se pudo calcular la descarga. Revisa tu conexión.",
+      retry: "Reintentar",
+      earlier: "Revisar meses anteriores",
+      earlierDetail: "Encuentra pagos anteriores a la fecha de inicio",
+      earlierText: (block) =>
+        `Esta cuenta muestra los pagos desde el bloque ${block}. Si eliges un mes anterior, la búsqueda se reinicia y necesitarás tu dispositivo de firma para volver a verificar el saldo.`,
+      change: "Cambiar el mes de inicio",
     },
   },
 };

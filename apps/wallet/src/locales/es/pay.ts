@@ -3,8 +3,76 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
+  | "errors/transfers"
+  | "gateway"
+  | "pay"
+  | "pay/amount"
+  | "pay/gifts"
+  | "pay/scan"
+  | "pay/swaps"
+  | "payments"
+  | "settings/signing"
+  | "spend"
 > = {
+  "errors/transfers": {
+    failures: {
+      unreachable: "La billetera no puede conectarse a la red. Revisa tu conexión.",
+      notEnough: "Tu saldo no cubre el importe y la comisión de red.",
+      signerSyncNeeded:
+        "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
+      feeOutdated:
+        "La comisión de red subió después de preparar este pago, por lo que la red lo rechazaría. Inténtalo más tarde, o cancélalo y crea otro pago cuando aparezca como cancelado.",
+      nothingAfterFee: "La comisión de red consumiría todo el importe que recibes.",
+      feeChanged:
+        "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
+      feeTooHigh:
+        "En este momento, la comisión de red es mucho más alta de lo habitual. Inténtalo más tarde.",
+      fogCertificateExpired:
+        "El certificado de tu servidor Fog o el del destinatario caducó. Sus usuarios no pueden enviar ni recibir pagos hasta que el operador lo renueve.",
+      recipientUnreachable:
+        "El servidor del destinatario no proporcionó la clave necesaria para pagarle. Inténtalo más tarde o pide otra dirección al destinatario.",
+      refused: "La red rechazó la transacción.",
+      expired: "La transacción venció antes de que la red la confirmara.",
+      spentElsewhere: "Otro pago de esta cuenta usó los mismos fondos. Revisa tu saldo y tu actividad.",
+      wrongClock:
+        "Puede que el reloj de este dispositivo esté mal, así que la billetera no puede verificar el servidor. Revisa la fecha, la hora y la zona horaria, y vuelve a intentarlo.",
+      untrusted:
+        "Un servidor no superó la verificación, así que la billetera no lo usará. Inténtalo más tarde.",
+      outdated:
+        "Esta versión de la billetera está desactualizada. Vuelve a cargar la página para actualizarla.",
+      storage: "La billetera no puede guardar datos en este navegador. Libera espacio e inténtalo de nuevo.",
+      tooYoung:
+        "Esta red aún no tiene suficientes transacciones para proteger la privacidad de la tuya. Inténtalo más tarde.",
+      giftClaimed: "Este regalo ya se canjeó.",
+      giftCancelled: "Este regalo se canceló.",
+      giftPending: "Este regalo aún no está confirmado. Inténtalo de nuevo en un minuto.",
+      giftInvalid:
+        "Este código de regalo no es válido o está incompleto. Pide al remitente que vuelva a compartirlo.",
+      offerGone: "Esta oferta de intercambio ya no está disponible. Pide una nueva.",
+      offerInvalid: "Esta oferta de intercambio no es válida. Pide una nueva.",
+      inPieces: "Este importe está repartido en demasiados depósitos pequeños. Primero consolida tus fondos.",
+      fundsUnchecked:
+        "Este importe necesita fondos que tu Ledger aún no ha comprobado. Selecciona «Comprobar con el Ledger» en Inicio y vuelve a intentarlo.",
+      deviceNotConnected:
+        "Tu Ledger no está conectado o se desconectó. Conéctalo, cierra Ledger Live y vuelve a intentarlo.",
+      deviceLocked: "Tu Ledger está bloqueado. Escribe tu PIN en él y vuelve a intentarlo.",
+      deviceWrongApp: "Abre la app MobileCoin en tu Ledger y vuelve a intentarlo.",
+      deviceWrongAccount:
+        "Este Ledger contiene otra cuenta. Conecta el que usaste para agregar esta cuenta y usa el mismo PIN.",
+      deviceRejected: "La solicitud se rechazó en tu Ledger o no se aprobó a tiempo.",
+      deviceFailed:
+        "Tu Ledger no pudo completar la solicitud. Abre de nuevo la app MobileCoin y vuelve a intentarlo.",
+      deviceUnsupported:
+        "La app MobileCoin de tu Ledger no puede firmar esta transacción, o su versión no es compatible.",
+      deviceNoWebHid:
+        "Para usar un Ledger necesitas Chrome, Edge u otro navegador basado en Chromium en una computadora, y un sitio que permita el acceso a dispositivos USB (WebHID).",
+      deviceNotLoaded: "No se pudo descargar el módulo de Ledger. Revisa tu conexión y recarga la página.",
+      deviceCanceled:
+        "Cancelaste la solicitud. Si tu Ledger aún la muestra, recházala en él. Si tu Ledger muestra «Loading Transaction», pulsa ambos botones.",
+      unexpected:
+        "Se produjo un error inesperado. Vuelve a cargar la página y revisa Actividad antes de intentarlo de nuevo.",
+    },
+  },
   gateway: {
     unsupportedRecipient: "No puedes enviar a esta dirección desde este sitio",
     unsupportedRecipientDetail: (host) =>
@@ -98,16 +166,9 @@ export const pay: Pick<
     linksUnsupported: "Este navegador no admite esta función. Pega los enlaces de pago en Enviar.",
 
     review: "Revisar",
-    fee: "Comisión de red",
-    total: "Total",
-    youReceive: "Recibes",
-    remaining: "Saldo restante",
     holdToSend: (amount) => `Mantén para enviar ${amount}`,
     holdToBurn: (amount) => `Mantén para quemar ${amount}`,
-    sending: "Enviando…",
-    cannotPrepare: "No se pudo preparar este pago",
     actionFailed: "Algo salió mal",
-    tryAgain: "Reintentar",
     changeAmount: "Cambiar importe",
 
     privacy: "Quién puede ver este pago",
@@ -119,66 +180,6 @@ export const pay: Pick<
       recipientServer: "Tu dirección IP y que vas a pagar a uno de sus usuarios.",
       public: "Que se hizo un pago, pero no el remitente, el destinatario ni el importe.",
       burnPublic: "El importe y el memo, pero no quién hizo la quema.",
-    },
-
-    passwordRequired: (amount) => `Se requiere la contraseña a partir de ${amount}.`,
-
-    failures: {
-      unreachable: "La billetera no puede conectarse a la red. Revisa tu conexión.",
-      notEnough: "Tu saldo no cubre el importe y la comisión de red.",
-      signerSyncNeeded:
-        "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",
-      feeOutdated:
-        "La comisión de red subió después de preparar este pago, por lo que la red lo rechazaría. Inténtalo más tarde, o cancélalo y crea otro pago cuando aparezca como cancelado.",
-      nothingAfterFee: "La comisión de red consumiría todo el importe que recibes.",
-      feeChanged:
-        "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
-      feeTooHigh:
-        "En este momento, la comisión de red es mucho más alta de lo habitual. Inténtalo más tarde.",
-      fogCertificateExpired:
-        "El certificado de tu servidor Fog o el del destinatario caducó. Sus usuarios no pueden enviar ni recibir pagos hasta que el operador lo renueve.",
-      recipientUnreachable:
-        "El servidor del destinatario no proporcionó la clave necesaria para pagarle. Inténtalo más tarde o pide otra dirección al destinatario.",
-      refused: "La red rechazó la transacción.",
-      expired: "La transacción venció antes de que la red la confirmara.",
-      spentElsewhere: "Otro pago de esta cuenta usó los mismos fondos. Revisa tu saldo y tu actividad.",
-      wrongClock:
-        "Puede que el reloj de este dispositivo esté mal, así que la billetera no puede verificar el servidor. Revisa la fecha, la hora y la zona horaria, y vuelve a intentarlo.",
-      untrusted:
-        "Un servidor no superó la verificación, así que la billetera no lo usará. Inténtalo más tarde.",
-      outdated:
-        "Esta versión de la billetera está desactualizada. Vuelve a cargar la página para actualizarla.",
-      storage: "La billetera no puede guardar datos en este navegador. Libera espacio e inténtalo de nuevo.",
-      tooYoung:
-        "Esta red aún no tiene suficientes transacciones para proteger la privacidad de la tuya. Inténtalo más tarde.",
-      giftClaimed: "Este regalo ya se canjeó.",
-      giftCancelled: "Este regalo se canceló.",
-      giftPending: "Este regalo aún no está confirmado. Inténtalo de nuevo en un minuto.",
-      giftInvalid:
-        "Este código de regalo no es válido o está incompleto. Pide al remitente que vuelva a compartirlo.",
-      offerGone: "Esta oferta de intercambio ya no está disponible. Pide una nueva.",
-      offerInvalid: "Esta oferta de intercambio no es válida. Pide una nueva.",
-      inPieces: "Este importe está repartido en demasiados depósitos pequeños. Primero consolida tus fondos.",
-      fundsUnchecked:
-        "Este importe necesita fondos que tu Ledger aún no ha comprobado. Selecciona «Comprobar con el Ledger» en Inicio y vuelve a intentarlo.",
-      deviceNotConnected:
-        "Tu Ledger no está conectado o se desconectó. Conéctalo, cierra Ledger Live y vuelve a intentarlo.",
-      deviceLocked: "Tu Ledger está bloqueado. Escribe tu PIN en él y vuelve a intentarlo.",
-      deviceWrongApp: "Abre la app MobileCoin en tu Ledger y vuelve a intentarlo.",
-      deviceWrongAccount:
-        "Este Ledger contiene otra cuenta. Conecta el que usaste para agregar esta cuenta y usa el mismo PIN.",
-      deviceRejected: "La solicitud se rechazó en tu Ledger o no se aprobó a tiempo.",
-      deviceFailed:
-        "Tu Ledger no pudo completar la solicitud. Abre de nuevo la app MobileCoin y vuelve a intentarlo.",
-      deviceUnsupported:
-        "La app MobileCoin de tu Ledger no puede firmar esta transacción, o su versión no es compatible.",
-      deviceNoWebHid:
-        "Para usar un Ledger necesitas Chrome, Edge u otro navegador basado en Chromium en una computadora, y un sitio que permita el acceso a dispositivos USB (WebHID).",
-      deviceNotLoaded: "No se pudo descargar el módulo de Ledger. Revisa tu conexión y recarga la página.",
-      deviceCanceled:
-        "Cancelaste la solicitud. Si tu Ledger aún la muestra, recházala en él. Si tu Ledger muestra «Loading Transaction», pulsa ambos botones.",
-      unexpected:
-        "Se produjo un error inesperado. Vuelve a cargar la página y revisa Actividad antes de intentarlo de nuevo.",
     },
 
     mergeTitle: "Primero consolida tus fondos",
@@ -614,5 +615,15 @@ export const pay: Pick<
     responseFile: "Archivo de tu dispositivo de firma",
     invalidResponse: "Este archivo no corresponde a ninguna solicitud de esta cuenta.",
     responseImported: "Respuesta importada",
+  },
+  spend: {
+    fee: "Comisión de red",
+    total: "Total",
+    youReceive: "Recibes",
+    remaining: "Saldo restante",
+    sending: "Enviando…",
+    cannotPrepare: "No se pudo preparar este pago",
+    tryAgain: "Reintentar",
+    passwordRequired: (amount) => `Se requiere la contraseña a partir de ${amount}.`,
   },
 };

@@ -3,6 +3,7 @@ import type { Catalog } from "../catalog.ts";
 
 export const settings: Pick<
   Catalog,
+  | "prices"
   | "settings"
   | "settings/about"
   | "settings/appearance"
@@ -12,6 +13,18 @@ export const settings: Pick<
   | "settings/rates"
   | "settings/verification"
 > = {
+  prices: {
+    title: "Moneda local",
+    disclosure: (provider) =>
+      `Los precios provienen de ${provider}, que ve tu dirección IP, tu moneda, el sitio web de esta billetera y cuándo la tienes abierta. Nunca ve tus direcciones, saldos ni pagos.`,
+    currency: "Moneda",
+    currencyOption: (code, name) => `${code} – ${name}`,
+    turnOn: "Activar",
+    turnOff: "Desactivar",
+    saveFailed: "La billetera no pudo guardar este ajuste. Inténtalo de nuevo.",
+    approximately: (value) => `≈ ${value}`,
+    testFunds: "(fondos de prueba, sin valor real)",
+  },
   settings: {
     title: "Ajustes",
     walletSection: "Billetera",
@@ -229,23 +242,13 @@ export const settings: Pick<
     insecure: "En los sitios HTTPS, los navegadores bloquean las direcciones que empiezan por “insecure-”.",
   },
   "settings/rates": {
-    title: "Moneda local",
     intro: "Consulta cuánto valen tus MOB y escribe importes en tu moneda. Solo hay precios para MOB.",
-    disclosure: (provider) =>
-      `Los precios provienen de ${provider}, que ve tu dirección IP, tu moneda, el sitio web de esta billetera y cuándo la tienes abierta. Nunca ve tus direcciones, saldos ni pagos.`,
-    currency: "Moneda",
-    currencyOption: (code, name) => `${code} – ${name}`,
-    turnOn: "Activar",
-    turnOff: "Desactivar",
-    saveFailed: "La billetera no pudo guardar este ajuste. Inténtalo de nuevo.",
     price: (amount, value) => `${amount} ≈ ${value}`,
     priceTime: (time) =>
       `Este precio (${time}) se actualiza cada 5 minutos mientras la billetera está abierta.`,
     waiting: "Aún no hay precio",
     waitingAdvice: (provider) =>
       `La billetera no ha recibido un precio reciente de ${provider}. Lo seguirá intentando cada 5 minutos.`,
-    approximately: (value) => `≈ ${value}`,
-    testFunds: "(fondos de prueba, sin valor real)",
 
     custom: "Usar otra fuente de precios",
     url: "URL de precios",

@@ -1,6 +1,141 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+export const start: Pick<
+  Catalog,
+  "credentials" | "errors" | "ledger-device" | "pay/return-link" | "shell" | "start"
+> = {
+  credentials: {
+    continue: "Continuar",
+    done: "Listo",
+    password: "Contraseña",
+    confirmPassword: "Confirmar contraseña",
+    passwordHint:
+      "Desbloquea la billetera en este dispositivo. Usa al menos 8 caracteres; por ejemplo, cuatro palabras al azar.",
+    passwordTooShort: "Usa al menos 8 caracteres.",
+    passwordTooEasy:
+      "Esta contraseña es fácil de adivinar. Prueba con varias palabras sin relación entre sí.",
+    passwordMismatch: "Las contraseñas no coinciden.",
+    show: "Mostrar",
+    hide: "Ocultar",
+    showPassword: "Mostrar contraseña",
+    hidePassword: "Ocultar contraseña",
+    capsLock: "Bloq Mayús está activado.",
+    enterPassword: "Escribe tu contraseña",
+
+    downloadBackup: "Descargar copia",
+    backupDownloaded: "Copia de seguridad descargada",
+    restoreText: "Escribe tu frase de recuperación palabra por palabra o pégala completa.",
+    wordLabel: (position) => `Palabra ${position}`,
+    editWord: "Editar palabra",
+    suggestions: "Palabras sugeridas",
+    prefixHint: "Basta con las cuatro primeras letras de cada palabra.",
+    enteredWords: "Palabras escritas",
+    wordCount: (count) => (count === 1 ? "1 palabra escrita" : `${count} palabras escritas`),
+    phraseValid: "Esta frase de recuperación es válida",
+    shortPhrase: (count) => `¿Tu frase tiene solo ${count} palabras?`,
+    shortPhraseAdvice:
+      "La mayoría de las frases de recuperación tienen 24 palabras. Una parte de una frase puede parecer válida, pero abre otra cuenta, que estará vacía. Si tu copia tiene más palabras, escribe las que faltan.",
+    useShortPhrase: (count) => `Continuar con ${count} palabras`,
+    rootEntropy: "No se pueden detectar errores en la entropía raíz",
+    rootEntropyAdvice:
+      "Un solo carácter incorrecto abre otra cuenta, que estará vacía. Compara cada carácter con tu copia.",
+    invalidRootEntropy: "Esta entropía raíz no es válida",
+    invalidRootEntropyAdvice: (count) =>
+      `La entropía raíz tiene 64 caracteres y solo usa 0–9 y a–f. Caracteres ingresados: ${count}.`,
+    unknownWord: (position, word) => `La palabra ${position}, “${word}”, no es válida`,
+    unknownWordAdvice: "Comprueba que esté escrita igual que en tu copia en papel.",
+    wrongLength: (count) => (count === 1 ? "Se encontró 1 palabra" : `Se encontraron ${count} palabras`),
+    wrongLengthAdvice:
+      "Una frase de recuperación suele tener 12 o 24 palabras. Revisa si falta o se repite alguna.",
+    wrongChecksum: "Esta frase de recuperación no es válida",
+    wrongChecksumAdvice:
+      "Todas las palabras son válidas, pero puede haber una equivocada o dos en el orden incorrecto. Compáralas con tu copia en papel.",
+    corrections: "Elige una corrección solo si coincide con tu copia en papel:",
+    useWord: (position, word) => `Cambiar la palabra ${position} por “${word}”`,
+    swapWords: (position) => `Intercambiar las palabras ${position} y ${position + 1}`,
+    chooseFile: "Elegir archivo de copia o frase",
+    dropFile: "También puedes arrastrar un archivo aquí.",
+    fileTooLarge:
+      "Este archivo es demasiado grande para ser una copia de seguridad o una frase de recuperación.",
+    otherWallets: {
+      signalTitle: "¿Vienes de Signal?",
+      signalPhrase:
+        "En Signal, abre Ajustes, luego Pagos y elige Frase de recuperación en el menú. Escribe esas 24 palabras. El PIN y la clave de copia de seguridad de Signal no sirven aquí.",
+      signalScan:
+        "Signal usa otra dirección para la misma cuenta, así que tu saldo puede estar incompleto hasta que hagas una búsqueda de fondos. Si después recibes pagos en Signal, puede que debas repetirla.",
+      signalLimits:
+        "Los nombres y las notas de Signal no aparecerán. Después de enviar desde esta billetera, puede que Signal deje de mostrar tu saldo completo.",
+      desktopTitle: "¿Vienes de la billetera de escritorio?",
+      desktopPhrase:
+        "Escribe la frase de 24 palabras de tu cuenta. Si es una cuenta antigua, pega su entropía de 64 caracteres. Nunca escribas la frase de una billetera de hardware.",
+      desktopScan:
+        "A menos que hayas activado el servicio Fog de MobileCoin en esa cuenta, aquí tendrás una dirección nueva y tu saldo no aparecerá hasta que hagas una búsqueda de fondos. Si después recibes pagos en tu dirección anterior, tendrás que repetirla.",
+      desktopLimits:
+        "Los contactos y los códigos de regalo sin canjear no aparecerán. Cancela antes esos códigos en la billetera de escritorio.",
+    },
+
+    phraseTitle: "Tu frase de recuperación",
+    phraseText: (count) =>
+      `Con estas ${count} palabras puedes restaurar tu cuenta en cualquier dispositivo si este se pierde o se daña. Cualquiera que las tenga puede llevarse tus fondos.`,
+    phrasePrivate: "Asegúrate de que nadie pueda ver tu pantalla.",
+    phrasePaper:
+      "Anota las palabras en papel. Es más fácil que otras personas accedan a tus fotos o apps de notas.",
+    phraseNeverShare: "Nunca las compartas. Ningún equipo de soporte te las pedirá jamás.",
+    holdToReveal: "Mantén para mostrar",
+    hidePhrase: "Ocultar frase",
+    phraseHidden: "Frase de recuperación oculta",
+    phraseWritten: "Ya la anoté",
+    passwordManager: "Guardar en un gestor de contraseñas",
+    clipboardWarning:
+      "Otras apps de este dispositivo pueden leer el portapapeles. Cuando termines, copia cualquier otra cosa.",
+    copyPhrase: "Copiar frase",
+    legacyPhrase: "Esta cuenta antigua usa 16 grupos de 4 caracteres en lugar de palabras.",
+
+    quizText:
+      "Escribe estas tres palabras de tu copia en papel para confirmar que puedes restaurar esta cuenta.",
+    quizWrong:
+      "Esas palabras no coinciden con tu frase de recuperación. Revisa el número de cada una e inténtalo de nuevo.",
+    verify: "Verificar",
+    phraseLost: "No encuentro mi frase",
+    groupLabel: (position) => `Grupo ${position}`,
+    quizDone: "Frase de recuperación verificada",
+    quizDoneText: (date) =>
+      `Guárdala en un lugar seguro y privado. Te recomendamos volver a verificarla el ${date}.`,
+  },
+  errors: {
+    errors: {
+      WrongPassphrase: "Contraseña incorrecta. Inténtalo de nuevo.",
+      WrongPasskey: "Esta llave de acceso ya no desbloquea la billetera. Usa tu contraseña.",
+      PasskeyCanceled:
+        "La solicitud de llave de acceso se canceló o no se pudo verificar. Inténtalo de nuevo.",
+      PasskeyUnsupported:
+        "Este navegador o proveedor de llaves de acceso no puede desbloquear la billetera. Usa tu contraseña.",
+      NoVault:
+        "Ya no hay ninguna billetera en este navegador. Vuelve a cargar la página para crear o restaurar una.",
+      VaultExists:
+        "Se creó otra billetera en este navegador, así que no se cambió nada. Abre la billetera en una pestaña nueva para desbloquearla.",
+      Locked: "La billetera está bloqueada. Desbloquéala e inténtalo de nuevo.",
+      AccountExists: "Esta cuenta ya está en tu billetera.",
+      AccountsChanged:
+        "Se agregó una cuenta en otra pestaña, así que no se cambió nada. Guarda su frase de recuperación o descarga una nueva copia de seguridad, y luego vuelve atrás y empieza de nuevo.",
+      UnknownAccount: "Esta cuenta se eliminó.",
+      InvalidPhrase: "Esta frase de recuperación no es válida.",
+      UnsupportedAccountIndex:
+        "Este archivo de claves corresponde a una cuenta adicional de una frase de recuperación, y esta billetera solo puede restaurar la primera. Envía los fondos desde la billetera que creó el archivo.",
+      InvalidBackup:
+        "Este archivo no es una copia de seguridad de la billetera o está dañado. Prueba con otra copia.",
+      Damaged:
+        "Algunos datos de la billetera en este navegador están dañados. Esto no afecta a tus fondos. Restaura la billetera con tu frase de recuperación o una copia de seguridad.",
+      TooNew:
+        "Estos datos se guardaron con una versión más reciente de la billetera. Vuelve a cargar la página para actualizarla.",
+      StorageFull: "No queda espacio en este dispositivo. Libera espacio e inténtalo de nuevo.",
+      StorageUnavailable:
+        "Este navegador no permite que la billetera guarde datos. Permite los datos de este sitio o usa una ventana que no sea privada.",
+      WorkerUnavailable:
+        "No se pudo iniciar la billetera. Vuelve a cargar la página o actualiza tu navegador.",
+    },
+    unexpectedError: "Algo salió mal. Inténtalo de nuevo.",
+  },
   "ledger-device": {
     connect: "Conectar un Ledger",
     connectText: "Tu clave de gasto permanece en tu Ledger, y apruebas cada pago en él.",
@@ -70,6 +205,9 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     removeText: "Esto quita la cuenta de este navegador. Puedes volver a agregarla con tu Ledger.",
     unavailable:
       "Los regalos, los intercambios y la firma sin conexión no están disponibles en una cuenta de Ledger. Cambia a otra cuenta.",
+  },
+  "pay/return-link": {
+    returnTo: (host) => `Volver a ${host}`,
   },
   shell: {
     home: "Inicio",
@@ -177,7 +315,6 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     accountName: "Mi cuenta",
     back: "Atrás",
     continue: "Continuar",
-    done: "Listo",
     tryAgain: "Reintentar",
 
     welcomeTitle: "Te damos la bienvenida a MobileCoin",
@@ -186,26 +323,10 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     createWallet: "Crear billetera",
     haveWallet: "Ya tengo una billetera",
 
-    password: "Contraseña",
-    confirmPassword: "Confirmar contraseña",
-    passwordHint:
-      "Desbloquea la billetera en este dispositivo. Usa al menos 8 caracteres; por ejemplo, cuatro palabras al azar.",
-    passwordTooShort: "Usa al menos 8 caracteres.",
-    passwordTooEasy:
-      "Esta contraseña es fácil de adivinar. Prueba con varias palabras sin relación entre sí.",
-    passwordMismatch: "Las contraseñas no coinciden.",
-    show: "Mostrar",
-    hide: "Ocultar",
-    showPassword: "Mostrar contraseña",
-    hidePassword: "Ocultar contraseña",
-    capsLock: "Bloq Mayús está activado.",
-    enterPassword: "Escribe tu contraseña",
-
     request: "Solicitud de pago",
     requestLocked: "Desbloquea tu billetera para revisar la solicitud. No se envía nada hasta que confirmes.",
     requestNoWallet:
       "Este navegador aún no tiene una billetera. Restaura la tuya o paga con otra app. Una billetera nueva está vacía, así que primero tendrías que añadir fondos.",
-    returnTo: (host) => `Volver a ${host}`,
     unlockTitle: "Hola de nuevo",
     unlock: "Desbloquear",
     unlockWithPasskey: "Usar llave de acceso",
@@ -218,63 +339,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     forgotWarningTitle: "Al restaurar, se reemplaza esta billetera",
     forgotWarning:
       "Se reemplazarán todas las cuentas, los contactos y las notas de este navegador. Descarga antes una copia de seguridad, por si más adelante recuerdas la contraseña.",
-    downloadBackup: "Descargar copia",
-    backupDownloaded: "Copia de seguridad descargada",
     restoreWallet: "Restaurar billetera",
 
     restoreTitle: "Restaura tu billetera",
-    restoreText: "Escribe tu frase de recuperación palabra por palabra o pégala completa.",
-    wordLabel: (position) => `Palabra ${position}`,
-    editWord: "Editar palabra",
-    suggestions: "Palabras sugeridas",
-    prefixHint: "Basta con las cuatro primeras letras de cada palabra.",
-    enteredWords: "Palabras escritas",
-    wordCount: (count) => (count === 1 ? "1 palabra escrita" : `${count} palabras escritas`),
-    phraseValid: "Esta frase de recuperación es válida",
-    shortPhrase: (count) => `¿Tu frase tiene solo ${count} palabras?`,
-    shortPhraseAdvice:
-      "La mayoría de las frases de recuperación tienen 24 palabras. Una parte de una frase puede parecer válida, pero abre otra cuenta, que estará vacía. Si tu copia tiene más palabras, escribe las que faltan.",
-    useShortPhrase: (count) => `Continuar con ${count} palabras`,
-    rootEntropy: "No se pueden detectar errores en la entropía raíz",
-    rootEntropyAdvice:
-      "Un solo carácter incorrecto abre otra cuenta, que estará vacía. Compara cada carácter con tu copia.",
-    invalidRootEntropy: "Esta entropía raíz no es válida",
-    invalidRootEntropyAdvice: (count) =>
-      `La entropía raíz tiene 64 caracteres y solo usa 0–9 y a–f. Caracteres ingresados: ${count}.`,
-    unknownWord: (position, word) => `La palabra ${position}, “${word}”, no es válida`,
-    unknownWordAdvice: "Comprueba que esté escrita igual que en tu copia en papel.",
-    wrongLength: (count) => (count === 1 ? "Se encontró 1 palabra" : `Se encontraron ${count} palabras`),
-    wrongLengthAdvice:
-      "Una frase de recuperación suele tener 12 o 24 palabras. Revisa si falta o se repite alguna.",
-    wrongChecksum: "Esta frase de recuperación no es válida",
-    wrongChecksumAdvice:
-      "Todas las palabras son válidas, pero puede haber una equivocada o dos en el orden incorrecto. Compáralas con tu copia en papel.",
-    corrections: "Elige una corrección solo si coincide con tu copia en papel:",
-    useWord: (position, word) => `Cambiar la palabra ${position} por “${word}”`,
-    swapWords: (position) => `Intercambiar las palabras ${position} y ${position + 1}`,
-    chooseFile: "Elegir archivo de copia o frase",
-    dropFile: "También puedes arrastrar un archivo aquí.",
-    fileTooLarge:
-      "Este archivo es demasiado grande para ser una copia de seguridad o una frase de recuperación.",
     newPasswordTitle: "Crea una contraseña",
     newPasswordText: "La contraseña cifra tu frase de recuperación en este navegador.",
-
-    otherWallets: {
-      signalTitle: "¿Vienes de Signal?",
-      signalPhrase:
-        "En Signal, abre Ajustes, luego Pagos y elige Frase de recuperación en el menú. Escribe esas 24 palabras. El PIN y la clave de copia de seguridad de Signal no sirven aquí.",
-      signalScan:
-        "Signal usa otra dirección para la misma cuenta, así que tu saldo puede estar incompleto hasta que hagas una búsqueda de fondos. Si después recibes pagos en Signal, puede que debas repetirla.",
-      signalLimits:
-        "Los nombres y las notas de Signal no aparecerán. Después de enviar desde esta billetera, puede que Signal deje de mostrar tu saldo completo.",
-      desktopTitle: "¿Vienes de la billetera de escritorio?",
-      desktopPhrase:
-        "Escribe la frase de 24 palabras de tu cuenta. Si es una cuenta antigua, pega su entropía de 64 caracteres. Nunca escribas la frase de una billetera de hardware.",
-      desktopScan:
-        "A menos que hayas activado el servicio Fog de MobileCoin en esa cuenta, aquí tendrás una dirección nueva y tu saldo no aparecerá hasta que hagas una búsqueda de fondos. Si después recibes pagos en tu dirección anterior, tendrás que repetirla.",
-      desktopLimits:
-        "Los contactos y los códigos de regalo sin canjear no aparecerán. Cancela antes esos códigos en la billetera de escritorio.",
-    },
 
     backupTitle: "Restaurar copia de seguridad",
     backupText: (name) => `Escribe la contraseña que usabas cuando guardaste “${name}”.`,
@@ -286,34 +355,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
 
     failedTitle: "No se pudo abrir la billetera",
 
-    phraseTitle: "Tu frase de recuperación",
-    phraseText: (count) =>
-      `Con estas ${count} palabras puedes restaurar tu cuenta en cualquier dispositivo si este se pierde o se daña. Cualquiera que las tenga puede llevarse tus fondos.`,
-    phrasePrivate: "Asegúrate de que nadie pueda ver tu pantalla.",
-    phrasePaper:
-      "Anota las palabras en papel. Es más fácil que otras personas accedan a tus fotos o apps de notas.",
-    phraseNeverShare: "Nunca las compartas. Ningún equipo de soporte te las pedirá jamás.",
-    holdToReveal: "Mantén para mostrar",
-    hidePhrase: "Ocultar frase",
-    phraseHidden: "Frase de recuperación oculta",
-    phraseWritten: "Ya la anoté",
-    passwordManager: "Guardar en un gestor de contraseñas",
-    clipboardWarning:
-      "Otras apps de este dispositivo pueden leer el portapapeles. Cuando termines, copia cualquier otra cosa.",
-    copyPhrase: "Copiar frase",
-    legacyPhrase: "Esta cuenta antigua usa 16 grupos de 4 caracteres en lugar de palabras.",
-
     quizTitle: "Verifica tu frase de recuperación",
-    quizText:
-      "Escribe estas tres palabras de tu copia en papel para confirmar que puedes restaurar esta cuenta.",
-    quizWrong:
-      "Esas palabras no coinciden con tu frase de recuperación. Revisa el número de cada una e inténtalo de nuevo.",
-    verify: "Verificar",
-    phraseLost: "No encuentro mi frase",
-    groupLabel: (position) => `Grupo ${position}`,
-    quizDone: "Frase de recuperación verificada",
-    quizDoneText: (date) =>
-      `Guárdala en un lugar seguro y privado. Te recomendamos volver a verificarla el ${date}.`,
 
     storageCleared: {
       title: "No cierres ni recargues esta pestaña",
@@ -329,37 +371,5 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     },
 
     damagedWarning: "Se reemplazarán todas las cuentas, los contactos y las notas de este navegador.",
-    errors: {
-      WrongPassphrase: "Contraseña incorrecta. Inténtalo de nuevo.",
-      WrongPasskey: "Esta llave de acceso ya no desbloquea la billetera. Usa tu contraseña.",
-      PasskeyCanceled:
-        "La solicitud de llave de acceso se canceló o no se pudo verificar. Inténtalo de nuevo.",
-      PasskeyUnsupported:
-        "Este navegador o proveedor de llaves de acceso no puede desbloquear la billetera. Usa tu contraseña.",
-      NoVault:
-        "Ya no hay ninguna billetera en este navegador. Vuelve a cargar la página para crear o restaurar una.",
-      VaultExists:
-        "Se creó otra billetera en este navegador, así que no se cambió nada. Abre la billetera en una pestaña nueva para desbloquearla.",
-      Locked: "La billetera está bloqueada. Desbloquéala e inténtalo de nuevo.",
-      AccountExists: "Esta cuenta ya está en tu billetera.",
-      AccountsChanged:
-        "Se agregó una cuenta en otra pestaña, así que no se cambió nada. Guarda su frase de recuperación o descarga una nueva copia de seguridad, y luego vuelve atrás y empieza de nuevo.",
-      UnknownAccount: "Esta cuenta se eliminó.",
-      InvalidPhrase: "Esta frase de recuperación no es válida.",
-      UnsupportedAccountIndex:
-        "Este archivo de claves corresponde a una cuenta adicional de una frase de recuperación, y esta billetera solo puede restaurar la primera. Envía los fondos desde la billetera que creó el archivo.",
-      InvalidBackup:
-        "Este archivo no es una copia de seguridad de la billetera o está dañado. Prueba con otra copia.",
-      Damaged:
-        "Algunos datos de la billetera en este navegador están dañados. Esto no afecta a tus fondos. Restaura la billetera con tu frase de recuperación o una copia de seguridad.",
-      TooNew:
-        "Estos datos se guardaron con una versión más reciente de la billetera. Vuelve a cargar la página para actualizarla.",
-      StorageFull: "No queda espacio en este dispositivo. Libera espacio e inténtalo de nuevo.",
-      StorageUnavailable:
-        "Este navegador no permite que la billetera guarde datos. Permite los datos de este sitio o usa una ventana que no sea privada.",
-      WorkerUnavailable:
-        "No se pudo iniciar la billetera. Vuelve a cargar la página o actualiza tu navegador.",
-    },
-    unexpectedError: "Algo salió mal. Inténtalo de nuevo.",
   },
 };

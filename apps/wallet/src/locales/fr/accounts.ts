@@ -63,23 +63,6 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     importBackupText:
       "Saisissez le mot de passe de cette sauvegarde. Les comptes et les données qui ne figurent pas encore dans ce portefeuille y seront ajoutés. Vos réglages ne changeront pas.",
 
-    scanStart: {
-      label: "Quand ce compte a-t-il reçu ses premiers fonds ?",
-      hint: "Les paiements antérieurs n’apparaîtront pas. Vous pourrez choisir un mois antérieur dans les paramètres du compte.",
-      all: "Je ne sais pas (tout analyser)",
-      allHint: "Choisissez un mois pour accélérer la recherche.",
-      unused: "Jamais (nouveau compte)",
-      estimating: "Estimation du téléchargement…",
-      estimate: (size) => `Téléchargement : environ ${size}`,
-      covered: "Ce mois est déjà inclus. Choisissez un mois antérieur.",
-      failed: "Impossible d’estimer le téléchargement. Vérifiez votre connexion.",
-      retry: "Réessayer",
-      earlier: "Analyser les mois antérieurs",
-      earlierDetail: "Retrouver les paiements antérieurs à la date de début",
-      earlierText: (block) =>
-        `Ce compte affiche les paiements à partir du bloc ${block}. Choisir un mois antérieur relance la recherche, et votre appareil de signature devra revérifier le solde.`,
-      change: "Modifier le mois de début",
-    },
     move: {
       title: "Transférer les fonds retrouvés",
       intro:

@@ -9,8 +9,43 @@ const transactions = (count: number) => `${number(count)} ${count < 2 ? "transac
 
 export const home: Pick<
   Catalog,
-  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+  | "activity"
+  | "contacts"
+  | "home"
+  | "home/history"
+  | "masking"
+  | "notifications"
+  | "receive"
+  | "settings/devices"
+  | "settings/privacy"
+  | "sharing"
+  | "sync"
 > = {
+  activity: {
+    unknownDate: "Date inconnue",
+    verifiedSender: "Expéditeur vérifié",
+    historyFailed: "Impossible de charger tout votre historique. Le portefeuille continuera de réessayer.",
+    pending: "En attente",
+    transferTo: (name) => `Virement vers ${name}`,
+    transferFrom: (name) => `Virement depuis ${name}`,
+    alreadyDeducted: "Déjà débité",
+    totals: { received: "Total reçu", sent: "Total envoyé", fees: "Total des frais" },
+    categories: {
+      selfTransfer: "Envoyé à vous-même",
+      incomplete: "Variation du solde",
+      received: "Reçu",
+      sent: "Envoyé",
+      merged: "Fonds regroupés",
+      giftCreated: "Cadeau créé",
+      giftClaimed: "Cadeau récupéré",
+      giftCanceled: "Cadeau annulé",
+      giftReceived: "Cadeau reçu",
+      swapped: "Échange",
+      paymentCanceled: "Paiement annulé",
+      offerCanceled: "Offre d’échange annulée",
+      fee: "Frais de réseau",
+    },
+  },
   contacts: {
     title: "Contacts",
     add: "Ajouter un contact",
@@ -110,20 +145,8 @@ export const home: Pick<
     unreachable: "Réseau inaccessible",
     unreachableAdvice:
       "Votre solde n’a pas encore été chargé, mais vos fonds ne sont pas affectés. Vérifiez votre connexion. Le portefeuille réessaiera automatiquement.",
-    chainChanged: "L’historique du réseau a changé",
-    chainChangedAdvice:
-      "Le réseau a peut-être été réinitialisé, et votre solde n’est plus à jour. Si ce n’était pas prévu, contactez d’abord son opérateur. La resynchronisation conserve vos clés, vos contacts et vos relevés de paiement, et ne renvoie rien. Un paiement en attente peut encore être confirmé. Vérifiez votre activité avant de payer à nouveau.",
-    resync: "Resynchroniser",
     archivedPayments: "Paiements antérieurs à la resynchronisation",
-    wrongClock: "L’horloge de cet appareil est peut-être déréglée",
-    wrongClockAdvice:
-      "Le portefeuille ne peut pas vérifier les serveurs avec l’heure de cet appareil. Vos fonds ne sont pas affectés. Vérifiez la date, l’heure et le fuseau horaire. S’ils sont corrects, réessayez plus tard.",
     loading: "Chargement de votre solde. Cela prend quelques secondes la première fois.",
-    scanProgress: (blocks, total) => `Blocs analysés : ${blocks} sur ${total}`,
-    pauseScan: "Suspendre",
-    resumeScan: "Reprendre",
-    scanExplanation:
-      "Ce compte retrouve ses paiements en analysant le registre. La progression est enregistrée, même si vous fermez le portefeuille.",
     available: (amount) => `Disponible pour l’envoi : ${amount}`,
     availableExplanation:
       "Le reste est réservé pour des paiements en attente ou des offres d’échange en cours.",
@@ -133,7 +156,6 @@ export const home: Pick<
     otherTokens: "Autres jetons",
     hide: "Masquer les soldes",
     show: "Afficher les soldes",
-    hidden: "Montant masqué",
     hiddenToast: "Les soldes seront masqués à chaque ouverture du portefeuille",
     undo: "Annuler",
 
@@ -182,37 +204,13 @@ export const home: Pick<
     empty: "Aucune transaction pour le moment. Partagez votre adresse pour recevoir votre premier paiement.",
     emptyTestNetwork:
       "Aucune transaction pour le moment. Pour essayer le portefeuille, demandez des MOB de test. Ils sont gratuits et n’ont aucune valeur réelle.",
-    unknownDate: "Date inconnue",
-    verifiedSender: "Expéditeur vérifié",
     unchecked: (amount) => `${amount} à vérifier`,
     otherAccountTitle: (name) => `Activité sur ${name} depuis un autre appareil`,
     reviewActivity: "Vérifier l’activité",
     moreNotices: "Afficher plus d’avis",
     fewerNotices: "Afficher moins d’avis",
-    saveFailed: "Impossible d’enregistrer les modifications dans ce navigateur",
     saveFailedAdvice:
       "Vos fonds ne sont pas affectés. Vérifiez qu’il reste de l’espace sur cet appareil. Le portefeuille continuera de réessayer.",
-    historyFailed: "Impossible de charger tout votre historique. Le portefeuille continuera de réessayer.",
-    pending: "En attente",
-    transferTo: (name) => `Virement vers ${name}`,
-    transferFrom: (name) => `Virement depuis ${name}`,
-    alreadyDeducted: "Déjà débité",
-    totals: { received: "Total reçu", sent: "Total envoyé", fees: "Total des frais" },
-    categories: {
-      selfTransfer: "Envoyé à vous-même",
-      incomplete: "Variation du solde",
-      received: "Reçu",
-      sent: "Envoyé",
-      merged: "Fonds regroupés",
-      giftCreated: "Cadeau créé",
-      giftClaimed: "Cadeau récupéré",
-      giftCanceled: "Cadeau annulé",
-      giftReceived: "Cadeau reçu",
-      swapped: "Échange",
-      paymentCanceled: "Paiement annulé",
-      offerCanceled: "Offre d’échange annulée",
-      fee: "Frais de réseau",
-    },
   },
 
   "home/history": {
@@ -348,6 +346,9 @@ export const home: Pick<
     ],
   },
 
+  masking: {
+    hidden: "Montant masqué",
+  },
   notifications: {
     received: (amount) => `Vous avez reçu ${amount}`,
     receivedFrom: (amount, sender) => `${sender} vous a envoyé ${amount}`,
@@ -405,8 +406,6 @@ export const home: Pick<
     wrongTokenExplanation: (symbol) =>
       `Cette demande est en ${symbol}. Les paiements dans d’autres jetons figurent dans votre solde, mais ne sont pas pris en compte pour cette demande.`,
     copyLink: "Copier le lien",
-    otherWallets: "Formats pour d’autres portefeuilles",
-    appLink: "Lien d’application",
     requestCode: "Code de la demande",
     delete: "Supprimer la demande",
     deleteExplanation:
@@ -510,6 +509,43 @@ export const home: Pick<
       whichIsReal: "Laquelle des 11 pièces est la vôtre",
       otherPayments: "Vos autres paiements",
       accounts: "La moindre information sur vos comptes",
+    },
+  },
+  sharing: {
+    otherWallets: "Formats pour d’autres portefeuilles",
+    appLink: "Lien d’application",
+  },
+  sync: {
+    tryAgain: "Réessayer",
+    chainChanged: "L’historique du réseau a changé",
+    chainChangedAdvice:
+      "Le réseau a peut-être été réinitialisé, et votre solde n’est plus à jour. Si ce n’était pas prévu, contactez d’abord son opérateur. La resynchronisation conserve vos clés, vos contacts et vos relevés de paiement, et ne renvoie rien. Un paiement en attente peut encore être confirmé. Vérifiez votre activité avant de payer à nouveau.",
+    resync: "Resynchroniser",
+    wrongClock: "L’horloge de cet appareil est peut-être déréglée",
+    wrongClockAdvice:
+      "Le portefeuille ne peut pas vérifier les serveurs avec l’heure de cet appareil. Vos fonds ne sont pas affectés. Vérifiez la date, l’heure et le fuseau horaire. S’ils sont corrects, réessayez plus tard.",
+    scanProgress: (blocks, total) => `Blocs analysés : ${blocks} sur ${total}`,
+    pauseScan: "Suspendre",
+    resumeScan: "Reprendre",
+    scanExplanation:
+      "Ce compte retrouve ses paiements en analysant le registre. La progression est enregistrée, même si vous fermez le portefeuille.",
+    saveFailed: "Impossible d’enregistrer les modifications dans ce navigateur",
+    scanStart: {
+      label: "Quand ce compte a-t-il reçu ses premiers fonds ?",
+      hint: "Les paiements antérieurs n’apparaîtront pas. Vous pourrez choisir un mois antérieur dans les paramètres du compte.",
+      all: "Je ne sais pas (tout analyser)",
+      allHint: "Choisissez un mois pour accélérer la recherche.",
+      unused: "Jamais (nouveau compte)",
+      estimating: "Estimation du téléchargement…",
+      estimate: (size) => `Téléchargement : environ ${size}`,
+      covered: "Ce mois est déjà inclus. Choisissez un mois antérieur.",
+      failed: "Impossible d’estimer le téléchargement. Vérifiez votre connexion.",
+      retry: "Réessayer",
+      earlier: "Analyser les mois antérieurs",
+      earlierDetail: "Retrouver les paiements antérieurs à la date de début",
+      earlierText: (block) =>
+        `Ce compte affiche les paiements à partir du bloc ${block}. Choisir un mois antérieur relance la recherche, et votre appareil de signature devra revérifier le solde.`,
+      change: "Modifier le mois de début",
     },
   },
 };

@@ -2,8 +2,77 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
+  | "errors/transfers"
+  | "gateway"
+  | "pay"
+  | "pay/amount"
+  | "pay/gifts"
+  | "pay/scan"
+  | "pay/swaps"
+  | "payments"
+  | "settings/signing"
+  | "spend"
 > = {
+  "errors/transfers": {
+    failures: {
+      unreachable: "Le portefeuille ne parvient pas à joindre le réseau. Vérifiez votre connexion.",
+      notEnough: "Votre solde ne couvre pas le montant et les frais de réseau.",
+      signerSyncNeeded:
+        "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
+      feeOutdated:
+        "Les frais de réseau ont augmenté depuis la préparation de ce paiement. Le réseau le rejetterait donc. Réessayez plus tard, ou annulez-le et créez un nouveau paiement une fois qu’il apparaît comme annulé.",
+      nothingAfterFee: "Les frais de réseau absorberaient la totalité du montant que vous recevez.",
+      feeChanged:
+        "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
+      feeTooHigh: "Les frais de réseau sont anormalement élevés en ce moment. Réessayez plus tard.",
+      fogCertificateExpired:
+        "Le certificat de votre serveur Fog ou de celui du destinataire a expiré. Ses utilisateurs ne peuvent ni envoyer ni recevoir de paiements tant que l’opérateur ne l’a pas renouvelé.",
+      recipientUnreachable:
+        "Le serveur du destinataire n’a pas fourni la clé nécessaire au paiement. Réessayez plus tard ou demandez une autre adresse au destinataire.",
+      refused: "Le réseau a rejeté la transaction.",
+      expired: "La transaction a expiré avant d’être confirmée par le réseau.",
+      spentElsewhere:
+        "Un autre paiement de ce compte a utilisé les mêmes fonds. Consultez votre solde et votre historique.",
+      wrongClock:
+        "L’horloge de cet appareil est peut-être déréglée. Le portefeuille ne peut donc pas vérifier le serveur. Vérifiez la date, l’heure et le fuseau horaire, puis réessayez.",
+      untrusted:
+        "La vérification d’un serveur a échoué. Le portefeuille ne l’utilisera donc pas. Réessayez plus tard.",
+      outdated: "Cette version du portefeuille est obsolète. Actualisez la page pour le mettre à jour.",
+      storage:
+        "Le portefeuille ne peut pas enregistrer de données dans ce navigateur. Libérez de l’espace et réessayez.",
+      tooYoung:
+        "Ce réseau ne compte pas encore assez de transactions pour préserver la confidentialité de la vôtre. Réessayez plus tard.",
+      giftClaimed: "Ce cadeau a déjà été récupéré.",
+      giftCancelled: "Ce cadeau a été annulé.",
+      giftPending: "Ce cadeau n’est pas encore confirmé. Réessayez dans une minute.",
+      giftInvalid: "Ce code cadeau est incorrect ou incomplet. Demandez à l’expéditeur de vous le renvoyer.",
+      offerGone: "Cette offre d’échange n’est plus disponible. Demandez-en une nouvelle.",
+      offerInvalid: "Cette offre d’échange n’est pas valide. Demandez-en une nouvelle.",
+      inPieces:
+        "Ce montant est réparti sur un trop grand nombre de petits dépôts. Regroupez d’abord vos fonds.",
+      fundsUnchecked:
+        "Ce montant nécessite des fonds que votre Ledger n’a pas encore vérifiés. Sélectionnez « Vérifier avec le Ledger » sur l’accueil, puis réessayez.",
+      deviceNotConnected:
+        "Votre Ledger n’est pas connecté ou a été débranché. Branchez-le, fermez Ledger Live et réessayez.",
+      deviceLocked: "Votre Ledger est verrouillé. Saisissez-y votre code PIN et réessayez.",
+      deviceWrongApp: "Ouvrez l’application MobileCoin sur votre Ledger et réessayez.",
+      deviceWrongAccount:
+        "Ce Ledger contient un autre compte. Connectez celui avec lequel vous avez ajouté ce compte et utilisez le même code PIN.",
+      deviceRejected: "La demande a été refusée sur votre Ledger ou n’a pas été approuvée à temps.",
+      deviceFailed:
+        "Votre Ledger n’a pas pu traiter la demande. Rouvrez l’application MobileCoin et réessayez.",
+      deviceUnsupported:
+        "L’application MobileCoin de votre Ledger ne peut pas signer cette transaction, ou sa version n’est pas prise en charge.",
+      deviceNoWebHid:
+        "Un Ledger nécessite Chrome, Edge ou un autre navigateur basé sur Chromium sur un ordinateur, et un site qui autorise l’accès aux appareils USB (WebHID).",
+      deviceNotLoaded:
+        "Le module Ledger n’a pas pu être téléchargé. Vérifiez votre connexion et rechargez la page.",
+      deviceCanceled:
+        "Vous avez annulé la demande. Si votre Ledger l’affiche encore, refusez-la sur l’appareil. Si votre Ledger affiche Loading Transaction, appuyez sur les deux boutons.",
+      unexpected:
+        "Une erreur inattendue s’est produite. Actualisez la page et consultez l’historique avant de réessayer.",
+    },
+  },
   gateway: {
     unsupportedRecipient: "Envoi impossible à cette adresse depuis ce site",
     unsupportedRecipientDetail: (host) =>
@@ -103,16 +172,9 @@ export const pay: Pick<
       "Ce navigateur ne le permet pas. Collez plutôt les liens de paiement dans l’onglet Envoyer.",
 
     review: "Récapitulatif",
-    fee: "Frais de réseau",
-    total: "Total",
-    youReceive: "Vous recevez",
-    remaining: "Solde restant",
     holdToSend: (amount) => `Maintenir pour envoyer ${amount}`,
     holdToBurn: (amount) => `Maintenir pour détruire ${amount}`,
-    sending: "Envoi en cours…",
-    cannotPrepare: "Impossible de préparer ce paiement",
     actionFailed: "Une erreur s’est produite",
-    tryAgain: "Réessayer",
     changeAmount: "Modifier le montant",
 
     privacy: "Qui peut voir ce paiement",
@@ -124,67 +186,6 @@ export const pay: Pick<
       recipientServer: "Votre adresse IP et le fait que vous allez payer l’un de ses utilisateurs.",
       public: "L’existence d’un paiement, mais ni l’expéditeur, ni le destinataire, ni le montant.",
       burnPublic: "Le montant et le mémo, mais pas l’auteur de la destruction.",
-    },
-
-    passwordRequired: (amount) => `Mot de passe requis à partir de ${amount}.`,
-
-    failures: {
-      unreachable: "Le portefeuille ne parvient pas à joindre le réseau. Vérifiez votre connexion.",
-      notEnough: "Votre solde ne couvre pas le montant et les frais de réseau.",
-      signerSyncNeeded:
-        "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",
-      feeOutdated:
-        "Les frais de réseau ont augmenté depuis la préparation de ce paiement. Le réseau le rejetterait donc. Réessayez plus tard, ou annulez-le et créez un nouveau paiement une fois qu’il apparaît comme annulé.",
-      nothingAfterFee: "Les frais de réseau absorberaient la totalité du montant que vous recevez.",
-      feeChanged:
-        "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
-      feeTooHigh: "Les frais de réseau sont anormalement élevés en ce moment. Réessayez plus tard.",
-      fogCertificateExpired:
-        "Le certificat de votre serveur Fog ou de celui du destinataire a expiré. Ses utilisateurs ne peuvent ni envoyer ni recevoir de paiements tant que l’opérateur ne l’a pas renouvelé.",
-      recipientUnreachable:
-        "Le serveur du destinataire n’a pas fourni la clé nécessaire au paiement. Réessayez plus tard ou demandez une autre adresse au destinataire.",
-      refused: "Le réseau a rejeté la transaction.",
-      expired: "La transaction a expiré avant d’être confirmée par le réseau.",
-      spentElsewhere:
-        "Un autre paiement de ce compte a utilisé les mêmes fonds. Consultez votre solde et votre historique.",
-      wrongClock:
-        "L’horloge de cet appareil est peut-être déréglée. Le portefeuille ne peut donc pas vérifier le serveur. Vérifiez la date, l’heure et le fuseau horaire, puis réessayez.",
-      untrusted:
-        "La vérification d’un serveur a échoué. Le portefeuille ne l’utilisera donc pas. Réessayez plus tard.",
-      outdated: "Cette version du portefeuille est obsolète. Actualisez la page pour le mettre à jour.",
-      storage:
-        "Le portefeuille ne peut pas enregistrer de données dans ce navigateur. Libérez de l’espace et réessayez.",
-      tooYoung:
-        "Ce réseau ne compte pas encore assez de transactions pour préserver la confidentialité de la vôtre. Réessayez plus tard.",
-      giftClaimed: "Ce cadeau a déjà été récupéré.",
-      giftCancelled: "Ce cadeau a été annulé.",
-      giftPending: "Ce cadeau n’est pas encore confirmé. Réessayez dans une minute.",
-      giftInvalid: "Ce code cadeau est incorrect ou incomplet. Demandez à l’expéditeur de vous le renvoyer.",
-      offerGone: "Cette offre d’échange n’est plus disponible. Demandez-en une nouvelle.",
-      offerInvalid: "Cette offre d’échange n’est pas valide. Demandez-en une nouvelle.",
-      inPieces:
-        "Ce montant est réparti sur un trop grand nombre de petits dépôts. Regroupez d’abord vos fonds.",
-      fundsUnchecked:
-        "Ce montant nécessite des fonds que votre Ledger n’a pas encore vérifiés. Sélectionnez « Vérifier avec le Ledger » sur l’accueil, puis réessayez.",
-      deviceNotConnected:
-        "Votre Ledger n’est pas connecté ou a été débranché. Branchez-le, fermez Ledger Live et réessayez.",
-      deviceLocked: "Votre Ledger est verrouillé. Saisissez-y votre code PIN et réessayez.",
-      deviceWrongApp: "Ouvrez l’application MobileCoin sur votre Ledger et réessayez.",
-      deviceWrongAccount:
-        "Ce Ledger contient un autre compte. Connectez celui avec lequel vous avez ajouté ce compte et utilisez le même code PIN.",
-      deviceRejected: "La demande a été refusée sur votre Ledger ou n’a pas été approuvée à temps.",
-      deviceFailed:
-        "Votre Ledger n’a pas pu traiter la demande. Rouvrez l’application MobileCoin et réessayez.",
-      deviceUnsupported:
-        "L’application MobileCoin de votre Ledger ne peut pas signer cette transaction, ou sa version n’est pas prise en charge.",
-      deviceNoWebHid:
-        "Un Ledger nécessite Chrome, Edge ou un autre navigateur basé sur Chromium sur un ordinateur, et un site qui autorise l’accès aux appareils USB (WebHID).",
-      deviceNotLoaded:
-        "Le module Ledger n’a pas pu être téléchargé. Vérifiez votre connexion et rechargez la page.",
-      deviceCanceled:
-        "Vous avez annulé la demande. Si votre Ledger l’affiche encore, refusez-la sur l’appareil. Si votre Ledger affiche Loading Transaction, appuyez sur les deux boutons.",
-      unexpected:
-        "Une erreur inattendue s’est produite. Actualisez la page et consultez l’historique avant de réessayer.",
     },
 
     mergeTitle: "Regroupez d’abord vos fonds",
@@ -628,5 +629,15 @@ export const pay: Pick<
     responseFile: "Fichier de votre appareil de signature",
     invalidResponse: "Ce fichier ne correspond à aucune demande de ce compte.",
     responseImported: "Réponse importée",
+  },
+  spend: {
+    fee: "Frais de réseau",
+    total: "Total",
+    youReceive: "Vous recevez",
+    remaining: "Solde restant",
+    sending: "Envoi en cours…",
+    cannotPrepare: "Impossible de préparer ce paiement",
+    tryAgain: "Réessayer",
+    passwordRequired: (amount) => `Mot de passe requis à partir de ${amount}.`,
   },
 };

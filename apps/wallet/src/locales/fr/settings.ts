@@ -2,6 +2,7 @@ import type { Catalog } from "../catalog.ts";
 
 export const settings: Pick<
   Catalog,
+  | "prices"
   | "settings"
   | "settings/about"
   | "settings/appearance"
@@ -11,6 +12,18 @@ export const settings: Pick<
   | "settings/rates"
   | "settings/verification"
 > = {
+  prices: {
+    title: "Devise locale",
+    disclosure: (provider) =>
+      `Les cours sont fournis par ${provider}. Ce service voit votre adresse IP, votre devise, le site de ce portefeuille et les moments où celui-ci est ouvert. Il ne voit jamais vos adresses, vos soldes ni vos paiements.`,
+    currency: "Devise",
+    currencyOption: (code, name) => `${code} – ${name}`,
+    turnOn: "Activer",
+    turnOff: "Désactiver",
+    saveFailed: "Impossible d’enregistrer ce réglage. Réessayez.",
+    approximately: (value) => `≈ ${value}`,
+    testFunds: "(fonds de test, sans valeur réelle)",
+  },
   settings: {
     title: "Réglages",
     walletSection: "Portefeuille",
@@ -234,24 +247,14 @@ export const settings: Pick<
   },
 
   "settings/rates": {
-    title: "Devise locale",
     intro:
       "Consultez la valeur de vos MOB et saisissez des montants dans votre devise. Seul le cours du MOB est disponible.",
-    disclosure: (provider) =>
-      `Les cours sont fournis par ${provider}. Ce service voit votre adresse IP, votre devise, le site de ce portefeuille et les moments où celui-ci est ouvert. Il ne voit jamais vos adresses, vos soldes ni vos paiements.`,
-    currency: "Devise",
-    currencyOption: (code, name) => `${code} – ${name}`,
-    turnOn: "Activer",
-    turnOff: "Désactiver",
-    saveFailed: "Impossible d’enregistrer ce réglage. Réessayez.",
     price: (amount, value) => `${amount} ≈ ${value}`,
     priceTime: (time) =>
       `Cours relevé à ${time}. Il est mis à jour toutes les 5 minutes tant que le portefeuille est ouvert.`,
     waiting: "Aucun cours pour le moment",
     waitingAdvice: (provider) =>
       `Le portefeuille n’a reçu aucun cours récent de ${provider}. Il réessaie toutes les 5 minutes.`,
-    approximately: (value) => `≈ ${value}`,
-    testFunds: "(fonds de test, sans valeur réelle)",
 
     custom: "Utiliser une autre source de cours",
     url: "URL du cours",

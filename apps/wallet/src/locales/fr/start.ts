@@ -1,6 +1,138 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+export const start: Pick<
+  Catalog,
+  "credentials" | "errors" | "ledger-device" | "pay/return-link" | "shell" | "start"
+> = {
+  credentials: {
+    continue: "Continuer",
+    done: "Terminé",
+    password: "Mot de passe",
+    confirmPassword: "Confirmer le mot de passe",
+    passwordHint:
+      "Il déverrouille le portefeuille sur cet appareil. Utilisez au moins 8 caractères, par exemple quatre mots pris au hasard.",
+    passwordTooShort: "Utilisez au moins 8 caractères.",
+    passwordTooEasy: "Ce mot de passe est facile à deviner. Essayez plusieurs mots sans rapport entre eux.",
+    passwordMismatch: "Les mots de passe ne correspondent pas.",
+    show: "Afficher",
+    hide: "Masquer",
+    showPassword: "Afficher le mot de passe",
+    hidePassword: "Masquer le mot de passe",
+    capsLock: "La touche Verr. Maj est activée.",
+    enterPassword: "Saisissez votre mot de passe",
+
+    downloadBackup: "Télécharger la sauvegarde",
+    backupDownloaded: "Sauvegarde téléchargée",
+    restoreText: "Saisissez votre phrase de récupération mot par mot, ou collez-la en entier.",
+    wordLabel: (position) => `Mot ${position}`,
+    editWord: "Modifier le mot",
+    suggestions: "Mots suggérés",
+    prefixHint: "Les quatre premières lettres de chaque mot suffisent.",
+    enteredWords: "Mots saisis",
+    wordCount: (count) => (count < 2 ? `${count} mot saisi` : `${count} mots saisis`),
+    phraseValid: "Cette phrase de récupération est valide",
+    shortPhrase: (count) => `Votre phrase ne compte-t-elle que ${count} mots ?`,
+    shortPhraseAdvice:
+      "La plupart des phrases de récupération comptent 24 mots. Une partie de phrase peut sembler valide, mais elle ouvre un autre compte, qui sera vide. Si votre copie comporte d’autres mots, saisissez-les.",
+    useShortPhrase: (count) => `Continuer avec ${count} mots`,
+    rootEntropy: "Les fautes de frappe sont indétectables dans l’entropie racine",
+    rootEntropyAdvice:
+      "Un seul caractère erroné ouvre un autre compte, qui sera vide. Comparez chaque caractère avec votre copie.",
+    invalidRootEntropy: "Cette entropie racine n’est pas valide",
+    invalidRootEntropyAdvice: (count) =>
+      `L’entropie racine compte 64 caractères, uniquement 0–9 et a–f. Caractères saisis : ${count}.`,
+    unknownWord: (position, word) => `Le mot ${position}, « ${word} », n’est pas valide`,
+    unknownWordAdvice: "Vérifiez l’orthographe sur votre copie papier.",
+    wrongLength: (count) => (count < 2 ? `${count} mot détecté` : `${count} mots détectés`),
+    wrongLengthAdvice:
+      "Une phrase de récupération compte généralement 12 ou 24 mots. Vérifiez qu’aucun mot n’a été oublié ou répété.",
+    wrongChecksum: "Cette phrase de récupération n’est pas valide",
+    wrongChecksumAdvice:
+      "Chaque mot est valide, mais il se peut que l’un d’eux soit erroné ou que deux soient inversés. Comparez-les à votre copie papier.",
+    corrections: "Ne choisissez une correction que si elle correspond à votre copie papier :",
+    useWord: (position, word) => `Remplacer le mot ${position} par « ${word} »`,
+    swapWords: (position) => `Inverser les mots ${position} et ${position + 1}`,
+    chooseFile: "Importer une sauvegarde ou une phrase",
+    dropFile: "Vous pouvez aussi déposer un fichier ici.",
+    fileTooLarge: "Ce fichier est trop volumineux pour être une sauvegarde ou une phrase de récupération.",
+    otherWallets: {
+      signalTitle: "Vous utilisiez Signal ?",
+      signalPhrase:
+        "Dans Signal, ouvrez Paramètres, puis Paiements, et choisissez « Phrase de récupération » dans le menu. Saisissez ces 24 mots. Votre code PIN et votre clé de sauvegarde Signal ne fonctionneront pas ici.",
+      signalScan:
+        "Signal utilise une autre adresse pour le même compte. Votre solde peut donc être incomplet tant que vous n’avez pas lancé de recherche de fonds. Les paiements reçus par la suite dans Signal pourront nécessiter une nouvelle recherche.",
+      signalLimits:
+        "Les noms et les notes de Signal n’apparaîtront pas. Après un envoi depuis ce portefeuille, il se peut que Signal n’affiche plus la totalité de votre solde.",
+      desktopTitle: "Vous utilisiez le portefeuille de bureau ?",
+      desktopPhrase:
+        "Saisissez la phrase de 24 mots de votre compte. Pour un compte plus ancien, collez plutôt son entropie de 64 caractères. Ne saisissez jamais la phrase d’un portefeuille matériel.",
+      desktopScan:
+        "Sauf si vous aviez activé le service Fog de MobileCoin pour ce compte, vous aurez ici une nouvelle adresse, et votre solde n’apparaîtra qu’après une recherche de fonds. Les paiements reçus par la suite à votre ancienne adresse nécessiteront une nouvelle recherche.",
+      desktopLimits:
+        "Les contacts et les codes cadeaux non récupérés n’apparaîtront pas. Annulez d’abord ces codes dans le portefeuille de bureau.",
+    },
+
+    phraseTitle: "Votre phrase de récupération",
+    phraseText: (count) =>
+      `Si cet appareil est perdu ou endommagé, ces ${count} mots permettent de restaurer votre compte sur n’importe quel autre. Toute personne qui les connaît peut s’emparer de vos fonds.`,
+    phrasePrivate: "Assurez-vous que personne ne peut voir votre écran.",
+    phrasePaper:
+      "Notez les mots sur papier. Les photos et les applications de notes sont plus facilement accessibles à des tiers.",
+    phraseNeverShare: "Ne les communiquez jamais. Aucun service d’assistance ne vous les demandera.",
+    holdToReveal: "Maintenir pour afficher",
+    hidePhrase: "Masquer la phrase",
+    phraseHidden: "Phrase de récupération, masquée",
+    phraseWritten: "Je l’ai notée",
+    passwordManager: "Enregistrer dans un gestionnaire de mots de passe",
+    clipboardWarning:
+      "Les autres applications de cet appareil peuvent lire votre presse-papiers. Copiez autre chose une fois que vous avez terminé.",
+    copyPhrase: "Copier la phrase",
+    legacyPhrase: "Cet ancien compte utilise 16 groupes de 4 caractères à la place des mots.",
+
+    quizText:
+      "Saisissez ces trois mots à partir de votre copie papier pour confirmer que vous pouvez restaurer ce compte.",
+    quizWrong:
+      "Ces mots ne correspondent pas à votre phrase de récupération. Vérifiez leurs numéros et réessayez.",
+    verify: "Vérifier",
+    phraseLost: "Je ne retrouve pas ma phrase",
+    groupLabel: (position) => `Groupe ${position}`,
+    quizDone: "Phrase de récupération vérifiée",
+    quizDoneText: (date) =>
+      `Conservez-la en lieu sûr, à l’abri des regards. Nous vous conseillons de la vérifier de nouveau le ${date}.`,
+  },
+  errors: {
+    errors: {
+      WrongPassphrase: "Mot de passe incorrect. Réessayez.",
+      WrongPasskey: "Cette clé d’accès ne déverrouille plus le portefeuille. Utilisez votre mot de passe.",
+      PasskeyCanceled: "La demande de clé d’accès a été annulée ou n’a pas pu être vérifiée. Réessayez.",
+      PasskeyUnsupported:
+        "Ce navigateur ou ce gestionnaire de clés d’accès ne permet pas de déverrouiller le portefeuille. Utilisez votre mot de passe.",
+      NoVault:
+        "Il n’y a plus de portefeuille dans ce navigateur. Actualisez la page pour en créer ou en restaurer un.",
+      VaultExists:
+        "Un autre portefeuille a été créé dans ce navigateur. Rien n’a donc été modifié. Ouvrez le portefeuille dans un nouvel onglet pour le déverrouiller.",
+      Locked: "Le portefeuille est verrouillé. Déverrouillez-le et réessayez.",
+      AccountExists: "Ce compte figure déjà dans votre portefeuille.",
+      AccountsChanged:
+        "Un compte a été ajouté dans un autre onglet. Rien n’a donc été modifié. Notez sa phrase de récupération ou téléchargez une nouvelle sauvegarde, puis revenez en arrière et recommencez.",
+      UnknownAccount: "Ce compte a été retiré.",
+      InvalidPhrase: "Cette phrase de récupération n’est pas valide.",
+      UnsupportedAccountIndex:
+        "Ce fichier de clés correspond à un compte supplémentaire d’une phrase de récupération. Ce portefeuille ne peut restaurer que le premier compte. Envoyez plutôt les fonds depuis le portefeuille qui a créé le fichier.",
+      InvalidBackup:
+        "Ce fichier n’est pas une sauvegarde de portefeuille, ou il est endommagé. Essayez avec une autre copie.",
+      Damaged:
+        "Certaines données du portefeuille sont endommagées dans ce navigateur. Vos fonds ne sont pas affectés. Restaurez le portefeuille avec votre phrase de récupération ou une sauvegarde.",
+      TooNew:
+        "Ces données ont été enregistrées par une version plus récente du portefeuille. Actualisez la page pour le mettre à jour.",
+      StorageFull: "Le stockage de cet appareil est saturé. Libérez de l’espace et réessayez.",
+      StorageUnavailable:
+        "Ce navigateur empêche le portefeuille de stocker des données. Autorisez les données de ce site ou quittez la navigation privée.",
+      WorkerUnavailable:
+        "Le portefeuille n’a pas pu démarrer. Actualisez la page ou mettez à jour votre navigateur.",
+    },
+    unexpectedError: "Une erreur s’est produite. Réessayez.",
+  },
   "ledger-device": {
     connect: "Connecter un Ledger",
     connectText: "Votre clé de dépense reste sur votre Ledger, où vous approuvez chaque paiement.",
@@ -73,6 +205,9 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
       "Le compte sera supprimé de ce navigateur. Vous pourrez l’ajouter de nouveau avec votre Ledger.",
     unavailable:
       "Les cadeaux, les échanges et la signature hors ligne ne sont pas disponibles pour un compte Ledger. Changez de compte.",
+  },
+  "pay/return-link": {
+    returnTo: (host) => `Retourner sur ${host}`,
   },
   shell: {
     home: "Accueil",
@@ -183,7 +318,6 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     accountName: "Mon compte",
     back: "Retour",
     continue: "Continuer",
-    done: "Terminé",
     tryAgain: "Réessayer",
 
     welcomeTitle: "Bienvenue sur MobileCoin",
@@ -192,26 +326,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     createWallet: "Créer un portefeuille",
     haveWallet: "J’ai déjà un portefeuille",
 
-    password: "Mot de passe",
-    confirmPassword: "Confirmer le mot de passe",
-    passwordHint:
-      "Il déverrouille le portefeuille sur cet appareil. Utilisez au moins 8 caractères, par exemple quatre mots pris au hasard.",
-    passwordTooShort: "Utilisez au moins 8 caractères.",
-    passwordTooEasy: "Ce mot de passe est facile à deviner. Essayez plusieurs mots sans rapport entre eux.",
-    passwordMismatch: "Les mots de passe ne correspondent pas.",
-    show: "Afficher",
-    hide: "Masquer",
-    showPassword: "Afficher le mot de passe",
-    hidePassword: "Masquer le mot de passe",
-    capsLock: "La touche Verr. Maj est activée.",
-    enterPassword: "Saisissez votre mot de passe",
-
     request: "Demande de paiement",
     requestLocked:
       "Déverrouillez votre portefeuille pour la vérifier. Rien n’est envoyé sans votre confirmation.",
     requestNoWallet:
       "Ce navigateur n’a pas encore de portefeuille. Restaurez le vôtre ou payez avec une autre application. Un nouveau portefeuille est vide et doit d’abord être approvisionné.",
-    returnTo: (host) => `Retourner sur ${host}`,
     unlockTitle: "Ravis de vous revoir",
     unlock: "Déverrouiller",
     unlockWithPasskey: "Utiliser une clé d’accès",
@@ -224,62 +343,11 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     forgotWarningTitle: "La restauration remplace ce portefeuille",
     forgotWarning:
       "Tous les comptes, contacts et notes de ce navigateur seront remplacés. Téléchargez d’abord une sauvegarde, au cas où vous retrouveriez votre mot de passe.",
-    downloadBackup: "Télécharger la sauvegarde",
-    backupDownloaded: "Sauvegarde téléchargée",
     restoreWallet: "Restaurer le portefeuille",
 
     restoreTitle: "Restaurer votre portefeuille",
-    restoreText: "Saisissez votre phrase de récupération mot par mot, ou collez-la en entier.",
-    wordLabel: (position) => `Mot ${position}`,
-    editWord: "Modifier le mot",
-    suggestions: "Mots suggérés",
-    prefixHint: "Les quatre premières lettres de chaque mot suffisent.",
-    enteredWords: "Mots saisis",
-    wordCount: (count) => (count < 2 ? `${count} mot saisi` : `${count} mots saisis`),
-    phraseValid: "Cette phrase de récupération est valide",
-    shortPhrase: (count) => `Votre phrase ne compte-t-elle que ${count} mots ?`,
-    shortPhraseAdvice:
-      "La plupart des phrases de récupération comptent 24 mots. Une partie de phrase peut sembler valide, mais elle ouvre un autre compte, qui sera vide. Si votre copie comporte d’autres mots, saisissez-les.",
-    useShortPhrase: (count) => `Continuer avec ${count} mots`,
-    rootEntropy: "Les fautes de frappe sont indétectables dans l’entropie racine",
-    rootEntropyAdvice:
-      "Un seul caractère erroné ouvre un autre compte, qui sera vide. Comparez chaque caractère avec votre copie.",
-    invalidRootEntropy: "Cette entropie racine n’est pas valide",
-    invalidRootEntropyAdvice: (count) =>
-      `L’entropie racine compte 64 caractères, uniquement 0–9 et a–f. Caractères saisis : ${count}.`,
-    unknownWord: (position, word) => `Le mot ${position}, « ${word} », n’est pas valide`,
-    unknownWordAdvice: "Vérifiez l’orthographe sur votre copie papier.",
-    wrongLength: (count) => (count < 2 ? `${count} mot détecté` : `${count} mots détectés`),
-    wrongLengthAdvice:
-      "Une phrase de récupération compte généralement 12 ou 24 mots. Vérifiez qu’aucun mot n’a été oublié ou répété.",
-    wrongChecksum: "Cette phrase de récupération n’est pas valide",
-    wrongChecksumAdvice:
-      "Chaque mot est valide, mais il se peut que l’un d’eux soit erroné ou que deux soient inversés. Comparez-les à votre copie papier.",
-    corrections: "Ne choisissez une correction que si elle correspond à votre copie papier :",
-    useWord: (position, word) => `Remplacer le mot ${position} par « ${word} »`,
-    swapWords: (position) => `Inverser les mots ${position} et ${position + 1}`,
-    chooseFile: "Importer une sauvegarde ou une phrase",
-    dropFile: "Vous pouvez aussi déposer un fichier ici.",
-    fileTooLarge: "Ce fichier est trop volumineux pour être une sauvegarde ou une phrase de récupération.",
     newPasswordTitle: "Créer un mot de passe",
     newPasswordText: "Votre mot de passe chiffre votre phrase de récupération dans ce navigateur.",
-
-    otherWallets: {
-      signalTitle: "Vous utilisiez Signal ?",
-      signalPhrase:
-        "Dans Signal, ouvrez Paramètres, puis Paiements, et choisissez « Phrase de récupération » dans le menu. Saisissez ces 24 mots. Votre code PIN et votre clé de sauvegarde Signal ne fonctionneront pas ici.",
-      signalScan:
-        "Signal utilise une autre adresse pour le même compte. Votre solde peut donc être incomplet tant que vous n’avez pas lancé de recherche de fonds. Les paiements reçus par la suite dans Signal pourront nécessiter une nouvelle recherche.",
-      signalLimits:
-        "Les noms et les notes de Signal n’apparaîtront pas. Après un envoi depuis ce portefeuille, il se peut que Signal n’affiche plus la totalité de votre solde.",
-      desktopTitle: "Vous utilisiez le portefeuille de bureau ?",
-      desktopPhrase:
-        "Saisissez la phrase de 24 mots de votre compte. Pour un compte plus ancien, collez plutôt son entropie de 64 caractères. Ne saisissez jamais la phrase d’un portefeuille matériel.",
-      desktopScan:
-        "Sauf si vous aviez activé le service Fog de MobileCoin pour ce compte, vous aurez ici une nouvelle adresse, et votre solde n’apparaîtra qu’après une recherche de fonds. Les paiements reçus par la suite à votre ancienne adresse nécessiteront une nouvelle recherche.",
-      desktopLimits:
-        "Les contacts et les codes cadeaux non récupérés n’apparaîtront pas. Annulez d’abord ces codes dans le portefeuille de bureau.",
-    },
 
     backupTitle: "Restaurer une sauvegarde",
     backupText: (name) =>
@@ -292,34 +360,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
 
     failedTitle: "Impossible d’ouvrir le portefeuille",
 
-    phraseTitle: "Votre phrase de récupération",
-    phraseText: (count) =>
-      `Si cet appareil est perdu ou endommagé, ces ${count} mots permettent de restaurer votre compte sur n’importe quel autre. Toute personne qui les connaît peut s’emparer de vos fonds.`,
-    phrasePrivate: "Assurez-vous que personne ne peut voir votre écran.",
-    phrasePaper:
-      "Notez les mots sur papier. Les photos et les applications de notes sont plus facilement accessibles à des tiers.",
-    phraseNeverShare: "Ne les communiquez jamais. Aucun service d’assistance ne vous les demandera.",
-    holdToReveal: "Maintenir pour afficher",
-    hidePhrase: "Masquer la phrase",
-    phraseHidden: "Phrase de récupération, masquée",
-    phraseWritten: "Je l’ai notée",
-    passwordManager: "Enregistrer dans un gestionnaire de mots de passe",
-    clipboardWarning:
-      "Les autres applications de cet appareil peuvent lire votre presse-papiers. Copiez autre chose une fois que vous avez terminé.",
-    copyPhrase: "Copier la phrase",
-    legacyPhrase: "Cet ancien compte utilise 16 groupes de 4 caractères à la place des mots.",
-
     quizTitle: "Vérifier votre phrase de récupération",
-    quizText:
-      "Saisissez ces trois mots à partir de votre copie papier pour confirmer que vous pouvez restaurer ce compte.",
-    quizWrong:
-      "Ces mots ne correspondent pas à votre phrase de récupération. Vérifiez leurs numéros et réessayez.",
-    verify: "Vérifier",
-    phraseLost: "Je ne retrouve pas ma phrase",
-    groupLabel: (position) => `Groupe ${position}`,
-    quizDone: "Phrase de récupération vérifiée",
-    quizDoneText: (date) =>
-      `Conservez-la en lieu sûr, à l’abri des regards. Nous vous conseillons de la vérifier de nouveau le ${date}.`,
 
     storageCleared: {
       title: "Ne fermez pas cet onglet et ne l’actualisez pas",
@@ -336,36 +377,5 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     },
 
     damagedWarning: "Tous les comptes, contacts et notes de ce navigateur seront remplacés.",
-    errors: {
-      WrongPassphrase: "Mot de passe incorrect. Réessayez.",
-      WrongPasskey: "Cette clé d’accès ne déverrouille plus le portefeuille. Utilisez votre mot de passe.",
-      PasskeyCanceled: "La demande de clé d’accès a été annulée ou n’a pas pu être vérifiée. Réessayez.",
-      PasskeyUnsupported:
-        "Ce navigateur ou ce gestionnaire de clés d’accès ne permet pas de déverrouiller le portefeuille. Utilisez votre mot de passe.",
-      NoVault:
-        "Il n’y a plus de portefeuille dans ce navigateur. Actualisez la page pour en créer ou en restaurer un.",
-      VaultExists:
-        "Un autre portefeuille a été créé dans ce navigateur. Rien n’a donc été modifié. Ouvrez le portefeuille dans un nouvel onglet pour le déverrouiller.",
-      Locked: "Le portefeuille est verrouillé. Déverrouillez-le et réessayez.",
-      AccountExists: "Ce compte figure déjà dans votre portefeuille.",
-      AccountsChanged:
-        "Un compte a été ajouté dans un autre onglet. Rien n’a donc été modifié. Notez sa phrase de récupération ou téléchargez une nouvelle sauvegarde, puis revenez en arrière et recommencez.",
-      UnknownAccount: "Ce compte a été retiré.",
-      InvalidPhrase: "Cette phrase de récupération n’est pas valide.",
-      UnsupportedAccountIndex:
-        "Ce fichier de clés correspond à un compte supplémentaire d’une phrase de récupération. Ce portefeuille ne peut restaurer que le premier compte. Envoyez plutôt les fonds depuis le portefeuille qui a créé le fichier.",
-      InvalidBackup:
-        "Ce fichier n’est pas une sauvegarde de portefeuille, ou il est endommagé. Essayez avec une autre copie.",
-      Damaged:
-        "Certaines données du portefeuille sont endommagées dans ce navigateur. Vos fonds ne sont pas affectés. Restaurez le portefeuille avec votre phrase de récupération ou une sauvegarde.",
-      TooNew:
-        "Ces données ont été enregistrées par une version plus récente du portefeuille. Actualisez la page pour le mettre à jour.",
-      StorageFull: "Le stockage de cet appareil est saturé. Libérez de l’espace et réessayez.",
-      StorageUnavailable:
-        "Ce navigateur empêche le portefeuille de stocker des données. Autorisez les données de ce site ou quittez la navigation privée.",
-      WorkerUnavailable:
-        "Le portefeuille n’a pas pu démarrer. Actualisez la page ou mettez à jour votre navigateur.",
-    },
-    unexpectedError: "Une erreur s’est produite. Réessayez.",
   },
 };

@@ -56,23 +56,6 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     restoreAccount: "Restaurar conta",
     importBackupText:
       "Digite a senha deste backup. As contas e os dados que ainda não estão nesta carteira serão adicionados. Seus ajustes não vão mudar.",
-    scanStart: {
-      label: "Quando esta conta recebeu valores pela primeira vez?",
-      hint: "Pagamentos anteriores não aparecerão. Depois, você pode escolher um mês anterior nas configurações da conta.",
-      all: "Não sei (analisar tudo)",
-      allHint: "Escolha um mês para acelerar a busca.",
-      unused: "Nunca (conta nova)",
-      estimating: "Estimando o tamanho do download…",
-      estimate: (size) => `Download: cerca de ${size}`,
-      covered: "Este mês já está incluído. Escolha um anterior.",
-      failed: "Não foi possível estimar o download. Confira sua conexão.",
-      retry: "Tentar novamente",
-      earlier: "Analisar meses anteriores",
-      earlierDetail: "Encontre pagamentos anteriores à data de início",
-      earlierText: (block) =>
-        `Esta conta mostra pagamentos a partir do bloco ${block}. Escolher um mês anterior reinicia a busca, e você precisará do dispositivo de assinatura para verificar o saldo de novo.`,
-      change: "Alterar o mês de início",
-    },
     move: {
       title: "Mover o saldo recuperado",
       intro:

@@ -2,8 +2,43 @@ import type { Catalog } from "../catalog.ts";
 
 export const home: Pick<
   Catalog,
-  "contacts" | "home" | "home/history" | "notifications" | "receive" | "settings/devices" | "settings/privacy"
+  | "activity"
+  | "contacts"
+  | "home"
+  | "home/history"
+  | "masking"
+  | "notifications"
+  | "receive"
+  | "settings/devices"
+  | "settings/privacy"
+  | "sharing"
+  | "sync"
 > = {
+  activity: {
+    unknownDate: "Data desconhecida",
+    verifiedSender: "Remetente verificado",
+    historyFailed: "Não foi possível carregar todo o seu extrato. A carteira continuará tentando.",
+    pending: "Pendente",
+    transferTo: (name) => `Transferência para ${name}`,
+    transferFrom: (name) => `Transferência de ${name}`,
+    alreadyDeducted: "Já descontado",
+    totals: { received: "Total recebido", sent: "Total enviado", fees: "Total de taxas" },
+    categories: {
+      selfTransfer: "Enviado para você",
+      incomplete: "Alteração de saldo",
+      received: "Recebido",
+      sent: "Enviado",
+      merged: "Saldo agrupado",
+      giftCreated: "Presente criado",
+      giftClaimed: "Presente resgatado",
+      giftCanceled: "Presente cancelado",
+      giftReceived: "Presente recebido",
+      swapped: "Troca realizada",
+      paymentCanceled: "Pagamento cancelado",
+      offerCanceled: "Oferta de troca cancelada",
+      fee: "Taxa de rede",
+    },
+  },
   contacts: {
     title: "Contatos",
     add: "Adicionar contato",
@@ -97,20 +132,8 @@ export const home: Pick<
     unreachable: "Sem conexão com a rede",
     unreachableAdvice:
       "Seu saldo ainda não carregou, mas isso não afeta seu dinheiro. Confira sua conexão. A carteira vai continuar tentando.",
-    chainChanged: "O histórico da rede mudou",
-    chainChangedAdvice:
-      "A rede pode ter sido redefinida, então seu saldo está desatualizado. Se você não esperava isso, fale primeiro com o operador. A ressincronização mantém suas chaves, contatos e registros de pagamento, e não reenvia nada. Um pagamento pendente ainda pode ser confirmado, então confira sua atividade antes de pagar de novo.",
-    resync: "Ressincronizar",
     archivedPayments: "Pagamentos anteriores à ressincronização",
-    wrongClock: "O relógio deste dispositivo pode estar errado",
-    wrongClockAdvice:
-      "A carteira não consegue verificar os servidores com a hora deste dispositivo. Isso não afeta seu dinheiro. Confira a data, a hora e o fuso horário. Se estiverem corretos, tente de novo mais tarde.",
     loading: "Carregando seu saldo. Na primeira vez, leva alguns segundos.",
-    scanProgress: (blocks, total) => `Blocos analisados: ${blocks} de ${total}`,
-    pauseScan: "Pausar",
-    resumeScan: "Retomar",
-    scanExplanation:
-      "Esta conta analisa a blockchain para encontrar os pagamentos. O progresso fica salvo, mesmo se você fechar a carteira.",
     available: (amount) => `Disponível para envio: ${amount}`,
     availableExplanation:
       "O restante está reservado para pagamentos pendentes ou ofertas de troca em aberto.",
@@ -120,7 +143,6 @@ export const home: Pick<
     otherTokens: "Outros tokens",
     hide: "Ocultar saldos",
     show: "Mostrar saldos",
-    hidden: "Valor oculto",
     hiddenToast: "Os saldos ficarão ocultos sempre que você abrir a carteira",
     undo: "Desfazer",
     account: "Conta",
@@ -164,37 +186,13 @@ export const home: Pick<
     empty: "Nenhuma movimentação ainda. Compartilhe seu endereço para receber o primeiro pagamento.",
     emptyTestNetwork:
       "Nenhuma movimentação ainda. Para experimentar a carteira, receba MOB de teste. É grátis e não tem valor real.",
-    unknownDate: "Data desconhecida",
-    verifiedSender: "Remetente verificado",
     unchecked: (amount) => `${amount} a verificar`,
     otherAccountTitle: (name) => `Atividade em ${name} de outro dispositivo`,
     reviewActivity: "Revisar atividade",
     moreNotices: "Mostrar mais avisos",
     fewerNotices: "Mostrar menos avisos",
-    saveFailed: "Não foi possível salvar as alterações neste navegador",
     saveFailedAdvice:
       "Seus fundos não foram afetados. Verifique se há espaço livre neste dispositivo. A carteira continuará tentando.",
-    historyFailed: "Não foi possível carregar todo o seu extrato. A carteira continuará tentando.",
-    pending: "Pendente",
-    transferTo: (name) => `Transferência para ${name}`,
-    transferFrom: (name) => `Transferência de ${name}`,
-    alreadyDeducted: "Já descontado",
-    totals: { received: "Total recebido", sent: "Total enviado", fees: "Total de taxas" },
-    categories: {
-      selfTransfer: "Enviado para você",
-      incomplete: "Alteração de saldo",
-      received: "Recebido",
-      sent: "Enviado",
-      merged: "Saldo agrupado",
-      giftCreated: "Presente criado",
-      giftClaimed: "Presente resgatado",
-      giftCanceled: "Presente cancelado",
-      giftReceived: "Presente recebido",
-      swapped: "Troca realizada",
-      paymentCanceled: "Pagamento cancelado",
-      offerCanceled: "Oferta de troca cancelada",
-      fee: "Taxa de rede",
-    },
   },
   "home/history": {
     title: "Extrato",
@@ -323,6 +321,9 @@ export const home: Pick<
       "Bloco",
     ],
   },
+  masking: {
+    hidden: "Valor oculto",
+  },
   notifications: {
     received: (amount) => `Você recebeu ${amount}`,
     receivedFrom: (amount, sender) => `Você recebeu ${amount} de ${sender}`,
@@ -376,8 +377,6 @@ export const home: Pick<
     wrongTokenExplanation: (symbol) =>
       `Esta cobrança é em ${symbol}. Os pagamentos em outros tokens estão no seu saldo, mas não contam para a cobrança.`,
     copyLink: "Copiar link",
-    otherWallets: "Formatos para outras carteiras",
-    appLink: "Link para apps",
     requestCode: "Código da cobrança",
     delete: "Excluir cobrança",
     deleteExplanation: "Isso só remove a cobrança da sua lista. Quem tiver o link ainda pode pagá-la.",
@@ -477,6 +476,43 @@ export const home: Pick<
       whichIsReal: "Qual das 11 moedas é a sua",
       otherPayments: "Seus outros pagamentos",
       accounts: "Nada sobre suas contas",
+    },
+  },
+  sharing: {
+    otherWallets: "Formatos para outras carteiras",
+    appLink: "Link para apps",
+  },
+  sync: {
+    tryAgain: "Tentar de novo",
+    chainChanged: "O histórico da rede mudou",
+    chainChangedAdvice:
+      "A rede pode ter sido redefinida, então seu saldo está desatualizado. Se você não esperava isso, fale primeiro com o operador. A ressincronização mantém suas chaves, contatos e registros de pagamento, e não reenvia nada. Um pagamento pendente ainda pode ser confirmado, então confira sua atividade antes de pagar de novo.",
+    resync: "Ressincronizar",
+    wrongClock: "O relógio deste dispositivo pode estar errado",
+    wrongClockAdvice:
+      "A carteira não consegue verificar os servidores com a hora deste dispositivo. Isso não afeta seu dinheiro. Confira a data, a hora e o fuso horário. Se estiverem corretos, tente de novo mais tarde.",
+    scanProgress: (blocks, total) => `Blocos analisados: ${blocks} de ${total}`,
+    pauseScan: "Pausar",
+    resumeScan: "Retomar",
+    scanExplanation:
+      "Esta conta analisa a blockchain para encontrar os pagamentos. O progresso fica salvo, mesmo se você fechar a carteira.",
+    saveFailed: "Não foi possível salvar as alterações neste navegador",
+    scanStart: {
+      label: "Quando esta conta recebeu valores pela primeira vez?",
+      hint: "Pagamentos anteriores não aparecerão. Depois, você pode escolher um mês anterior nas configurações da conta.",
+      all: "Não sei (analisar tudo)",
+      allHint: "Escolha um mês para acelerar a busca.",
+      unused: "Nunca (conta nova)",
+      estimating: "Estimando o tamanho do download…",
+      estimate: (size) => `Download: cerca de ${size}`,
+      covered: "Este mês já está incluído. Escolha um anterior.",
+      failed: "Não foi possível estimar o download. Confira sua conexão.",
+      retry: "Tentar novamente",
+      earlier: "Analisar meses anteriores",
+      earlierDetail: "Encontre pagamentos anteriores à data de início",
+      earlierText: (block) =>
+        `Esta conta mostra pagamentos a partir do bloco ${block}. Escolher um mês anterior reinicia a busca, e você precisará do dispositivo de assinatura para verificar o saldo de novo.`,
+      change: "Alterar o mês de início",
     },
   },
 };

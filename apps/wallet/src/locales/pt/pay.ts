@@ -2,8 +2,75 @@ import type { Catalog } from "../catalog.ts";
 
 export const pay: Pick<
   Catalog,
-  "gateway" | "pay" | "pay/amount" | "pay/gifts" | "pay/scan" | "pay/swaps" | "payments" | "settings/signing"
+  | "errors/transfers"
+  | "gateway"
+  | "pay"
+  | "pay/amount"
+  | "pay/gifts"
+  | "pay/scan"
+  | "pay/swaps"
+  | "payments"
+  | "settings/signing"
+  | "spend"
 > = {
+  "errors/transfers": {
+    failures: {
+      unreachable: "A carteira não consegue acessar a rede. Confira sua conexão.",
+      notEnough: "Seu saldo não cobre o valor mais a taxa de rede.",
+      signerSyncNeeded:
+        "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
+      feeOutdated:
+        "A taxa de rede aumentou depois que este pagamento foi preparado, por isso a rede o rejeitaria. Tente mais tarde, ou cancele-o e crie outro pagamento quando ele aparecer como cancelado.",
+      nothingAfterFee: "A taxa de rede consumiria todo o valor que você recebe.",
+      feeChanged:
+        "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
+      feeTooHigh: "A taxa de rede está muito acima do normal agora. Tente de novo mais tarde.",
+      fogCertificateExpired:
+        "O certificado do seu servidor Fog ou do servidor do destinatário expirou. Os usuários dele não podem enviar nem receber pagamentos até que o operador o renove.",
+      recipientUnreachable:
+        "O servidor do destinatário não forneceu a chave necessária para o pagamento. Tente de novo mais tarde ou peça outro endereço ao destinatário.",
+      refused: "A rede recusou a transação.",
+      expired: "A transação expirou antes de ser confirmada pela rede.",
+      spentElsewhere: "Outro pagamento desta conta usou o mesmo dinheiro. Confira seu saldo e o Extrato.",
+      wrongClock:
+        "O relógio deste dispositivo pode estar errado, então a carteira não consegue verificar o servidor. Confira a data, a hora e o fuso horário e tente de novo.",
+      untrusted:
+        "Um servidor não passou na verificação, então a carteira não vai usá-lo. Tente de novo mais tarde.",
+      outdated: "Esta versão da carteira está desatualizada. Recarregue a página para atualizar.",
+      storage: "A carteira não consegue salvar dados neste navegador. Libere espaço e tente de novo.",
+      tooYoung:
+        "Esta rede ainda não tem transações suficientes para proteger a privacidade da sua. Tente de novo mais tarde.",
+      giftClaimed: "Este presente já foi resgatado.",
+      giftCancelled: "Este presente foi cancelado.",
+      giftPending: "Este presente ainda não foi confirmado. Tente de novo em um minuto.",
+      giftInvalid:
+        "Este código de presente é inválido ou está incompleto. Peça ao remetente para compartilhar de novo.",
+      offerGone: "Esta oferta de troca não está mais disponível. Peça uma nova.",
+      offerInvalid: "Esta oferta de troca é inválida. Peça uma nova.",
+      inPieces: "Este valor está dividido em muitos depósitos pequenos. Agrupe seu saldo primeiro.",
+      fundsUnchecked:
+        "Este valor precisa de saldo que sua Ledger ainda não verificou. Selecione “Verificar com a Ledger” no Início e tente de novo.",
+      deviceNotConnected:
+        "Sua Ledger não está conectada ou foi desconectada. Conecte-a, feche o Ledger Live e tente de novo.",
+      deviceLocked: "Sua Ledger está bloqueada. Digite seu PIN nela e tente de novo.",
+      deviceWrongApp: "Abra o app MobileCoin na sua Ledger e tente de novo.",
+      deviceWrongAccount:
+        "Esta Ledger contém outra conta. Conecte a que você usou para adicionar esta conta e use o mesmo PIN.",
+      deviceRejected: "A solicitação foi rejeitada na sua Ledger ou não foi aprovada a tempo.",
+      deviceFailed:
+        "Sua Ledger não conseguiu concluir a solicitação. Reabra o app MobileCoin e tente de novo.",
+      deviceUnsupported:
+        "O app MobileCoin da sua Ledger não consegue assinar esta transação, ou a versão dele não é compatível.",
+      deviceNoWebHid:
+        "Para usar uma Ledger, você precisa do Chrome, do Edge ou de outro navegador baseado no Chromium em um computador, e de um site que permita o acesso a dispositivos USB (WebHID).",
+      deviceNotLoaded:
+        "Não foi possível baixar o módulo da Ledger. Confira sua conexão e recarregue a página.",
+      deviceCanceled:
+        "Você cancelou a solicitação. Se a sua Ledger ainda a mostra, rejeite-a no dispositivo. Se sua Ledger mostrar “Loading Transaction”, pressione os dois botões.",
+      unexpected:
+        "Ocorreu um erro inesperado. Recarregue a página e confira o Extrato antes de tentar de novo.",
+    },
+  },
   gateway: {
     unsupportedRecipient: "Não é possível enviar para este endereço por este site",
     unsupportedRecipientDetail: (host) =>
@@ -91,16 +158,9 @@ export const pay: Pick<
     linksRequested: "Se o navegador perguntar, permita que esta carteira abra links de pagamento.",
     linksUnsupported: "Este navegador não tem esse recurso. Cole os links de pagamento em Enviar.",
     review: "Revisar",
-    fee: "Taxa de rede",
-    total: "Total",
-    youReceive: "Você recebe",
-    remaining: "Saldo restante",
     holdToSend: (amount) => `Segure para enviar ${amount}`,
     holdToBurn: (amount) => `Segure para queimar ${amount}`,
-    sending: "Enviando…",
-    cannotPrepare: "Não foi possível preparar o pagamento",
     actionFailed: "Algo deu errado",
-    tryAgain: "Tentar de novo",
     changeAmount: "Alterar valor",
     privacy: "Quem pode ver este pagamento",
     parties: { recipient: "Destinatário", servers: "Servidores", public: "Público" },
@@ -111,63 +171,6 @@ export const pay: Pick<
       recipientServer: "Seu endereço IP e que você está prestes a pagar um usuário desse servidor.",
       public: "Que houve um pagamento, mas não o remetente, o destinatário nem o valor.",
       burnPublic: "O valor e a mensagem, mas não quem fez a queima.",
-    },
-    passwordRequired: (amount) => `Senha obrigatória a partir de ${amount}.`,
-    failures: {
-      unreachable: "A carteira não consegue acessar a rede. Confira sua conexão.",
-      notEnough: "Seu saldo não cobre o valor mais a taxa de rede.",
-      signerSyncNeeded:
-        "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",
-      feeOutdated:
-        "A taxa de rede aumentou depois que este pagamento foi preparado, por isso a rede o rejeitaria. Tente mais tarde, ou cancele-o e crie outro pagamento quando ele aparecer como cancelado.",
-      nothingAfterFee: "A taxa de rede consumiria todo o valor que você recebe.",
-      feeChanged:
-        "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
-      feeTooHigh: "A taxa de rede está muito acima do normal agora. Tente de novo mais tarde.",
-      fogCertificateExpired:
-        "O certificado do seu servidor Fog ou do servidor do destinatário expirou. Os usuários dele não podem enviar nem receber pagamentos até que o operador o renove.",
-      recipientUnreachable:
-        "O servidor do destinatário não forneceu a chave necessária para o pagamento. Tente de novo mais tarde ou peça outro endereço ao destinatário.",
-      refused: "A rede recusou a transação.",
-      expired: "A transação expirou antes de ser confirmada pela rede.",
-      spentElsewhere: "Outro pagamento desta conta usou o mesmo dinheiro. Confira seu saldo e o Extrato.",
-      wrongClock:
-        "O relógio deste dispositivo pode estar errado, então a carteira não consegue verificar o servidor. Confira a data, a hora e o fuso horário e tente de novo.",
-      untrusted:
-        "Um servidor não passou na verificação, então a carteira não vai usá-lo. Tente de novo mais tarde.",
-      outdated: "Esta versão da carteira está desatualizada. Recarregue a página para atualizar.",
-      storage: "A carteira não consegue salvar dados neste navegador. Libere espaço e tente de novo.",
-      tooYoung:
-        "Esta rede ainda não tem transações suficientes para proteger a privacidade da sua. Tente de novo mais tarde.",
-      giftClaimed: "Este presente já foi resgatado.",
-      giftCancelled: "Este presente foi cancelado.",
-      giftPending: "Este presente ainda não foi confirmado. Tente de novo em um minuto.",
-      giftInvalid:
-        "Este código de presente é inválido ou está incompleto. Peça ao remetente para compartilhar de novo.",
-      offerGone: "Esta oferta de troca não está mais disponível. Peça uma nova.",
-      offerInvalid: "Esta oferta de troca é inválida. Peça uma nova.",
-      inPieces: "Este valor está dividido em muitos depósitos pequenos. Agrupe seu saldo primeiro.",
-      fundsUnchecked:
-        "Este valor precisa de saldo que sua Ledger ainda não verificou. Selecione “Verificar com a Ledger” no Início e tente de novo.",
-      deviceNotConnected:
-        "Sua Ledger não está conectada ou foi desconectada. Conecte-a, feche o Ledger Live e tente de novo.",
-      deviceLocked: "Sua Ledger está bloqueada. Digite seu PIN nela e tente de novo.",
-      deviceWrongApp: "Abra o app MobileCoin na sua Ledger e tente de novo.",
-      deviceWrongAccount:
-        "Esta Ledger contém outra conta. Conecte a que você usou para adicionar esta conta e use o mesmo PIN.",
-      deviceRejected: "A solicitação foi rejeitada na sua Ledger ou não foi aprovada a tempo.",
-      deviceFailed:
-        "Sua Ledger não conseguiu concluir a solicitação. Reabra o app MobileCoin e tente de novo.",
-      deviceUnsupported:
-        "O app MobileCoin da sua Ledger não consegue assinar esta transação, ou a versão dele não é compatível.",
-      deviceNoWebHid:
-        "Para usar uma Ledger, você precisa do Chrome, do Edge ou de outro navegador baseado no Chromium em um computador, e de um site que permita o acesso a dispositivos USB (WebHID).",
-      deviceNotLoaded:
-        "Não foi possível baixar o módulo da Ledger. Confira sua conexão e recarregue a página.",
-      deviceCanceled:
-        "Você cancelou a solicitação. Se a sua Ledger ainda a mostra, rejeite-a no dispositivo. Se sua Ledger mostrar “Loading Transaction”, pressione os dois botões.",
-      unexpected:
-        "Ocorreu um erro inesperado. Recarregue a página e confira o Extrato antes de tentar de novo.",
     },
     mergeTitle: "Agrupe seu saldo primeiro",
     mergeReason: (amount) =>
@@ -585,5 +588,15 @@ export const pay: Pick<
     responseFile: "Arquivo do dispositivo de assinatura",
     invalidResponse: "Este arquivo não corresponde a nenhum pedido desta conta.",
     responseImported: "Resposta importada",
+  },
+  spend: {
+    fee: "Taxa de rede",
+    total: "Total",
+    youReceive: "Você recebe",
+    remaining: "Saldo restante",
+    sending: "Enviando…",
+    cannotPrepare: "Não foi possível preparar o pagamento",
+    tryAgain: "Tentar de novo",
+    passwordRequired: (amount) => `Senha obrigatória a partir de ${amount}.`,
   },
 };

@@ -2,6 +2,7 @@ import type { Catalog } from "../catalog.ts";
 
 export const settings: Pick<
   Catalog,
+  | "prices"
   | "settings"
   | "settings/about"
   | "settings/appearance"
@@ -11,6 +12,18 @@ export const settings: Pick<
   | "settings/rates"
   | "settings/verification"
 > = {
+  prices: {
+    title: "Moeda local",
+    disclosure: (provider) =>
+      `As cotações vêm de ${provider}. Esse serviço vê seu endereço IP, sua moeda, o site desta carteira e quando ela está aberta. Ele nunca vê seus endereços, saldos ou pagamentos.`,
+    currency: "Moeda",
+    currencyOption: (code, name) => `${code} – ${name}`,
+    turnOn: "Ativar",
+    turnOff: "Desativar",
+    saveFailed: "A carteira não conseguiu salvar este ajuste. Tente de novo.",
+    approximately: (value) => `≈ ${value}`,
+    testFunds: "(moedas de teste, sem valor real)",
+  },
   settings: {
     title: "Ajustes",
     walletSection: "Carteira",
@@ -223,23 +236,13 @@ export const settings: Pick<
     insecure: "Em sites HTTPS, os navegadores bloqueiam endereços que começam com “insecure-”.",
   },
   "settings/rates": {
-    title: "Moeda local",
     intro: "Veja quanto vale seu saldo em MOB e digite valores na sua moeda. Só há cotação para MOB.",
-    disclosure: (provider) =>
-      `As cotações vêm de ${provider}. Esse serviço vê seu endereço IP, sua moeda, o site desta carteira e quando ela está aberta. Ele nunca vê seus endereços, saldos ou pagamentos.`,
-    currency: "Moeda",
-    currencyOption: (code, name) => `${code} – ${name}`,
-    turnOn: "Ativar",
-    turnOff: "Desativar",
-    saveFailed: "A carteira não conseguiu salvar este ajuste. Tente de novo.",
     price: (amount, value) => `${amount} ≈ ${value}`,
     priceTime: (time) =>
       `Horário da cotação: ${time}. Ela é atualizada a cada 5 minutos enquanto a carteira está aberta.`,
     waiting: "Ainda sem cotação",
     waitingAdvice: (provider) =>
       `A carteira não recebeu uma cotação recente de ${provider}. Ela tenta de novo a cada 5 minutos.`,
-    approximately: (value) => `≈ ${value}`,
-    testFunds: "(moedas de teste, sem valor real)",
     custom: "Usar outra fonte de cotação",
     url: "URL da cotação",
     urlHint:

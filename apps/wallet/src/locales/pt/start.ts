@@ -1,6 +1,134 @@
 import type { Catalog } from "../catalog.ts";
 
-export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
+export const start: Pick<
+  Catalog,
+  "credentials" | "errors" | "ledger-device" | "pay/return-link" | "shell" | "start"
+> = {
+  credentials: {
+    continue: "Continuar",
+    done: "Concluir",
+    password: "Senha",
+    confirmPassword: "Confirme a senha",
+    passwordHint:
+      "Desbloqueia a carteira neste dispositivo. Use pelo menos 8 caracteres, como quatro palavras aleatórias.",
+    passwordTooShort: "Use pelo menos 8 caracteres.",
+    passwordTooEasy: "Esta senha é fácil de adivinhar. Tente usar algumas palavras sem relação entre si.",
+    passwordMismatch: "As senhas não são iguais.",
+    show: "Mostrar",
+    hide: "Ocultar",
+    showPassword: "Mostrar senha",
+    hidePassword: "Ocultar senha",
+    capsLock: "O Caps Lock está ativado.",
+    enterPassword: "Digite sua senha",
+    downloadBackup: "Baixar backup",
+    backupDownloaded: "Backup baixado",
+    restoreText: "Digite sua frase de recuperação, uma palavra por vez, ou cole a frase inteira.",
+    wordLabel: (position) => `Palavra ${position}`,
+    editWord: "Editar palavra",
+    suggestions: "Palavras sugeridas",
+    prefixHint: "Basta digitar as quatro primeiras letras de cada palavra.",
+    enteredWords: "Palavras digitadas",
+    wordCount: (count) => (count === 1 ? "1 palavra digitada" : `${count} palavras digitadas`),
+    phraseValid: "Esta frase de recuperação é válida",
+    shortPhrase: (count) => `Sua frase tem só ${count} palavras?`,
+    shortPhraseAdvice:
+      "A maioria das frases de recuperação tem 24 palavras. Parte de uma frase pode parecer válida, mas abre outra conta, que estará vazia. Se a sua cópia tiver mais palavras, digite as restantes.",
+    useShortPhrase: (count) => `Continuar com ${count} palavras`,
+    rootEntropy: "Não é possível detectar erros de digitação na entropia raiz",
+    rootEntropyAdvice:
+      "Um único caractere errado abre outra conta, que estará vazia. Compare cada caractere com a sua cópia.",
+    invalidRootEntropy: "Esta entropia raiz não é válida",
+    invalidRootEntropyAdvice: (count) =>
+      `A entropia raiz tem 64 caracteres e usa apenas 0–9 e a–f. Caracteres digitados: ${count}.`,
+    unknownWord: (position, word) => `A palavra ${position}, “${word}”, não é válida`,
+    unknownWordAdvice: "Compare a grafia com o que você anotou.",
+    wrongLength: (count) => (count === 1 ? "1 palavra encontrada" : `${count} palavras encontradas`),
+    wrongLengthAdvice:
+      "Uma frase de recuperação costuma ter 12 ou 24 palavras. Veja se há alguma faltando ou repetida.",
+    wrongChecksum: "Esta frase de recuperação não é válida",
+    wrongChecksumAdvice:
+      "Todas as palavras são válidas, mas pode haver uma errada ou duas fora de ordem. Compare com o que você anotou.",
+    corrections: "Só escolha uma correção se ela corresponder ao que você anotou:",
+    useWord: (position, word) => `Trocar a palavra ${position} por “${word}”`,
+    swapWords: (position) => `Inverter as palavras ${position} e ${position + 1}`,
+    chooseFile: "Escolher arquivo de backup ou frase",
+    dropFile: "Você também pode arrastar um arquivo para cá.",
+    fileTooLarge: "Este arquivo é grande demais para ser um backup ou uma frase de recuperação.",
+    otherWallets: {
+      signalTitle: "Veio do Signal?",
+      signalPhrase:
+        "No Signal, abra Configurações, toque em Pagamentos e escolha Frase de recuperação no menu. Digite essas 24 palavras. O PIN e a chave de backup do Signal não funcionam aqui.",
+      signalScan:
+        "O Signal usa outro endereço para a mesma conta, então seu saldo pode aparecer incompleto até você fazer uma busca de saldo. Se você receber mais pagamentos no Signal depois, pode ser preciso repetir a busca.",
+      signalLimits:
+        "Os nomes e as anotações do Signal não vão aparecer. Depois que você fizer um envio por esta carteira, o Signal pode deixar de mostrar seu saldo completo.",
+      desktopTitle: "Veio da carteira para computador?",
+      desktopPhrase:
+        "Digite a frase de 24 palavras da sua conta. Se a conta for antiga, cole a entropia de 64 caracteres. Nunca digite a frase de uma carteira de hardware.",
+      desktopScan:
+        "A menos que tenha ativado o serviço Fog da MobileCoin nessa conta, você terá um novo endereço aqui, e seu saldo só vai aparecer depois de uma busca de saldo. Se receber mais pagamentos no endereço antigo, será preciso repetir a busca.",
+      desktopLimits:
+        "Os contatos e os códigos de presente não resgatados não vão aparecer. Antes de continuar, cancele esses códigos na carteira para computador.",
+    },
+    phraseTitle: "Sua frase de recuperação",
+    phraseText: (count) =>
+      `Com estas ${count} palavras, você restaura sua conta em qualquer dispositivo se este for perdido ou danificado. Qualquer pessoa que tiver as palavras pode levar seu dinheiro.`,
+    phrasePrivate: "Confira se ninguém consegue ver sua tela.",
+    phrasePaper:
+      "Anote as palavras em papel. Outras pessoas conseguem acessar fotos e apps de notas com mais facilidade.",
+    phraseNeverShare: "Nunca compartilhe as palavras. Nenhuma equipe de atendimento jamais vai pedi-las.",
+    holdToReveal: "Segure para mostrar",
+    hidePhrase: "Ocultar frase",
+    phraseHidden: "Frase de recuperação oculta",
+    phraseWritten: "Já anotei",
+    passwordManager: "Salvar no gerenciador de senhas",
+    clipboardWarning:
+      "Outros apps deste dispositivo podem ler sua área de transferência. Quando terminar, copie qualquer outro texto.",
+    copyPhrase: "Copiar frase",
+    legacyPhrase: "Esta conta antiga usa 16 grupos de 4 caracteres em vez de palavras.",
+    quizText:
+      "Digite estas três palavras da frase que você anotou para confirmar que consegue restaurar a conta.",
+    quizWrong:
+      "Essas palavras não correspondem à sua frase de recuperação. Confira o número de cada palavra e tente de novo.",
+    verify: "Verificar",
+    phraseLost: "Não encontro minha frase",
+    groupLabel: (position) => `Grupo ${position}`,
+    quizDone: "Frase de recuperação verificada",
+    quizDoneText: (date) =>
+      `Guarde a frase em um lugar seguro, que só você acesse. Recomendamos verificá-la de novo em ${date}.`,
+  },
+  errors: {
+    errors: {
+      WrongPassphrase: "Senha incorreta. Tente de novo.",
+      WrongPasskey: "Esta chave de acesso não desbloqueia mais a carteira. Use sua senha.",
+      PasskeyCanceled:
+        "A solicitação da chave de acesso foi cancelada ou não pôde ser verificada. Tente de novo.",
+      PasskeyUnsupported:
+        "Este navegador ou provedor de chaves de acesso não consegue desbloquear a carteira. Use sua senha.",
+      NoVault:
+        "Não há mais nenhuma carteira neste navegador. Recarregue a página para criar ou restaurar uma.",
+      VaultExists:
+        "Outra carteira foi criada neste navegador, então nada foi alterado. Abra a carteira em uma nova aba para desbloqueá-la.",
+      Locked: "A carteira está bloqueada. Desbloqueie e tente de novo.",
+      AccountExists: "Esta conta já está na sua carteira.",
+      AccountsChanged:
+        "Uma conta foi adicionada em outra aba, então nada foi alterado. Guarde a frase de recuperação dela ou baixe um novo backup. Depois, volte e comece de novo.",
+      UnknownAccount: "Esta conta foi removida.",
+      InvalidPhrase: "Esta frase de recuperação não é válida.",
+      UnsupportedAccountIndex:
+        "Este arquivo de chaves é de uma conta adicional de uma frase de recuperação, e esta carteira só restaura a primeira conta. Envie o dinheiro pela carteira que gerou o arquivo.",
+      InvalidBackup: "Este arquivo não é um backup de carteira ou está danificado. Tente outra cópia.",
+      Damaged:
+        "Parte dos dados da carteira neste navegador está danificada. Isso não afeta seu dinheiro. Restaure a carteira com sua frase de recuperação ou um backup.",
+      TooNew:
+        "Estes dados foram salvos por uma versão mais recente da carteira. Recarregue a página para atualizar.",
+      StorageFull: "Este dispositivo está sem espaço de armazenamento. Libere espaço e tente de novo.",
+      StorageUnavailable:
+        "O navegador não está permitindo que a carteira salve dados. Permita os dados deste site ou use uma janela que não seja anônima.",
+      WorkerUnavailable: "Não foi possível iniciar a carteira. Recarregue a página ou atualize o navegador.",
+    },
+    unexpectedError: "Algo deu errado. Tente de novo.",
+  },
   "ledger-device": {
     connect: "Conectar uma Ledger",
     connectText: "Sua chave de gasto fica na sua Ledger, e você aprova cada pagamento nela.",
@@ -68,6 +196,9 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     removeText: "Isso remove a conta deste navegador. Você pode adicioná-la de novo com sua Ledger.",
     unavailable:
       "Presentes, trocas e assinatura offline não estão disponíveis em uma conta Ledger. Mude para outra conta.",
+  },
+  "pay/return-link": {
+    returnTo: (host) => `Voltar para ${host}`,
   },
   shell: {
     home: "Início",
@@ -175,31 +306,16 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     accountName: "Minha conta",
     back: "Voltar",
     continue: "Continuar",
-    done: "Concluir",
     tryAgain: "Tentar de novo",
     welcomeTitle: "Boas-vindas à MobileCoin",
     welcomeText:
       "Envie e receba pagamentos com privacidade. Não precisa de cadastro, e suas chaves ficam neste navegador.",
     createWallet: "Criar carteira",
     haveWallet: "Já tenho uma carteira",
-    password: "Senha",
-    confirmPassword: "Confirme a senha",
-    passwordHint:
-      "Desbloqueia a carteira neste dispositivo. Use pelo menos 8 caracteres, como quatro palavras aleatórias.",
-    passwordTooShort: "Use pelo menos 8 caracteres.",
-    passwordTooEasy: "Esta senha é fácil de adivinhar. Tente usar algumas palavras sem relação entre si.",
-    passwordMismatch: "As senhas não são iguais.",
-    show: "Mostrar",
-    hide: "Ocultar",
-    showPassword: "Mostrar senha",
-    hidePassword: "Ocultar senha",
-    capsLock: "O Caps Lock está ativado.",
-    enterPassword: "Digite sua senha",
     request: "Cobrança",
     requestLocked: "Desbloqueie sua carteira para ver os detalhes. Nada é enviado até você confirmar.",
     requestNoWallet:
       "Este navegador ainda não tem uma carteira. Restaure a sua ou pague com outro app. Uma carteira nova começa vazia, então é preciso adicionar saldo primeiro.",
-    returnTo: (host) => `Voltar para ${host}`,
     unlockTitle: "Que bom ter você de volta",
     unlock: "Desbloquear",
     unlockWithPasskey: "Usar chave de acesso",
@@ -211,60 +327,10 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     forgotWarningTitle: "A restauração substitui esta carteira",
     forgotWarning:
       "Todas as contas, contatos e anotações deste navegador serão substituídos. Baixe um backup antes, para o caso de você se lembrar da senha depois.",
-    downloadBackup: "Baixar backup",
-    backupDownloaded: "Backup baixado",
     restoreWallet: "Restaurar carteira",
     restoreTitle: "Restaure sua carteira",
-    restoreText: "Digite sua frase de recuperação, uma palavra por vez, ou cole a frase inteira.",
-    wordLabel: (position) => `Palavra ${position}`,
-    editWord: "Editar palavra",
-    suggestions: "Palavras sugeridas",
-    prefixHint: "Basta digitar as quatro primeiras letras de cada palavra.",
-    enteredWords: "Palavras digitadas",
-    wordCount: (count) => (count === 1 ? "1 palavra digitada" : `${count} palavras digitadas`),
-    phraseValid: "Esta frase de recuperação é válida",
-    shortPhrase: (count) => `Sua frase tem só ${count} palavras?`,
-    shortPhraseAdvice:
-      "A maioria das frases de recuperação tem 24 palavras. Parte de uma frase pode parecer válida, mas abre outra conta, que estará vazia. Se a sua cópia tiver mais palavras, digite as restantes.",
-    useShortPhrase: (count) => `Continuar com ${count} palavras`,
-    rootEntropy: "Não é possível detectar erros de digitação na entropia raiz",
-    rootEntropyAdvice:
-      "Um único caractere errado abre outra conta, que estará vazia. Compare cada caractere com a sua cópia.",
-    invalidRootEntropy: "Esta entropia raiz não é válida",
-    invalidRootEntropyAdvice: (count) =>
-      `A entropia raiz tem 64 caracteres e usa apenas 0–9 e a–f. Caracteres digitados: ${count}.`,
-    unknownWord: (position, word) => `A palavra ${position}, “${word}”, não é válida`,
-    unknownWordAdvice: "Compare a grafia com o que você anotou.",
-    wrongLength: (count) => (count === 1 ? "1 palavra encontrada" : `${count} palavras encontradas`),
-    wrongLengthAdvice:
-      "Uma frase de recuperação costuma ter 12 ou 24 palavras. Veja se há alguma faltando ou repetida.",
-    wrongChecksum: "Esta frase de recuperação não é válida",
-    wrongChecksumAdvice:
-      "Todas as palavras são válidas, mas pode haver uma errada ou duas fora de ordem. Compare com o que você anotou.",
-    corrections: "Só escolha uma correção se ela corresponder ao que você anotou:",
-    useWord: (position, word) => `Trocar a palavra ${position} por “${word}”`,
-    swapWords: (position) => `Inverter as palavras ${position} e ${position + 1}`,
-    chooseFile: "Escolher arquivo de backup ou frase",
-    dropFile: "Você também pode arrastar um arquivo para cá.",
-    fileTooLarge: "Este arquivo é grande demais para ser um backup ou uma frase de recuperação.",
     newPasswordTitle: "Crie uma senha",
     newPasswordText: "A senha criptografa sua frase de recuperação neste navegador.",
-    otherWallets: {
-      signalTitle: "Veio do Signal?",
-      signalPhrase:
-        "No Signal, abra Configurações, toque em Pagamentos e escolha Frase de recuperação no menu. Digite essas 24 palavras. O PIN e a chave de backup do Signal não funcionam aqui.",
-      signalScan:
-        "O Signal usa outro endereço para a mesma conta, então seu saldo pode aparecer incompleto até você fazer uma busca de saldo. Se você receber mais pagamentos no Signal depois, pode ser preciso repetir a busca.",
-      signalLimits:
-        "Os nomes e as anotações do Signal não vão aparecer. Depois que você fizer um envio por esta carteira, o Signal pode deixar de mostrar seu saldo completo.",
-      desktopTitle: "Veio da carteira para computador?",
-      desktopPhrase:
-        "Digite a frase de 24 palavras da sua conta. Se a conta for antiga, cole a entropia de 64 caracteres. Nunca digite a frase de uma carteira de hardware.",
-      desktopScan:
-        "A menos que tenha ativado o serviço Fog da MobileCoin nessa conta, você terá um novo endereço aqui, e seu saldo só vai aparecer depois de uma busca de saldo. Se receber mais pagamentos no endereço antigo, será preciso repetir a busca.",
-      desktopLimits:
-        "Os contatos e os códigos de presente não resgatados não vão aparecer. Antes de continuar, cancele esses códigos na carteira para computador.",
-    },
     backupTitle: "Restaurar backup",
     backupText: (name) => `Digite a senha que você usava quando salvou “${name}”.`,
     noAccountTitle: "Adicione uma conta",
@@ -272,33 +338,7 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
     createAccount: "Criar conta",
     restoreAccount: "Usar frase de recuperação",
     failedTitle: "Não foi possível abrir a carteira",
-    phraseTitle: "Sua frase de recuperação",
-    phraseText: (count) =>
-      `Com estas ${count} palavras, você restaura sua conta em qualquer dispositivo se este for perdido ou danificado. Qualquer pessoa que tiver as palavras pode levar seu dinheiro.`,
-    phrasePrivate: "Confira se ninguém consegue ver sua tela.",
-    phrasePaper:
-      "Anote as palavras em papel. Outras pessoas conseguem acessar fotos e apps de notas com mais facilidade.",
-    phraseNeverShare: "Nunca compartilhe as palavras. Nenhuma equipe de atendimento jamais vai pedi-las.",
-    holdToReveal: "Segure para mostrar",
-    hidePhrase: "Ocultar frase",
-    phraseHidden: "Frase de recuperação oculta",
-    phraseWritten: "Já anotei",
-    passwordManager: "Salvar no gerenciador de senhas",
-    clipboardWarning:
-      "Outros apps deste dispositivo podem ler sua área de transferência. Quando terminar, copie qualquer outro texto.",
-    copyPhrase: "Copiar frase",
-    legacyPhrase: "Esta conta antiga usa 16 grupos de 4 caracteres em vez de palavras.",
     quizTitle: "Verifique sua frase de recuperação",
-    quizText:
-      "Digite estas três palavras da frase que você anotou para confirmar que consegue restaurar a conta.",
-    quizWrong:
-      "Essas palavras não correspondem à sua frase de recuperação. Confira o número de cada palavra e tente de novo.",
-    verify: "Verificar",
-    phraseLost: "Não encontro minha frase",
-    groupLabel: (position) => `Grupo ${position}`,
-    quizDone: "Frase de recuperação verificada",
-    quizDoneText: (date) =>
-      `Guarde a frase em um lugar seguro, que só você acesse. Recomendamos verificá-la de novo em ${date}.`,
     storageCleared: {
       title: "Não feche nem recarregue esta aba",
       text: "O navegador apagou os dados da sua carteira. Esta aba pode ter a única cópia das suas chaves, então salve a carteira agora.",
@@ -312,35 +352,5 @@ export const start: Pick<Catalog, "ledger-device" | "shell" | "start"> = {
         "Outra carteira, ou outra cópia desta, agora está salva neste navegador. Baixe um backup, abra a carteira em uma nova aba e importe o backup em Ajustes. Essa carteira mantém a própria senha e as opções de segurança.",
     },
     damagedWarning: "Todas as contas, os contatos e as anotações deste navegador serão substituídos.",
-    errors: {
-      WrongPassphrase: "Senha incorreta. Tente de novo.",
-      WrongPasskey: "Esta chave de acesso não desbloqueia mais a carteira. Use sua senha.",
-      PasskeyCanceled:
-        "A solicitação da chave de acesso foi cancelada ou não pôde ser verificada. Tente de novo.",
-      PasskeyUnsupported:
-        "Este navegador ou provedor de chaves de acesso não consegue desbloquear a carteira. Use sua senha.",
-      NoVault:
-        "Não há mais nenhuma carteira neste navegador. Recarregue a página para criar ou restaurar uma.",
-      VaultExists:
-        "Outra carteira foi criada neste navegador, então nada foi alterado. Abra a carteira em uma nova aba para desbloqueá-la.",
-      Locked: "A carteira está bloqueada. Desbloqueie e tente de novo.",
-      AccountExists: "Esta conta já está na sua carteira.",
-      AccountsChanged:
-        "Uma conta foi adicionada em outra aba, então nada foi alterado. Guarde a frase de recuperação dela ou baixe um novo backup. Depois, volte e comece de novo.",
-      UnknownAccount: "Esta conta foi removida.",
-      InvalidPhrase: "Esta frase de recuperação não é válida.",
-      UnsupportedAccountIndex:
-        "Este arquivo de chaves é de uma conta adicional de uma frase de recuperação, e esta carteira só restaura a primeira conta. Envie o dinheiro pela carteira que gerou o arquivo.",
-      InvalidBackup: "Este arquivo não é um backup de carteira ou está danificado. Tente outra cópia.",
-      Damaged:
-        "Parte dos dados da carteira neste navegador está danificada. Isso não afeta seu dinheiro. Restaure a carteira com sua frase de recuperação ou um backup.",
-      TooNew:
-        "Estes dados foram salvos por uma versão mais recente da carteira. Recarregue a página para atualizar.",
-      StorageFull: "Este dispositivo está sem espaço de armazenamento. Libere espaço e tente de novo.",
-      StorageUnavailable:
-        "O navegador não está permitindo que a carteira salve dados. Permita os dados deste site ou use uma janela que não seja anônima.",
-      WorkerUnavailable: "Não foi possível iniciar a carteira. Recarregue a página ou atualize o navegador.",
-    },
-    unexpectedError: "Algo deu errado. Tente de novo.",
   },
 };

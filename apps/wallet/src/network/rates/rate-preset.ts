@@ -1,5 +1,5 @@
 /** The preset price source, CoinGecko's keyless API: https://docs.coingecko.com/reference/simple-price. */
-import type { RateSource } from "../../session/session.ts";
+import type { RateSource } from "./rate.ts";
 
 export const PRESET_NAME = "CoinGecko";
 export const PRESET_ENDPOINT = "https://api.coingecko.com/api/v3/simple/price";

@@ -1,6 +1,5 @@
 import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
-import type { RateSource } from "../../session/session.ts";
-import type { Rate } from "./rate.ts";
+import type { Rate, RateSource } from "./rate.ts";
 import { isPreset, PRESET_UPDATED_PATH } from "./rate-preset.ts";
 
 export interface RateErrorData {

@@ -1,3 +1,12 @@
+/** A JSON endpoint, and the location of the price of one MOB in its response. */
+export interface RateSource {
+  readonly url: string;
+  /** The keys leading to the price, such as `["mobilecoin", "eur"]`. */
+  readonly path: readonly string[];
+  /** An ISO 4217 code such as `EUR`. Empty until the user selects a value from the response. */
+  readonly currency: string;
+}
+
 /** The price of one MOB at a point in time. */
 export interface Rate {
   readonly value: number;

@@ -2,13 +2,13 @@ import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { Button, Field, go, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { claimPath } from "../../codes/gift-link.ts";
+import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { understand } from "../../recipients/payee.ts";
 import { serversOf } from "../../recipients/servers.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { giftSpend } from "../../spend/link-spends.ts";
 import { ConfirmButton, ReviewFacts } from "../../spend/review-parts.tsx";
 import { useSpendReview } from "../../spend/use-spend-review.ts";
-import { messages as payMessages } from "../messages.ts";
 import { ScanSheet } from "../scan/scan-sheet.tsx";
 import { type GiftPreview, lookUpGift } from "./gift-preview.ts";
 import { GiftSummary } from "./gift-summary.tsx";
@@ -117,7 +117,7 @@ export function ClaimView({ code, preview, onRetry }: ClaimViewProps) {
           }
         >
           {preview.state === "unavailable"
-            ? payMessages.failures[preview.reason]
+            ? transferMessages.failures[preview.reason]
             : messages.problems[state].text}
         </Notice>
       )}

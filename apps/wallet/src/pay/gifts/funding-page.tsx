@@ -1,10 +1,10 @@
 import { go, Money, Notice, Page, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
+import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { PaymentStatus } from "../../payments/payment-status.tsx";
 import { usePayment } from "../../payments/use-payment.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { messages as payMessages } from "../messages.ts";
 import type { GiftList } from "./gift-list.ts";
 import { messages } from "./messages.ts";
 
@@ -48,7 +48,7 @@ export function FundingPage({
       )}
       {failure !== undefined && (
         <Notice tone="lagging" title={messages.loadingLink}>
-          {payMessages.failures[failure]}
+          {transferMessages.failures[failure]}
         </Notice>
       )}
     </Page>

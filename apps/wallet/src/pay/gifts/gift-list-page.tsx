@@ -12,10 +12,10 @@ import {
   Waiting,
 } from "@mobilecoin-ts/ui";
 import type { FailureReason } from "../../errors/transfers/failure.ts";
+import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { type PagePayment, tokenOf, useSession } from "../../session/index.ts";
 import { isCanceling } from "../../session/payment-journal.ts";
 import type { GiftRecord } from "../../vault/records/gift-records.ts";
-import { messages as payMessages } from "../messages.ts";
 import { fundingPath } from "./funding-page.tsx";
 import type { ListedGift } from "./gift-list.ts";
 import { InterruptedNotice } from "./gift-notices.tsx";
@@ -61,7 +61,7 @@ export function GiftListPage({ gifts, funding, interrupted, failure, onDismiss }
       ))}
       {failure !== undefined && (
         <Notice tone="lagging" title={messages.refreshFailed}>
-          {payMessages.failures[failure]}
+          {transferMessages.failures[failure]}
         </Notice>
       )}
       {count === 0 && gifts === undefined && failure === undefined && <Waiting />}

@@ -1,7 +1,7 @@
 import { Empty, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
+import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
-import { messages as payMessages } from "../messages.ts";
 import { useAsync } from "../use-async.ts";
 import { ClaimPage } from "./claim-page.tsx";
 import { FundingPage } from "./funding-page.tsx";
@@ -68,7 +68,7 @@ function OneGift({ list, number }: { readonly list: GiftList; readonly number: n
     <Page title={messages.gift} back="/gifts">
       {failure !== undefined ? (
         <Notice tone="lagging" title={messages.refreshFailed}>
-          {payMessages.failures[failure]}
+          {transferMessages.failures[failure]}
         </Notice>
       ) : gifts === undefined ? (
         <Waiting shape="balance" />

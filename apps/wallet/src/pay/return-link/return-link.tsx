@@ -1,5 +1,5 @@
 import { LinkButton } from "@mobilecoin-ts/ui";
-import { messages } from "../../start/messages.ts";
+import { messages } from "./messages.ts";
 import "./return-link.css";
 
 /** Links to a payment's return URL, and shows its whole host. */

@@ -17,12 +17,12 @@ import {
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { offerPath, offerText } from "../../codes/offer-text.ts";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
+import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { appLink } from "../../sharing/links.ts";
 import { cancelOfferSpend } from "../../spend/link-spends.ts";
 import { CancelButton } from "../cancel-button.tsx";
-import { messages as payMessages } from "../messages.ts";
 import { useAsync } from "../use-async.ts";
 import { messages } from "./messages.ts";
 import "../actions.css";
@@ -71,7 +71,7 @@ export function OffersView({ offers, failure }: OffersViewProps) {
       </div>
       {failure !== undefined && (
         <Notice tone="lagging" title={messages.refreshFailed}>
-          {payMessages.failures[failure]}
+          {transferMessages.failures[failure]}
         </Notice>
       )}
       {offers === undefined ? (

@@ -17,6 +17,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { readTextFile } from "../../browser/read-text-file.ts";
 import { MAX_OFFER_TEXT_LENGTH, offerPath, readOfferText } from "../../codes/offer-text.ts";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
+import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { swapSpend } from "../../spend/link-spends.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
@@ -127,7 +128,7 @@ function OfferContent({ lookup, onRetry }: OfferViewProps) {
           title={messages.checkFailed}
           action={<Button onClick={onRetry}>{messages.tryAgain}</Button>}
         >
-          {payMessages.failures[lookup.reason]}
+          {transferMessages.failures[lookup.reason]}
         </Notice>
       );
     default:
@@ -202,7 +203,7 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
       {balanceError !== undefined && <Notice tone="failed" title={balanceError} />}
       {priceFailure !== undefined && (
         <Notice tone="failed" title={messages.checkFailed}>
-          {payMessages.failures[priceFailure]}
+          {transferMessages.failures[priceFailure]}
         </Notice>
       )}
       <div class="stack stack-close">

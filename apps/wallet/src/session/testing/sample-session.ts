@@ -3,10 +3,10 @@ import { mainnet } from "@mobilecoin-ts/sdk";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import type { Rate } from "../../network/rates/rate.ts";
+import type { Contact } from "../../vault/records/contact-records.ts";
 import type { Vault, VaultAccount } from "../../vault/vault.ts";
 import type {
   AccountView,
-  Contact,
   Disclosure,
   HistoryEntry,
   OpenAccount,

@@ -7,6 +7,7 @@ import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { phrasePath, SCAN_PATH, verifyPath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
 import { useUnjournaled } from "../../session/payments/use-intents.ts";
+import { messages as syncMessages } from "../../sync/messages.ts";
 import type { VaultAccount } from "../../vault/vault.ts";
 import { ActionRow } from "./action-row.tsx";
 import { messages } from "./messages.ts";
@@ -67,8 +68,8 @@ export function AccountPage({ account }: AccountProps) {
             <ActionRow
               onClick={() => void run(openScan)}
               icon="search"
-              title={messages.scanStart.earlier}
-              detail={messages.scanStart.earlierDetail}
+              title={syncMessages.scanStart.earlier}
+              detail={syncMessages.scanStart.earlierDetail}
             />
           </List>
         </>

@@ -62,23 +62,6 @@ export const messages = defineMessages("settings/accounts", {
   importBackupText:
     "Enter the password for this backup. Accounts and data that aren’t in this wallet yet will be added. Your settings won’t change.",
 
-  scanStart: {
-    label: "When did this account first receive funds?",
-    hint: "Earlier payments won’t appear. If any are missing, choose an earlier month in the account’s settings.",
-    all: "Not sure (scan everything)",
-    allHint: "Choose a month to make the scan faster.",
-    unused: "Never (new account)",
-    estimating: "Estimating download size…",
-    estimate: (size: string) => `Download: about ${size}`,
-    covered: "This month is already included. Choose an earlier one.",
-    failed: "Couldn’t estimate the download. Check your connection.",
-    retry: "Try again",
-    earlier: "Scan earlier months",
-    earlierDetail: "Find payments from before the scan’s start date",
-    earlierText: (block: string) =>
-      `This account shows payments from block ${block} on. Choosing an earlier month restarts the scan, and you’ll need your signing device to verify the balance again.`,
-    change: "Change start month",
-  },
   move: {
     title: "Move recovered funds",
     intro:

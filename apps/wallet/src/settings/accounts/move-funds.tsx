@@ -6,6 +6,7 @@ import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { paymentSpend } from "../../spend/payment-spend.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { useSpender } from "../../spend/use-spend-review.ts";
+import { messages as syncMessages } from "../../sync/messages.ts";
 import { messages } from "./messages.ts";
 import { type Move, type MovePlan, planMoves } from "./plan-moves.ts";
 
@@ -54,7 +55,7 @@ export function MoveFunds({ scannedCount }: { readonly scannedCount: bigint }) {
         <Notice
           tone="warning"
           title={text.failed}
-          action={<Button onClick={checkAgain}>{messages.scanStart.retry}</Button>}
+          action={<Button onClick={checkAgain}>{syncMessages.scanStart.retry}</Button>}
         />
       )}
       {typeof plan === "object" && <MoveOffer plan={plan} onReview={setReviewed} />}

@@ -4,6 +4,7 @@ import { OtherWallets } from "../../credentials/other-wallets.tsx";
 import { useTask } from "../../errors/use-task.ts";
 import { accountPath } from "../../navigation/account-paths.ts";
 import { useAccount, useSession } from "../../session/index.ts";
+import { messages as syncMessages } from "../../sync/messages.ts";
 import { ScanStartForm } from "../../sync/scan-start.tsx";
 import { messages } from "./messages.ts";
 import { MoveFunds } from "./move-funds.tsx";
@@ -19,7 +20,7 @@ export function ScanPage() {
   const text = messages.scan;
   return (
     <Page
-      title={coverage.kind === "fromBlock" ? messages.scanStart.earlier : text.title}
+      title={coverage.kind === "fromBlock" ? syncMessages.scanStart.earlier : text.title}
       back={accountPath(id)}
     >
       <p class="quiet">{messages.accountLabel(name)}</p>
@@ -29,7 +30,7 @@ export function ScanPage() {
       )}
       {coverage.kind === "fromBlock" && (
         <>
-          <p>{messages.scanStart.earlierText(number(coverage.firstBlock))}</p>
+          <p>{syncMessages.scanStart.earlierText(number(coverage.firstBlock))}</p>
           <StartForm before={coverage.firstBlock} onStored={() => go("/")} />
         </>
       )}
@@ -105,7 +106,7 @@ function Recovery() {
         )}
         <MoveFunds scannedCount={coverage.blockCount} />
         {coverage.firstBlock > 0n && (
-          <Fold title={messages.scanStart.earlier}>
+          <Fold title={syncMessages.scanStart.earlier}>
             <StartForm before={coverage.firstBlock} onStored={start} />
           </Fold>
         )}
@@ -143,7 +144,7 @@ function Recovery() {
         <li>{text.pausing}</li>
       </ul>
       {chosen !== undefined && !isRunning && coverage.kind === "fogOnly" && (
-        <Fold title={messages.scanStart.change}>
+        <Fold title={syncMessages.scanStart.change}>
           <StartForm onStored={start} />
         </Fold>
       )}

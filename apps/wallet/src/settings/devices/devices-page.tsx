@@ -12,9 +12,9 @@ import {
   toast,
 } from "@mobilecoin-ts/ui";
 import { listedAmount } from "../../activity/listed-amount.ts";
-import { messages as homeMessages } from "../../home/messages.ts";
 import { readDeviceStatus } from "../../session/device-status.ts";
 import { tokenOf, useSession } from "../../session/index.ts";
+import { messages as syncMessages } from "../../sync/messages.ts";
 import { messages } from "./messages.ts";
 
 /** Shows activity from other devices that use the same recovery phrase. */
@@ -43,7 +43,7 @@ export function DevicesPage() {
             ))}
           </List>
           <div class="button-row">
-            <Button onClick={() => void accept().catch(() => toast(homeMessages.saveFailed))}>
+            <Button onClick={() => void accept().catch(() => toast(syncMessages.saveFailed))}>
               {messages.wasMe}
             </Button>
             <LinkButton kind="danger" to="/settings/accounts/add">

@@ -1,23 +1,13 @@
 import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 
 export const messages = defineMessages("settings/rates", {
-  title: "Local currency",
   intro:
     "See what your MOB is worth and enter amounts in your own currency. Prices are available for MOB only.",
-  disclosure: (provider: string) =>
-    `Prices come from ${provider}. It sees your IP address, your currency, this wallet’s website and when you have the wallet open. It never sees your addresses, balances or payments.`,
-  currency: "Currency",
-  currencyOption: (code: string, name: string) => `${code} – ${name}`,
-  turnOn: "Turn on",
-  turnOff: "Turn off",
-  saveFailed: "The wallet couldn’t save this setting. Try again.",
   price: (amount: string, value: string) => `${amount} ≈ ${value}`,
   priceTime: (time: string) => `Price as of ${time}. It updates every 5 minutes while the wallet is open.`,
   waiting: "No price yet",
   waitingAdvice: (provider: string) =>
     `The wallet hasn’t received a recent price from ${provider}. It tries again every 5 minutes.`,
-  approximately: (value: string) => `≈ ${value}`,
-  testFunds: "(test funds, no real value)",
 
   custom: "Use a custom price source",
   url: "Price URL",

@@ -2,6 +2,7 @@ import { amount, Fold, Notice, Page, time } from "@mobilecoin-ts/ui";
 import { isPreset } from "../../network/rates/rate-preset.ts";
 import { fiatTextOf } from "../../prices/fiat-text.ts";
 import { TestFundsNote } from "../../prices/fiat-value.tsx";
+import { messages as priceMessages } from "../../prices/messages.ts";
 import { PresetForm, providerOf } from "../../prices/preset-form.tsx";
 import { tokenOf, useSession } from "../../session/index.ts";
 import { CustomSource, type CustomSourceProps } from "./custom-source.tsx";
@@ -15,7 +16,7 @@ export function RatesPage(props: Omit<CustomSourceProps, "source">) {
   const mob = tokenOf(network, 0n);
   const one = 10n ** BigInt(mob.decimals);
   return (
-    <Page title={messages.title} back="/settings">
+    <Page title={priceMessages.title} back="/settings">
       <p>{messages.intro}</p>
       {rate.value !== undefined ? (
         <Notice tone="good" title={messages.price(amount(one, mob), fiatTextOf(one, rate.value))}>

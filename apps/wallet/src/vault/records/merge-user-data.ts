@@ -1,11 +1,11 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { DocumentError, formatJson, readJson, type Shape } from "@mobilecoin-ts/documents";
-import { requestsShape } from "../../receive/requests.ts";
-import { contactsSchema } from "../../session/contacts.ts";
-import { notesShape } from "../../session/notes.ts";
 import { accountRecordShape, NEW_ACCOUNT_RECORD } from "./account-record.ts";
+import { contactsSchema } from "./contact-records.ts";
 import { giftRecordsShape } from "./gift-records.ts";
 import { mergeNetworkRecords, NEW_NETWORK_RECORD, networkRecordShape } from "./network-record.ts";
+import { notesShape } from "./note-records.ts";
+import { requestsShape } from "./request-records.ts";
 
 type Merge = (mine: unknown, theirs: unknown) => unknown;
 
