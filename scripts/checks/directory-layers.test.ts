@@ -29,6 +29,15 @@ test.each([
   expect(checkFile("packages/wallet/sdk/src", file)).toHaveLength(count);
 });
 
+test.each([
+  ["spend/stories.tsx", 0],
+  ["spend/histories.tsx", 1],
+])("a dynamic import of a higher layer in %s has %i violations", (path, count) => {
+  expect(checkFile("apps/wallet/src", { path, source: 'await import("../pay/index.ts");' })).toHaveLength(
+    count,
+  );
+});
+
 test("reports directories within a layer that import each other", () => {
   const first = { path: "engine/a/deep/one.ts", source: 'import type { B } from "../../b/two.ts";' };
   const second = { path: "engine/b/three.ts", source: 'import type { A } from "../a/four.ts";' };

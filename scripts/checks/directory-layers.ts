@@ -5,6 +5,35 @@ import { cyclesIn, importsOf, type SourceFile } from "./layers.ts";
 
 /** The layers of each source directory. A directory or file may import only from itself and from earlier rows. */
 const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  "apps/cli/src": [
+    ["core/", "health/"],
+    ["terminal/"],
+    ["context/", "files/"],
+    ["options/"],
+    ["ledger-device/", "network/", "reference/", "server/"],
+    ["startup/", "wallet/"],
+    ["commands/"],
+    ["program.ts"],
+    ["main.ts"],
+  ],
+  "apps/wallet/src": [
+    ["browser/", "codes/", "navigation/"],
+    ["network/"],
+    ["vault/"],
+    ["errors/"],
+    ["device-access/"],
+    ["session/"],
+    ["credentials/", "masking/", "prices/", "recipients/", "sharing/", "sync/"],
+    ["activity/", "gateway/", "ledger-device/", "notifications/"],
+    ["spend/"],
+    ["payments/"],
+    ["pay/"],
+    ["contacts/", "receive/", "settings/", "start/"],
+    ["home/"],
+    ["shell/"],
+    ["locales/"],
+    ["main.tsx", "worker.ts", "service-worker.ts"],
+  ],
   "packages/wallet/sdk/src": [
     ["error.ts", "package-copy.ts", "service-restrictions.ts"],
     ["store/", "signing/", "scan/"],
@@ -51,8 +80,8 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
 };
 
-/** Tests may assemble a whole package. */
-const TEST_CODE = /\.test\.tsx?$|(^|\/)testing\//;
+/** Tests and stories may assemble a whole package. */
+const TEST_CODE = /\.test\.tsx?$|(^|\/)(testing\/|stories\.tsx$)/;
 
 /** Returns a message for each forbidden import in a file, whose path is relative to `sources`. */
 export function checkFile(sources: string, file: SourceFile): string[] {
