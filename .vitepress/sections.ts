@@ -109,14 +109,20 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/tls.md",
           "docs/operators/load-balancing.md",
           ["docs/operators/deployment-consensus.md", "Validator upgrades and backups"],
-          ["docs/operators/deployment-fog.md", "Fog upgrades and backups"],
+          "docs/operators/deployment-fog.md",
           "docs/operators/fog-backup.md",
           "docs/operators/fog-restore.md",
         ],
       },
       {
         title: "Tasks",
-        entries: ["docs/operators/tasks-network/**", "docs/operators/tasks/**"],
+        entries: [
+          "docs/operators/fog-maintenance.md",
+          "docs/operators/fog-lost-host.md",
+          "docs/operators/fog-lost-database.md",
+          "docs/operators/tasks/**",
+          "docs/operators/drills.md",
+        ],
       },
       {
         title: "Monitor and troubleshoot",

@@ -55,12 +55,12 @@ export const fogAlerts: AlertGroup = {
   alerts: [
     {
       ...declareAlert("NoIngestServerIsActive"),
-      todo: "If `NoIngressKeyIsPublished` is firing, resolve that alert. Otherwise, [fail over](tasks/04-fail-over.md#fail-over-manually) to the backup. With `--automatic-failover`, the backup is backing off, or `mobilecoin doctor` with its admin port reports why it cannot take over. If the backup does not have the ingress key, restart the server that was active, with its state file.",
+      todo: "If `NoIngressKeyIsPublished` is firing, resolve that alert. Otherwise, [fail over](deployment-fog.md#fail-over) to the backup. With `--automatic-failover`, the backup is backing off, or `mobilecoin doctor` with its admin port reports why it cannot take over. If the backup does not have the ingress key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
       ...declareAlert("NoIngressKeyIsPublished"),
-      todo: "This is expected only if you are shutting down Fog, so first find out who retired the key. To resume with it, run `mobilecoin fog-ingest-client --uri URI unretire` and then `activate`, with the URI of a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](tasks/03-new-cluster.md) with a new key.",
+      todo: "This is expected only if you are shutting down Fog, so first find out who retired the key. To resume with it, run `mobilecoin fog-ingest-client --uri URI unretire` and then `activate`, with the URI of a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](deployment-fog.md#bring-up-an-ingest-cluster) with a new key.",
       example: { 'fog_ingest_publishable_keys{instance="a"}': "0x30" },
     },
     {
@@ -69,7 +69,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $value }} ingest servers are active at the same time",
-      todo: "This is expected during [key rotation](tasks/06-rotate-key.md). At any other time, stop all but one of the active servers. Hosts of `fog run` raise this alert only if they scan with the same key, so check that they use the same database.",
+      todo: "This is expected during [key rotation](deployment-fog.md#rotate-the-ingress-key). At any other time, stop all but one of the active servers. Hosts of `fog run` raise this alert only if they scan with the same key, so check that they use the same database.",
       example: {
         [ingest("mode_is_active", ',instance="a"')]: "1x30",
         [ingest("mode_is_active", ',instance="b"')]: "1x30",
@@ -90,7 +90,7 @@ export const fogAlerts: AlertGroup = {
     {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
-      todo: `Do not restart or update a key's only holder, because the key could be lost with it. The summary lists the servers that respond, each with its reason. If it lists only the \`active\` one, start the server that is down, which [does not page](monitoring.md#ingest-failover), or [add a backup](tasks/05-add-backup.md) immediately.\n\n${OBSTACLE_TABLE}`,
+      todo: `Do not restart or update a key's only holder, because the key could be lost with it. The summary lists the servers that respond, each with its reason. If it lists only the \`active\` one, start the server that is down, which [does not page](monitoring.md#ingest-failover), or [add a backup](deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "1x30",
@@ -190,7 +190,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ViewIsStuck"),
-      todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, read the view server's log. If it is `blocked on an ingress key`, [activate](tasks/04-fail-over.md) a server that holds that key. Otherwise, the view server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
+      todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, read the view server's log. If it is `blocked on an ingress key`, [activate](deployment-fog.md#fail-over) a server that holds that key. Otherwise, the view server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",
@@ -297,7 +297,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "15m",
       severity: "warning",
       summary: "The overseer {{ $labels.instance }} is disabled, so ingest does not fail over automatically",
-      todo: "This is expected during key rotation. Otherwise, the overseer has restarted, or it has disabled itself and logged the reason. Resolve that problem, and [enable it](tasks/04-fail-over.md#automate-failover-with-the-overseer).",
+      todo: "This is expected during key rotation. Otherwise, the overseer has restarted, or it has disabled itself and logged the reason. Resolve that problem, and [enable it](fog.md#overseer).",
       example: { 'fog_overseer_enabled{instance="o"}': "0x40" },
       counterexample: { 'fog_overseer_enabled{instance="o"}': "0x5 1x35" },
     },

@@ -1,16 +1,15 @@
-import { mkdtempDisposableSync, readFileSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { DEFAULT_MANIFEST_CAPACITY } from "@mobilecoin-ts/fog-shards";
 import pg from "pg";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { DEFAULT_USER_CAPACITY } from "../../packages/fog/ingest/src/server/ingest-server-options.ts";
-import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
+import { readFirstHour } from "../../testkit/cli/procedure.ts";
+import { installCommand, type Step, Terminal } from "../../testkit/cli/terminal.ts";
 import { buildManifest, hasGramine, NO_GRAMINE, WORKERS } from "./installed-gramine.ts";
 
-const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES ?? "";
 
 const STORE_FLAGS = `--omap-capacity ${DEFAULT_MANIFEST_CAPACITY} --partitions ${Math.max(1, WORKERS)}`;
@@ -55,8 +54,7 @@ test("a Fog wallet receives and sends a payment on the first hour's network", { 
   await using parts = new AsyncDisposableStack();
   const { path: directory } = parts.use(mkdtempDisposableSync(join(tmpdir(), "gramine-")));
 
-  const pages = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
-  let steps = [...pages].flatMap(([, page = ""]) => stepsOf(join(manual, page)));
+  let steps = readFirstHour();
   for (const { command, program, flags } of SERVERS) {
     const line = new RegExp(`mobilecoin ${command} .*\\$ENCLAVE`, "g");
     expect(

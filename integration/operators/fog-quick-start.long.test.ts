@@ -56,32 +56,6 @@ function createNextRelease(directory: string): void {
   writeFileSync(main, `${source}\nReflect.set(globalThis, "release", "next");\n`);
 }
 
-test.skipIf(!hasPostgres())(
-  "every command of the Fog guide works, and the second host scans after the first is killed",
-  { timeout: TIMEOUT_MS },
-  async () => {
-    await using resources = new AsyncDisposableStack();
-    const { directory, terminal, run, shell, pay } = openTerminal(resources);
-    const first = findStep("mobilecoin fog run\n");
-    for (const step of steps) {
-      await run(step);
-      if (step === first) await shell("FIRST=$!");
-    }
-    const readChain = (host: string) =>
-      readFileSync(join(directory, host, "certificates/report-chain.pem"), "utf8");
-    expect(readChain("fog2")).toBe(readChain("fog"));
-
-    await shell("kill -9 $FIRST");
-    await shell(
-      `until curl -s localhost:8801/metrics | grep -c 'op="mode_is_active".* 1$' | grep 2; do sleep 1; done`,
-    );
-    await run(first);
-    await pay("25");
-    await shell("until mobilecoin fog status; do sleep 1; done");
-    expect(terminal.output).toMatch(/Failover would work +yes: this host can take over/);
-  },
-);
-
 test.skipIf(!hasPostgres() || process.platform !== "linux")(
   "the steps that fog run prints replace the ingest enclave",
   { timeout: TIMEOUT_MS },
@@ -110,7 +84,7 @@ test.skipIf(!hasPostgres() || process.platform !== "linux")(
     await run(start);
     await pay("25");
 
-    await run(findStep("fog rotate"));
+    await shell("mobilecoin fog rotate");
     await run(findStep("fog status"));
     expect(terminal.output).toContain("rotation");
     await shell("mobilecoin devnet mine 102");

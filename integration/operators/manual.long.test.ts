@@ -1,36 +1,35 @@
-import { chmodSync, cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bytesToHex, decodeEd25519PublicDer, decodePem } from "@mobilecoin-ts/crypto";
 import pg from "pg";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { writeOldLedger } from "../../packages/node/ledger-store/src/testing/old-ledger.ts";
 import { serveArchive } from "../../packages/node/ledger-sync/src/testing/archive-server.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
-import {
-  installCommand,
-  listFirstHour,
-  type Step,
-  stepsOf,
-  Terminal,
-  UPGRADE_PAGES,
-} from "../../testkit/cli/terminal.ts";
+import { Operator, readFirstHour, readProcedure } from "../../testkit/cli/procedure.ts";
+import { installCommand, type Terminal } from "../../testkit/cli/terminal.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
 
-const REMOTE_INGEST_PAGE = "tasks/remote-ingest.md";
+const ENCLAVE = "--enclave-mode worker --development-root attestation --seal-folder seal";
+const NODES = [4711, 4712, 4713].map((port) => `insecure-mc://localhost:${port}`).join();
+const FOG_URL = "insecure-fog://localhost:4622";
 
-/** The pages to run, starting with the first hour. Each continues from the state that the previous one leaves. */
-const pages: ReadonlySet<string> = new Set([
-  ...listFirstHour(manual),
-  ...globSync("tasks*/*.md", { cwd: manual, exclude: [...UPGRADE_PAGES, REMOTE_INGEST_PAGE] }).sort(),
-  "deployment-fog.md",
-]);
-const isAboutNodes = (page: string): boolean => page.startsWith("tasks-network/");
+const directory = mkdtempSync(join(tmpdir(), "new-network-"));
+const at = (file: string) => join(directory, file);
+const read = (file: string) => readFileSync(at(file), "utf8");
+const PATH = installCommand(directory);
+const operator = new Operator(directory, { PATH });
+const follow = (link: string, inputs: Record<string, string>) => operator.follow(readProcedure(link), inputs);
+const bringUp = readProcedure("first-hour.md#bring-up-a-new-network");
+const resources = new AsyncDisposableStack();
+/** The tutorial's terminal. No other procedure runs in it. */
+let tutorial: Terminal;
 
 async function query(statement: string): Promise<void> {
   const client = new pg.Client({ connectionString: databases });
@@ -38,44 +37,26 @@ async function query(statement: string): Promise<void> {
   await client.query(statement).finally(() => client.end());
 }
 
-/** Gives the enclosing suite a new directory, a new database and a terminal that uses both. */
-function useOperatorMachine(name: string) {
-  const directory = mkdtempSync(join(tmpdir(), "new-network-"));
+/** Returns a new database's URL. It has a parameter, as production URLs do. */
+async function createDatabase(name: string): Promise<string> {
   const database = `${name}_${process.pid}`;
-  const databaseUrl = databases && Object.assign(new URL(databases), { pathname: database }).href;
-  let terminal: Terminal;
-
-  beforeAll(async () => {
-    if (databases !== undefined) await query(`CREATE DATABASE ${database}`);
-    terminal = new Terminal(directory, {
-      ...process.env,
-      PATH: installCommand(directory),
-      DATABASE_URL: databaseUrl,
-    });
-  });
-  afterAll(async () => {
-    terminal.close();
-    if (databases !== undefined) await query(`DROP DATABASE ${database} WITH (FORCE)`);
-    rmSync(directory, { recursive: true, force: true });
-  });
-
-  return {
-    databaseUrl,
-    at: (file: string) => join(directory, file),
-    run: (commands: string) => terminal.run({ isServer: false, commands }),
-    async carryOut(page: string): Promise<void> {
-      const steps = stepsOf(join(manual, page));
-      expect(steps.length).toBeGreaterThan(0);
-      for (const step of steps) await terminal.run(step);
-    },
-  };
+  await query(`CREATE DATABASE ${database}`);
+  resources.defer(() => query(`DROP DATABASE ${database} WITH (FORCE)`));
+  const url = Object.assign(new URL(`${databases}`), { pathname: database });
+  url.searchParams.set("application_name", "manual");
+  return url.href;
 }
 
-describe("the operator manual's first hour and tasks", () => {
-  const { at, carryOut } = useOperatorMachine("operators");
-  const read = (name: string) => readFileSync(at(name), "utf8");
+afterAll(async () => {
+  operator[Symbol.dispose]();
+  await resources.disposeAsync();
+  rmSync(directory, { recursive: true, force: true });
+});
 
-  test.each([...pages].filter(isAboutNodes))("%s", carryOut);
+describe("the first hour's validators", () => {
+  test("start and agree on a block", async () => {
+    tutorial = await operator.follow(bringUp);
+  });
 
   /** Returns doctor's findings for a node like the third one, before it starts, with some options overridden. */
   async function doctor(changed: Readonly<Record<string, string>> = {}) {
@@ -222,16 +203,44 @@ describe("the operator manual's first hour and tasks", () => {
       ]);
     },
   );
-
-  // These run after the doctor tests because they advance the nodes' ledgers.
-  test.skipIf(databases === undefined).each([...pages].filter((page) => !isAboutNodes(page)))("%s", carryOut);
 });
 
-// This suite shares the file because the first hour uses fixed ports.
-describe.skipIf(databases === undefined)("an ingest server on another machine", () => {
-  const first = useOperatorMachine("remote_ingest");
+// Each test continues on the network that the previous one leaves, but follows its procedures in new shells.
+describe.skipIf(databases === undefined)("separate Fog servers", () => {
+  let DATABASE_URL: string;
+  let balance = 1;
+  const runInTutorial = (commands: string) => tutorial.run({ isServer: false, commands });
 
-  test.each(listFirstHour(manual))("%s", first.carryOut);
+  /** Pays 1 MOB to the tutorial's Fog wallet, and waits for its new balance. */
+  const pay = () =>
+    runInTutorial(`until pay $(sed 's/.*"main_address":"\\([^"]*\\).*/\\1/' phone.json) | grep transaction_log; do sleep 1; done
+      until ask 4671 get_account_status '{"account_id":"'$PHONE'"}' | grep '"unspent":"${++balance}000000000000"'; do sleep 0.5; done`);
+
+  /** Starts an ingest server without automatic failover. Its client port is `port + 10`. */
+  async function startIngest(port: number, database = DATABASE_URL, peerPorts = [port]) {
+    const peers = peerPorts.map((peer) => `insecure-igp://localhost:${peer}/`);
+    const commands = `echo $BASHPID > ${port}.pid
+      DATABASE_URL='${database}' exec mobilecoin fog-ingest-server --ledger-db node1/ledger ${ENCLAVE} \\
+        --user-capacity 65536 --pubkey-expiry-window 4 --state-file ${port}.state --local-node-id localhost:${port} \\
+        --peers ${peers} --peer-listen-uri insecure-igp://127.0.0.1:${port}/ \\
+        --client-listen-uri insecure-fog-ingest://127.0.0.1:${port + 10}/`;
+    await operator.follow({ inputs: [], steps: [{ isServer: true, commands }] });
+    return `insecure-fog-ingest://localhost:${port + 10}/`;
+  }
+  const loseIngest = (port: number) =>
+    follow("drills.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
+
+  test("the first hour ends with a payment", async () => {
+    DATABASE_URL = await createDatabase("operators");
+    await runInTutorial(`export DATABASE_URL='${DATABASE_URL}'`);
+    for (const step of readFirstHour().slice(bringUp.steps.length)) {
+      // With `exec`, killing a job stops its server.
+      await tutorial.run({
+        ...step,
+        commands: step.commands.replace(/^mobilecoin fog-ingest-server/, "exec $&"),
+      });
+    }
+  });
 
   test("every admin port that the first hour opens is healthy, and no alert fires", async () => {
     const page = readFileSync(join(manual, "monitoring.md"), "utf8");
@@ -246,59 +255,126 @@ describe.skipIf(databases === undefined)("an ingest server on another machine", 
     expect((await alerts.firingAfter(30)).filter((name) => name !== "DiskNearlyFull")).toEqual([]);
   });
 
-  test(REMOTE_INGEST_PAGE, async () => {
-    await using resources = new AsyncDisposableStack();
-    const directory = mkdtempSync(join(tmpdir(), "remote-ingest-"));
-    resources.defer(() => rmSync(directory, { recursive: true, force: true }));
-    cpSync(first.at("attestation"), join(directory, "attestation"), { recursive: true });
-    const terminal = new Terminal(directory, { ...process.env, PATH: installCommand(directory) });
-    resources.defer(() => terminal.close());
+  test("renew the certificate", async () => {
+    const chain = read("chain.pem");
+    await follow("tasks/02-certificates.md#renew-the-certificate", { CERTIFICATES: directory });
+    expect(read("chain.pem")).not.toBe(chain);
+  });
 
-    const serve = async (node: string) => resources.use(await serveArchive(first.at(`${node}/archive`))).url;
-    const [peerPort, clientPort, watcherPort, ...adminPorts] = await freePorts(6);
-    const addresses = Object.entries({
-      "mc://node1.example": "insecure-mc://localhost:4711",
-      "mc://node2.example": "insecure-mc://localhost:4712",
-      "mc://node3.example": "insecure-mc://localhost:4713",
-      "https://archive1.example/": await serve("node1"),
-      "https://archive2.example/": await serve("node2"),
-      "fog://fog.example": "insecure-fog://localhost:4622",
-      "postgres://fog:PASSWORD@db.internal/recovery": `${first.databaseUrl}`,
-      "ingest1.internal:8090": "localhost:4631",
-      "ingest1.internal:3226": "localhost:4641",
-      "ingest2.internal:8090": `localhost:${peerPort}`,
-      "ingest2.internal:3226": `localhost:${clientPort}`,
-      "10.0.0.32:8090": `127.0.0.1:${peerPort}`,
-      "10.0.0.32:3226": `127.0.0.1:${clientPort}`,
-      "10.0.0.32:8001": `127.0.0.1:${adminPorts[0]}`,
-      "10.0.0.32:8002": `127.0.0.1:${adminPorts[1]}`,
-      "10.0.0.32:8003": `127.0.0.1:${adminPorts[2]}`,
-      "127.0.0.1:3227": `127.0.0.1:${watcherPort}`,
+  test("mint a token", async () => {
+    await follow("tasks/mint.md", {
+      NODE: "insecure-mc://localhost:4711",
+      MC_CHAIN_ID: "example",
+      TOKEN_ID: "1",
+      AMOUNT: "1000",
+      RECIPIENT: await operator.run("mobilecoin account address treasury --data-dir accounts"),
+      MINTER_KEY: "governor.pem",
     });
-    const run = (commands: string) => {
-      const local = addresses.reduce((text, [from, to]) => text.replaceAll(from, to), commands);
-      expect(local).not.toMatch(/\.example|\.internal|10\.0\.0\./);
-      return terminal.run({ isServer: false, commands: local });
-    };
-    const start = (commands: string) => run(`( ${commands} ) >> servers.log 2>&1 &`);
-    const readLog = () => readFileSync(join(directory, "servers.log"), "utf8");
+    await runInTutorial(
+      `until ask 4670 get_account_status '{"account_id":"'$TREASURY'"}' | grep '"unspent":"2000"'; do sleep 0.5; done`,
+    );
+  });
 
-    const steps = stepsOf(join(manual, REMOTE_INGEST_PAGE));
-    const isIngest = ({ commands }: Step) => commands.includes("mobilecoin fog-ingest-server");
-    for (const step of steps.filter(({ isServer }, i) => !isServer && i < steps.findIndex(isIngest)))
-      await run(step.commands);
+  test("shard the view server", async () => {
+    const terminal = await follow("tasks/08-scale.md#shard-by-block-range", {
+      DATABASE_URL,
+      MC_CHAIN_ID: "example",
+      ENCLAVE,
+      SPLIT: "3",
+      CAPACITY: "10000",
+    });
+    expect(terminal.output).toContain("No problem found");
+    terminal.close();
+  });
+
+  test("add an ingest machine, let it take over, and rotate its key", async () => {
+    cpSync(at("attestation"), at("remote/attestation"), { recursive: true });
+    using remote = new Operator(at("remote"), { PATH });
+    await using archive = await serveArchive(at("node1/archive"));
+    const listed = ["8090", "3226", "3227", "8001", "8002", "8003"];
+    const ports = await freePorts(listed.length);
+    const ACTIVE = "insecure-fog-ingest://localhost:4641/";
+    const ACTIVE_PEER = "insecure-igp://localhost:4631/";
+    const BACKUP = `insecure-fog-ingest://127.0.0.1:${ports[1]}/`;
+    const PEERS = `${ACTIVE_PEER},insecure-igp://127.0.0.1:${ports[0]}/`;
+
     // The page says that the order does not matter, so ingest starts before its ledger and its watcher.
-    for (const step of steps.filter(isIngest)) await start(step.commands);
-    await expect.poll(readLog).toMatch(/waiting for|error:/);
-    expect(readLog()).toContain("waiting for the ledger or watcher database");
-    for (const step of steps.filter((step) => step.isServer && !isIngest(step))) await start(step.commands);
-    await expect.poll(readLog).toContain("Fog ingest server");
-    for (const step of steps.slice(steps.findIndex(isIngest) + 1)) await run(step.commands);
+    const procedure = readProcedure("deployment-fog.md#add-an-ingest-machine");
+    const servers = procedure.steps.filter(({ isServer }) => isServer);
+    const steps = procedure.steps.map((step) =>
+      step.isServer ? { ...servers.pop()!, started: "Ctrl-C|waiting for the ledger" } : step,
+    );
+    await remote.follow(
+      { ...procedure, steps },
+      { ADDRESS: "127.0.0.1", PEERS, DATABASE_URL, CHAIN_ID: "example", NODES, ARCHIVES: archive.url },
+      (commands) =>
+        commands
+          .replace(/\b\d{4}\b/g, (port) => `${ports[listed.indexOf(port)]}`)
+          .replace("WINDOW=100", "WINDOW=4"),
+    );
+    await follow("deployment-fog.md#add-a-backup", { ACTIVE, ACTIVE_PEER, BACKUP, PEERS });
+    await follow("tasks/10-update-microcode.md#ingest-servers", { SERVERS: `${ACTIVE} ${BACKUP}` });
+    await runInTutorial("kill %?server2.state %?server1.state");
+    await pay();
 
-    await first.run("kill %?4631");
-    await run(`mobilecoin fog-ingest-client --uri $NEW set-peers insecure-igp://ingest2.internal:8090/
-      mobilecoin fog-ingest-client --uri $NEW activate`);
-    await first.run(`pay $(sed 's/.*"main_address":"\\([^"]*\\).*/\\1/' phone.json) | grep transaction_log
-      until ask 4671 get_account_status '{"account_id":"'$PHONE'"}' | grep '"unspent":"2000000000000"'; do sleep 0.5; done`);
+    const cluster = await Promise.all(
+      [4633, 4634].map((port) => startIngest(port, DATABASE_URL, [4633, 4634])),
+    );
+    let isRotating = true;
+    const rotation = follow("deployment-fog.md#rotate-the-ingress-key", {
+      OLD: BACKUP,
+      NEW: cluster.join(),
+      DATABASE_URL,
+    }).finally(() => {
+      isRotating = false;
+    });
+    const produceBlocks = async () => {
+      while (isRotating) await pay();
+    };
+    await Promise.all([rotation, produceBlocks()]);
+  });
+
+  test("fail over manually", async () => {
+    await loseIngest(4633);
+    await follow("deployment-fog.md#fail-over", {
+      BACKUP: "insecure-fog-ingest://localhost:4644/",
+      PEERS: "insecure-igp://localhost:4634/",
+      FOG_URL,
+    });
+    await pay();
+  });
+
+  test("recover from a lost key", async () => {
+    await loseIngest(4634);
+    const LOST_KEY = await operator.run(`mobilecoin fog-report-cli --fog-url ${FOG_URL} --no-validate`);
+    const { output } = await follow("tasks/07-lost-key.md", { LOST_KEY, NEW: await startIngest(4635) });
+    expect(JSON.parse(output)).toHaveLength(1);
+    await pay();
+  });
+
+  test("restore a dump that lacks a block", async () => {
+    await follow("deployment-fog.md#back-up", { DATABASE_URL, DUMP: "recovery.dump" });
+    await pay();
+    await loseIngest(4635);
+    const restored = await createDatabase("restored");
+    await operator.run(`pg_restore --dbname '${restored}' recovery.dump`);
+    const SERVER = await startIngest(4635, restored);
+    await follow("deployment-fog.md#restore", { DATABASE_URL: restored, SURVIVING: SERVER, NODES });
+    await follow("deployment-fog.md#fail-over-the-database", { SERVER });
+
+    const countBlocks = (url: string) =>
+      operator.run(`psql '${url}' -Atc 'SELECT count(DISTINCT block_number) FROM ingested_blocks'`);
+    expect(await countBlocks(restored)).toBe(await countBlocks(DATABASE_URL));
+  });
+
+  test("bring up an ingest cluster", async () => {
+    const empty = await createDatabase("empty");
+    await operator.run(`DATABASE_URL='${empty}' mobilecoin fog-sql-recovery-db-migrations`);
+    const start = (port: number) => startIngest(port, empty, [4636, 4637]);
+    const { output } = await follow("deployment-fog.md#bring-up-an-ingest-cluster", {
+      SERVER: await start(4636),
+      BACKUP: await start(4637),
+    });
+    expect(output).toContain("No problem found");
   });
 });

@@ -11,14 +11,8 @@ import { expect, test } from "vitest";
 import { readSourceLock } from "../../apps/cli/src/commands/enclave/lock-files.ts";
 import { RELEASES } from "../../scripts/release/releases.ts";
 import { readLedger } from "../../testkit/bookkeeper/read-ledger.ts";
-import {
-  installCommand,
-  listFirstHour,
-  type Release,
-  type Step,
-  stepsOf,
-  UPGRADE_PAGES,
-} from "../../testkit/cli/terminal.ts";
+import { readFirstHour, readProcedure } from "../../testkit/cli/procedure.ts";
+import { installCommand, type Release, type Step } from "../../testkit/cli/terminal.ts";
 import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { Deployment } from "./deployment.ts";
@@ -27,6 +21,21 @@ import { Traffic, WALLET_PORTS } from "./traffic.ts";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 // The procedure replaces the enclaves, so it does not apply to a release that has the current ones.
 const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave(release.version))!;
+
+const PROCEDURES: readonly { page: string; inputs?: string }[] = [
+  { page: "tasks/09-upgrade-enclave.md" },
+  ...["ingest4", "ingest3"].flatMap((name) => [
+    { page: "drills.md#simulate-a-microcode-update", inputs: `INSTANCE=${name} SEAL=${name}.seal` },
+    {
+      page: "tasks/10-update-microcode.md#ingest-servers",
+      inputs: "SERVERS='insecure-fog-ingest://localhost:4646/ insecure-fog-ingest://localhost:4647/'",
+    },
+  ]),
+  {
+    page: "tasks/10-update-microcode.md#consensus-nodes",
+    inputs: "NODE=node2 SEALED_KEY=node2/sealed-key NETWORK=wallets.json",
+  },
+];
 
 test(`an upgrade from release ${version} loses and repeats no payment`, { timeout: 1_800_000 }, async ({
   skip,
@@ -56,8 +65,9 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await checkProgress("rolling back an in-place ingest upgrade");
 
   installCommand(directory);
-  for (const page of UPGRADE_PAGES) {
-    for (const [index, step] of stepsOf(join(root, "docs/operators", page)).entries()) {
+  for (const { page, inputs = "" } of PROCEDURES) {
+    await deployment.shell(inputs);
+    for (const [index, step] of readProcedure(page).steps.entries()) {
       await deployment.run(step);
       if (!step.isServer && !leavesNodesStopped(step))
         await checkProgress(`${page}, code block ${index + 1}`);
@@ -103,7 +113,7 @@ function hasOtherIngestEnclave(release: string): boolean {
 /** Follows a release's first hour, but replaces its wallets with a service and a standby on PostgreSQL. */
 async function bringUp(deployment: Deployment, release: Release): Promise<void> {
   const manual = join(release.directory, "docs/operators");
-  for (const step of listFirstHour(manual).flatMap((page) => stepsOf(join(manual, page)))) {
+  for (const step of readFirstHour(manual)) {
     if (step.commands.includes("mobilecoin wallet-service")) break;
     await deployment.run(step);
   }

@@ -5,4 +5,3 @@ import { fileURLToPath } from "node:url";
 export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** The directory with the output of each process in the last run. */
 export const LOGS = join(ROOT, ".state/deployment-test");
-export const MANUAL = join(ROOT, "docs/operators");

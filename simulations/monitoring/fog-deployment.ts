@@ -4,16 +4,15 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { type Network, parseNetwork } from "@mobilecoin-ts/sdk";
 import { z } from "zod";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
-import { installCommand, stepsOf } from "../../testkit/cli/terminal.ts";
+import { readProcedure } from "../../testkit/cli/procedure.ts";
+import { installCommand } from "../../testkit/cli/terminal.ts";
 import { DatabaseProcess } from "./database-process.ts";
 import { type Component, ServerProcess } from "./server-process.ts";
 
-const MANUAL = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const NODES = ["node1", "node2", "node3"];
 const INGEST_SERVERS = ["ingest1", "ingest2"];
 const ENCLAVE = "--enclave-mode worker --development-root attestation --seal-folder seal";
@@ -24,12 +23,12 @@ const PORT_COUNT = 48;
 
 /** Returns the shell blocks of a manual page that do not start a server. */
 function readCommands(page: string): string[] {
-  return stepsOf(join(MANUAL, page)).flatMap(({ isServer, commands }) => (isServer ? [] : [commands]));
+  return readProcedure(page).steps.flatMap(({ isServer, commands }) => (isServer ? [] : [commands]));
 }
 
 /** Returns the variables that the tutorial sets for every Fog server, such as its expiry window. */
 function readFogSettings(): Record<string, string> {
-  const settings = readCommands("tasks/01-prepare.md")
+  const settings = readCommands("first-hour.md#prepare-for-fog")
     .join("")
     .matchAll(/(MC_\w+)=(\S+)/g);
   return Object.fromEntries([...settings].map(([, name, value]) => [name, value]));
@@ -67,7 +66,7 @@ export class FogDeployment implements AsyncDisposable {
     mkdirSync(directory);
     await using resources = new AsyncDisposableStack();
     const deployment = resources.use(new FogDeployment(directory, await freePorts(PORT_COUNT)));
-    const certificates = readCommands("tasks/02-certificates.md").join("");
+    const certificates = readCommands("tasks/02-certificates.md#create-the-certificates").join("");
     await Promise.all([
       deployment.#startValidators(),
       deployment.#run(`${certificates}mobilecoin fog-sql-recovery-db-migrations`),
@@ -138,7 +137,7 @@ export class FogDeployment implements AsyncDisposable {
         `public_key = "${node}/messages.pem.pub"\narchive = "${node}/archive"\n`,
     );
     writeFileSync(join(this.#directory, "description.toml"), nodes.join(""));
-    const [createOrigin] = readCommands("tasks-network/01-bring-up.md");
+    const [createOrigin] = readCommands("first-hour.md#bring-up-a-new-network");
     await this.#run(`${createOrigin}
       mobilecoin network new-key ${NODES.map((node) => `${node}/messages.pem`).join(" ")}
       mobilecoin network configure description.toml`);

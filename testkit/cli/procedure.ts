@@ -19,15 +19,22 @@ function findSection(page: string, anchor: string): string | undefined {
 }
 
 /** Reads a page of the operator manual, or the `##` section at `page.md#anchor`. Throws if it has no commands. */
-export function readProcedure(link: string): Procedure {
+export function readProcedure(link: string, manual = MANUAL): Procedure {
   const [path = "", anchor] = link.split("#");
-  const page = readFileSync(join(MANUAL, path), "utf8");
+  const page = readFileSync(join(manual, path), "utf8");
   const text = anchor === undefined ? page : (findSection(page, anchor) ?? "");
   const steps = parseSteps(text);
   if (steps.length === 0) throw new Error(`${link} does not exist or has no commands`);
 
   const table = /^\| Input \|.*\n(\|.*\n)+/m.exec(text)?.[0] ?? "";
   return { inputs: [...table.matchAll(/^\| `(\w+)` \|/gm)].map(([, name = ""]) => name), steps };
+}
+
+/** Returns the steps of a release's tutorial. A numbered item that starts with a link includes the linked steps. */
+export function readFirstHour(manual = MANUAL): Step[] {
+  return readFileSync(join(manual, "first-hour.md"), "utf8")
+    .split(/^\d\. \[.*?\]\((.*?)\)/m)
+    .flatMap((part, index) => (index % 2 === 0 ? parseSteps(part) : readProcedure(part, manual).steps));
 }
 
 /** Follows each procedure in a new `set -eu` shell. Servers that a procedure starts run until disposal. */
@@ -39,7 +46,13 @@ export class Operator implements Disposable {
   /** `env` describes the machine, such as its `PATH`. The shells inherit no other variables. */
   constructor(directory: string, env: NodeJS.ProcessEnv) {
     this.#directory = directory;
-    this.#env = { HOME: directory, NODE_COMPILE_CACHE: join(directory, "compile-cache"), ...env };
+    this.#env = {
+      HOME: directory,
+      NODE_COMPILE_CACHE: join(directory, "compile-cache"),
+      // No test may query the instance metadata service.
+      AWS_EC2_METADATA_DISABLED: "true",
+      ...env,
+    };
   }
 
   /**
@@ -56,9 +69,13 @@ export class Operator implements Disposable {
     this.#terminals.push(terminal);
 
     await terminal.run({ isServer: false, commands: "set -eu" });
-    for (const { isServer, commands } of procedure.steps)
-      await terminal.run({ isServer, commands: adapt(commands) });
+    for (const step of procedure.steps) await terminal.run({ ...step, commands: adapt(step.commands) });
     return terminal;
+  }
+
+  /** Runs a test's own commands in a new shell, and returns their output. */
+  async run(commands: string): Promise<string> {
+    return (await this.follow({ inputs: [], steps: [{ isServer: false, commands }] })).output.trim();
   }
 
   [Symbol.dispose](): void {

@@ -15,22 +15,12 @@ const CURRENT: Release = {
   node: process.execPath,
 };
 
-/** The tasks that start from the previous release. `npm test -- integration/upgrade/` runs them. */
-export const UPGRADE_PAGES: readonly string[] = [
-  "tasks/09-upgrade-enclave.md",
-  "tasks/10-update-microcode.md",
-];
-
-/** Returns the pages of the first hour in order, relative to the manual's directory. */
-export function listFirstHour(manual: string): string[] {
-  const links = readFileSync(join(manual, "first-hour.md"), "utf8").matchAll(/^\d\. \[.*?\]\((.*?)\)/gm);
-  return [...links].map(([, page = ""]) => page);
-}
-
 export interface Step {
   /** Whether the commands keep running, as if in a separate terminal. */
   readonly isServer: boolean;
   readonly commands: string;
+  /** The output that shows that a server has started. The default is its Ctrl-C hint. */
+  readonly started?: string;
 }
 
 /** Returns the shell blocks of the Markdown file at `page`, in order. */
@@ -75,13 +65,13 @@ export class Terminal {
   }
 
   /** Runs a step to completion, or until it is ready if it is a server. Fails if any command fails. */
-  async run({ isServer, commands }: Step): Promise<void> {
+  async run({ isServer, commands, started = "Ctrl-C" }: Step): Promise<void> {
     this.#output = "";
     const end = `@@ step ${++this.#steps}`;
     this.#write(isServer ? `( ${commands} ) &` : `${commands}\necho "${end}"`);
     await expect
       .poll(() => this.#output)
-      .toMatch(isServer ? /Ctrl-C|error:|unbound variable/ : new RegExp(`${end}|@@ failed`));
+      .toMatch(new RegExp(isServer ? `${started}|error:|unbound variable` : `${end}|@@ failed`));
     expect(this.#output).not.toMatch(/@@ failed|error:|unbound variable/);
   }
 

@@ -4,9 +4,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { stepsOf } from "../../../testkit/cli/terminal.ts";
+import { readProcedure } from "../../../testkit/cli/procedure.ts";
 import type { Image, Mount } from "../images/image.ts";
-import { MANUAL } from "../paths.ts";
 import { Container } from "./container.ts";
 import type { Sandbox } from "./sandbox.ts";
 
@@ -72,13 +71,13 @@ export class Operator {
 
   /** Creates the keys, certificates and origin block that every deployment starts from. */
   async createNetworkFiles(): Promise<void> {
-    await this.follow("tasks/02-certificates.md");
+    await this.follow("tasks/02-certificates.md#create-the-certificates");
     await this.follow("deployment.md");
   }
 
   /** Runs the `sh` blocks of a page in the operator manual, up to the first one that starts a server in a terminal. */
   async follow(page: string): Promise<void> {
-    for (const { isServer, commands } of stepsOf(join(MANUAL, page))) {
+    for (const { isServer, commands } of readProcedure(page).steps) {
       if (isServer) return;
       await this.#run(commands);
     }
