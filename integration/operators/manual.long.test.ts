@@ -206,7 +206,7 @@ describe("the first hour's validators", () => {
 });
 
 // Each test continues on the network that the previous one leaves, but follows its procedures in new shells.
-describe.skipIf(databases === undefined)("separate Fog servers", () => {
+describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_000 }, () => {
   let DATABASE_URL: string;
   let balance = 1;
   const runInTutorial = (commands: string) => tutorial.run({ isServer: false, commands });
