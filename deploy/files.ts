@@ -1,5 +1,4 @@
 import { monitoringFiles } from "./monitoring/files.ts";
-import { referencePage } from "./reference/page.ts";
 import { systemdFiles } from "./systemd.ts";
 
 /** Glob patterns that match only generated files. */
@@ -9,5 +8,5 @@ export const GENERATED = ["deploy/systemd/*.{service,conf}", "deploy/monitoring/
 export function deploymentFiles(): ReadonlyMap<string, string> {
   const files = new Map([...systemdFiles()].map(([name, text]) => [`deploy/systemd/${name}`, text]));
   for (const [path, text] of monitoringFiles()) files.set(path, text);
-  return files.set("docs/operators/deployment-reference.md", referencePage());
+  return files;
 }

@@ -8,18 +8,17 @@ const TITLES = {
   probe: "Probes",
 } as const;
 
-const INTRODUCTION = `# Migrating the reference's deployment settings
+const INTRODUCTION = `## Deployment settings
 
-If you run the reference implementation with its Helm charts, images or local network scripts, this page gives the mobilecoin-ts equivalent of
-each variable, flag, port and path that they set. Run \`mobilecoin install-names --to /usr/local/bin\` to install the commands under the program
-names that your existing scripts call.
+If you run the reference implementation with its Helm charts, images or local network scripts, these tables list the mobilecoin-ts equivalent of
+each variable, flag, port and path that they set.
 `;
 
-/** Returns the manual page that maps the reference's settings to their equivalents. */
-export function referencePage(): string {
+/** Returns the manual section that maps the reference's settings to their equivalents. */
+export function buildSettingsSection(): string {
   const tables = Object.entries(TITLES).map(
     ([kind, title]) =>
-      `\n## ${title}\n\n| Reference setting | In mobilecoin-ts |\n|---|---|\n${tableRows(ANSWERS[kind as keyof typeof TITLES])}`,
+      `\n### ${title}\n\n| Reference setting | In mobilecoin-ts |\n|---|---|\n${tableRows(ANSWERS[kind as keyof typeof TITLES])}`,
   );
   return INTRODUCTION + tables.join("");
 }

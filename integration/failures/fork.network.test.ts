@@ -22,8 +22,8 @@ import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { afterEach, expect, test, vi } from "vitest";
-import { startShell } from "../../testkit/cli/mobilecoin.ts";
-import { installCommand, stepsOf } from "../../testkit/cli/terminal.ts";
+import { Operator, readProcedure } from "../../testkit/cli/procedure.ts";
+import { installCommand } from "../../testkit/cli/terminal.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { alertsOf, healthOf } from "./validator.ts";
 
@@ -159,22 +159,16 @@ test.skipIf(!hasPromtool())(
     expect(devnet.ledger.stores[2]?.blockCount()).toBe(2n);
 
     await devnet.stopNode(forked.name);
-    const [repair, waive] = stepsOf(join(root, "docs/operators/restarts.md"));
-    const env = {
-      ...process.env,
-      PATH: installCommand(directory.path),
+    const inputs = {
       MC_LEDGER_PATH: nodeLedgerFolder(forked),
       MC_SEALED_BLOCK_SIGNING_KEY: join(forked.folder, "sealed-block-signing-key"),
       EVIDENCE: join(directory.path, "evidence"),
       BLOCK_ID: bytesToHex(devnet.store.block(2n).id),
       ARCHIVE: nodeArchiveFolder(others[0]!),
     };
-    await using repairing = startShell(`set -e\n${repair?.commands}\n${waive?.commands}`, {
-      env,
-      cwd: directory.path,
-    });
-    expect(await repairing.ended).toMatchObject({ status: 0 });
-    renameSync(nodeArchiveFolder(forked), join(env.EVIDENCE, "archive"));
+    using operator = new Operator(directory.path, { PATH: installCommand(directory.path) });
+    await operator.follow(readProcedure("restarts.md#recover-from-a-fork"), inputs);
+    renameSync(nodeArchiveFolder(forked), join(inputs.EVIDENCE, "archive"));
     await devnet.startNode(forked.name);
 
     for (const node of plan.nodes) {

@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { readProcedure } from "../../testkit/cli/procedure.ts";
 import { stepsOf } from "../../testkit/cli/terminal.ts";
 
 /** Returns whether OpenSSL, as opposed to LibreSSL, is installed. */
@@ -19,6 +20,9 @@ export function runCommands(directory: string, commands: string): void {
 
 /** Creates `ca.pem`, and `server.pem` and `server.key` for localhost, as the manual describes. */
 export function createPrivateCa(directory: string, serverDays = 365): void {
-  const commands = commandsOf("tls.md").join("").replaceAll("node1.internal", "localhost");
+  const { steps } = readProcedure("deployment.md#use-tls-with-a-private-ca");
+  // The last step verifies the certificate, so it would reject one that expires immediately.
+  const selected = serverDays === 0 ? steps.slice(0, -1) : steps;
+  const commands = ["set -u", "SERVER_NAME=localhost", ...selected.map((step) => step.commands)].join("\n");
   runCommands(directory, commands.replace("-days 365 ", `-days ${serverDays} `));
 }

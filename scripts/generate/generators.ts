@@ -24,6 +24,11 @@ export const GENERATORS: readonly Generator[] = [
   { name: "public-names", script: "scripts/record-public-names.ts", files: ["integration/public-names.txt"] },
   { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/flags.md"] },
   {
+    name: "ingest-errors",
+    script: "scripts/generate/write-ingest-errors.ts",
+    files: ["docs/operators/messages.md"],
+  },
+  {
     name: "fog-sizing",
     script: "scripts/generate/write-fog-sizing.ts",
     files: ["docs/operators/fog-sizing.md", "bench/README.md"],
@@ -40,7 +45,7 @@ export const GENERATORS: readonly Generator[] = [
       "deploy/systemd/*.{service,conf}",
       "deploy/monitoring/**/*.{yaml,json}",
       RENDERED,
-      "docs/operators/{alerts,deployment-reference}.md",
+      "docs/operators/alerts.md",
     ],
     findOmission: () =>
       hasHelm()

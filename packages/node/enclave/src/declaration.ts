@@ -41,7 +41,7 @@ export interface EnclaveDeclaration<Calls extends AnyCalls = AnyCalls> {
   readonly name: string;
   /** ISVPRODID (05 section 2.8). */
   readonly productId: number;
-  /** ISVSVN. Raise it in every release that changes the enclave (docs/operators/measurements.md). */
+  /** ISVSVN. Raise it in every release that changes the enclave (docs/operators/sgx.md#measurements). */
   readonly securityVersion: number;
   readonly calls: Calls;
 }

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
+import { buildSettingsSection } from "../../../../../deploy/reference/page.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { DIFFERENCES } from "../differences.ts";
 import { REFERENCE_PROGRAMS } from "../programs.ts";
@@ -15,7 +16,7 @@ export function buildFlagsPage(): string {
   const [introduction, tables] = readFileSync(FLAGS_PAGE, "utf8").split(MARKER);
   if (tables === undefined)
     throw new Error(`expected this line before the tables in ${FLAGS_PAGE}: ${MARKER}`);
-  return `${introduction}${MARKER}\n${programs.map(({ program, tool }) => sectionOf(program, tool)).join("")}`;
+  return `${introduction}${MARKER}\n${programs.map(({ program, tool }) => sectionOf(program, tool)).join("")}\n${buildSettingsSection()}`;
 }
 
 function sectionOf(program: string, tool: Command): string {
