@@ -1,5 +1,5 @@
 import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
-import { type AlertGroup, capitalize } from "./alert.ts";
+import { type Alert, type AlertGroup, capitalize } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
 import { expiryAlerts } from "./expiry-alerts.ts";
 import { fogAlerts } from "./fog-alerts.ts";
@@ -85,15 +85,15 @@ const INTRODUCTION = `# Alerts
 This page is the runbook for the Prometheus rules in [\`alerts.yaml\`](../../deploy/monitoring/alerts.yaml). See [Monitoring](monitoring.md) to
 load them. The thresholds assume a block every few seconds, so adjust them for your network.
 
-If you use \`mobilecoin fog run\`, run \`mobilecoin fog status\` on the affected host and follow its advice. The options and procedures on this
-page are those of the separate servers.
+If the response differs on a host of \`mobilecoin fog\`, the entry describes that first. In the other entries, \`DATABASE_URL\` and \`--pccs-url\`
+correspond to \`database\` and \`pccs_url\` in the host's \`fog.toml\`. The manual also lists all [emergency tasks](README.md#emergency).
 
 Metrics do not cover the following conditions. Check them separately every hour:
 
 | Check | Action |
 |---|---|
 | Run \`mobilecoin fog-report-cli\` with one of your users' addresses | If it fails, your users cannot be paid. Check the report server, then the active ingest server. |
-| Request \`GET /status\` from the overseer | If the overseer is disabled, enable it, unless the cluster is under maintenance. |
+| Request \`GET /status\` from the overseer, if you run one | If the overseer is disabled, enable it, unless the cluster is under maintenance. |
 
 ## Find the component at fault
 
@@ -112,14 +112,15 @@ A server without the \`chain_\` metrics, such as the reference, names no compone
 
 /** Returns the runbook page that the alerts link to. */
 export function alertsPage(): string {
-  const groups = ALERTS.map(({ title, alerts }) => {
-    const entries = alerts.map(
-      ({ name, severity, lasting, summary, todo }) =>
-        `### ${name}\n\n**${withPlaceholders(summary)}** (${severity}, ${lasting === "0m" ? "fires immediately" : `fires after ${lasting}`}). ${todo}\n`,
-    );
-    return `## ${title}\n\n${entries.join("\n")}`;
-  });
+  const groups = ALERTS.map(({ title, alerts }) => `## ${title}\n\n${alerts.map(formatEntry).join("\n")}`);
   return [INTRODUCTION, ...groups].join("\n");
+}
+
+function formatEntry({ name, severity, lasting, summary, todo, fogHostTodo }: Alert): string {
+  const delay = lasting === "0m" ? "fires immediately" : `fires after ${lasting}`;
+  const opening = `### ${name}\n\n**${withPlaceholders(summary)}** (${severity}, ${delay}).`;
+  if (fogHostTodo === undefined) return `${opening} ${todo}\n`;
+  return `${opening}\n\n**With \`mobilecoin fog\`:** ${fogHostTodo}\n\n**On other servers:** ${todo}\n`;
 }
 
 /** Returns the summary with its Prometheus template expressions replaced by readable placeholders. */

@@ -49,7 +49,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} is waiting because of its votes from before a restart",
-      todo: "The node needs peers that are down, blocks that it cannot fetch, or its earlier settings. Start every validator, read `waiting_reason` in the node's [status](monitoring.md#consensus-node-status), and see [A node waits](restarts.md#a-node-waits). Another restart with the same settings does not help. **Do not delete the votes**, because that can fork the chain.",
+      todo: "The node needs peers that are down, blocks that it cannot fetch, or its earlier settings. After a [restore](restarts.md#restore-a-node), it needs one new block, so send a payment through another node. Start every validator, read `waiting_reason` in the node's [status](monitoring.md#consensus-node-status), and see [A node waits](restarts.md#a-node-waits). Another restart with the same settings does not help. **Do not delete the votes**, because that can fork the chain.",
       example: { 'consensus_stalled{instance="a",cause="storedVotes"}': "1x30" },
       counterexample: {
         'consensus_stalled{instance="a",cause="storedVotes"}': "0x40",
@@ -62,7 +62,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} has pending transactions, but no new block for five minutes",
-      todo: "The nodes cannot reach a quorum. Find out which nodes are down or behind (`ServerIsDown`, `NodeIsBehind`), and check whether `PeersHaveUnknownKeys`, `PeerHasDifferentBlock` or `NodeIsHeldByStoredVotes` is firing. The network resumes automatically once a quorum of nodes can communicate.",
+      todo: "The nodes cannot reach a quorum. Find out which nodes are down or behind (`ServerIsDown`, `NodeIsBehind`), and check whether `PeersHaveUnknownKeys`, `PeerHasDifferentBlock` or `NodeIsHeldByStoredVotes` is firing. If a node has lost its disk, [restore it](restarts.md#restore-a-node). The network resumes automatically once a quorum of nodes can communicate.",
       example: {
         [gauge("cur_num_pending_values", ',instance="a"')]: "3x30",
         [gauge("cur_slot_num", ',instance="a"')]: "9x30",
@@ -79,12 +79,12 @@ export const consensusAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions",
-      todo: "`consensus_peer_reachable` and `mobilecoin doctor` show which peers are not responding. Start them, or repair the connection to their peer ports. A peer with a different enclave, fee configuration or message-signing key also does not count. The node serves again automatically once enough peers respond.",
+      todo: "`consensus_peer_reachable` and `mobilecoin doctor` show which peers are not responding. Start them, or repair the connection to their peer ports. If a peer has lost its disk, [restore it](restarts.md#restore-a-node). A peer with a different enclave, fee configuration or message-signing key also does not count. The node serves again automatically once enough peers respond.",
       example: { [gauge("has_quorum", ',instance="a"')]: "0x30" },
     },
     {
       ...declareAlert("NodeIsBehind"),
-      todo: "The node rejects transactions until it has caught up from the archives in its `tx_source_urls`. Its height does not move during a [long sync](archives.md#the-first-sync), so wait if its log shows progress. Otherwise, check that those archives are reachable, that the node's disk is healthy, and whether `ArchiveIsBehind` is firing.",
+      todo: "The node rejects transactions until it has caught up from the archives in its `tx_source_urls`. Its height does not move during a [long sync](archives.md#the-first-sync), so wait if its log shows progress. Otherwise, check that those archives are reachable, that the node's disk is healthy, and whether `ArchiveIsBehind` is firing. If the ledger is corrupt, [replace it](restarts.md#replace-a-ledger).",
       example: {
         [gauge("cur_slot_num", ',instance="a"')]: "100+1x30",
         [gauge("cur_slot_num", ',instance="b"')]: "90x30",
@@ -110,7 +110,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} does not recognize the signing key of {{ $value }} of its peers",
-      todo: "A peer signs its messages with a different key from the one in `network.toml`, so the node ignores them. `mobilecoin admin-http-gateway` shows both keys in `status`, under `peers_with_unknown_keys`. Ask the peer's operator which key is correct, update the file and restart the node.",
+      todo: "A peer signs its messages with a different key from the one in `network.toml`, so the node ignores them. `mobilecoin admin-http-gateway` shows both keys in `status`, under `peers_with_unknown_keys`. Ask the peer's operator which key is correct, update the file and [restart the node](restarts.md#upgrade-without-downtime).",
       example: { [gauge("peers_with_unknown_keys", ',instance="a"')]: "1x30" },
     },
     {

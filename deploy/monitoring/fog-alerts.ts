@@ -55,11 +55,15 @@ export const fogAlerts: AlertGroup = {
   alerts: [
     {
       ...declareAlert("NoIngestServerIsActive"),
+      fogHostTodo:
+        "A host that has the key normally takes over within 30 seconds. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, and start any stopped host. If the hosts that had the key are lost, [recover from the loss of every host](fog-lost-host.md#recover-from-the-loss-of-every-host).",
       todo: "If `NoIngressKeyIsPublished` is firing, resolve that alert. Otherwise, [fail over](deployment-fog.md#fail-over) to the backup. With `--automatic-failover`, the backup is backing off, or `mobilecoin doctor` with its admin port reports why it cannot take over. If the backup does not have the ingress key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
       ...declareAlert("NoIngressKeyIsPublished"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`. If the database was restored, or a restore was interrupted, [resume Fog](fog-lost-database.md#resume-fog).",
       todo: "This is expected only if you are shutting down Fog, so first find out who retired the key. To resume with it, run `mobilecoin fog-ingest-client --uri URI unretire` and then `activate`, with the URI of a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](deployment-fog.md#bring-up-an-ingest-cluster) with a new key.",
       example: { 'fog_ingest_publishable_keys{instance="a"}': "0x30" },
     },
@@ -69,7 +73,9 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $value }} ingest servers are active at the same time",
-      todo: "This is expected during [key rotation](deployment-fog.md#rotate-the-ingress-key). At any other time, stop all but one of the active servers. Hosts of `fog run` raise this alert only if they scan with the same key, so check that they use the same database.",
+      fogHostTodo:
+        "Two hosts are scanning with the same key, so check that every host has the same `database` in `fog.toml`. [Restart a host](fog-maintenance.md#restart-a-host) after you correct it.",
+      todo: "This is expected during [key rotation](deployment-fog.md#rotate-the-ingress-key). At any other time, stop all but one of the active servers.",
       example: {
         [ingest("mode_is_active", ',instance="a"')]: "1x30",
         [ingest("mode_is_active", ',instance="b"')]: "1x30",
@@ -81,6 +87,8 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "No ingest server holds the published ingress key {{ $labels.ingress_key }}",
+      fogHostTodo:
+        "Keep every host's directory, and start a host that had the key. The others then copy it. If no such host can start, [recover from the loss of every host](fog-lost-host.md#recover-from-the-loss-of-every-host). Until then, users see no new payments.",
       todo: "Stop any rollout, and keep all state files. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the lost key](tasks/07-lost-key.md). Until then, users see no new payments.",
       example: {
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "0x30",
@@ -90,6 +98,8 @@ export const fogAlerts: AlertGroup = {
     {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
+      fogHostTodo:
+        "Do not restart the host that is scanning. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, which names any missing host. Start that host, or [replace it](fog-lost-host.md#replace-one-host) if its machine or disk is lost. If you have only one host, [add a second](fog-quick-start.md#add-a-second-host).",
       todo: `Do not restart or update a key's only holder, because the key could be lost with it. The summary lists the servers that respond, each with its reason. If it lists only the \`active\` one, start the server that is down, which [does not page](monitoring.md#ingest-failover), or [add a backup](deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
@@ -109,6 +119,8 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("IngestIsBehind"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`. It must be able to reach the network's nodes, its archives and the database, and then catches up automatically.",
       todo: "Check the [component that it is waiting for](#find-the-component-at-fault): its ledger, its watcher or the recovery database. If it names none, read the server's log. [Log messages](messages.md#ingest-servers) explains how to respond to each message.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
@@ -121,7 +133,9 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
-      todo: "The server's log message `the recovery database is unreachable` has the reason for each host; see [Troubleshooting](postgresql.md#troubleshooting). Start PostgreSQL, or [fail over](deployment-fog.md#fail-over-the-database) to a replica. The Fog servers reconnect automatically. Until then, no one can pay your users, and users see no new payments.",
+      fogHostTodo:
+        "[Check that PostgreSQL is running and reachable](fog-lost-database.md#check-the-database). Fog reconnects automatically, and your users cannot be paid until then. Only if the database is permanently lost, [promote a standby](fog-lost-database.md#promote-a-standby) or [load a backup](fog-lost-database.md#restore-the-database).",
+      todo: "The server's log message `the recovery database is unreachable` has the reason for each host; see [Troubleshooting](postgresql.md#troubleshooting). Start PostgreSQL, or [fail over](deployment-fog.md#fail-over-the-database) to a replica. Only if every copy is permanently lost, [restore a backup](deployment-fog.md#restore). The Fog servers reconnect automatically. Until then, no one can pay your users, and users see no new payments.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },
     {
@@ -168,11 +182,15 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "warning",
       summary: "The recovery database lost blocks that {{ $labels.instance }} had stored",
+      fogHostTodo:
+        "After a restore or a database failover, [resume Fog](fog-lost-database.md#resume-fog). Otherwise, check that `database` in `fog.toml` leads to a single primary.",
       todo: "This is expected after a restore or a failover to a lagging replica, and ingest scans the blocks again automatically. Complete the [checks after a database failover](deployment-fog.md#fail-over-the-database). If there was no restore or failover, check that `DATABASE_URL` leads to a single primary.",
       example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
     },
     {
       ...declareAlert("ReportsRunOut"),
+      fogHostTodo:
+        "No host is publishing new reports. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, and resolve any ingest or database alert first.",
       todo: `No ingest server is publishing new reports. If \`NoIngressKeyIsPublished\`, \`NoIngestServerIsActive\` or \`IngestIsBehind\` is firing, resolve that alert. Otherwise, check the active server's log, its ledger, its watcher and the recovery database. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest is at most ${REPORT_RESERVE.currentLag} blocks behind, so that a short expiry window alone does not trigger it.`,
       example: {
         [ledger('instance="a"')]: "100+1x30",
@@ -181,6 +199,8 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ServedReportHasExpired"),
+      fogHostTodo:
+        "[Check the database](fog-lost-database.md#check-the-database). If it is healthy, check that every host has the same `database` in `fog.toml`.",
       todo: "If `RecoveryDatabaseIsUnreachable` or `RecoveryDatabaseStandbyIsBehind` is firing, resolve that alert. Otherwise, the server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest.",
       example: {
         [ledger('instance="a"')]: "100x30",
@@ -190,6 +210,8 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ViewIsStuck"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, and resolve any ingest or database alert first. Fog view then catches up automatically.",
       todo: "Check the [component that it is waiting for](#find-the-component-at-fault). If `IngestIsBehind` or `NoIngestServerIsActive` is firing, resolve that alert first. If the server is waiting for `ingest` although ingest is current, read the view server's log. If it is `blocked on an ingress key`, [activate](deployment-fog.md#fail-over) a server that holds that key. Otherwise, the view server reads another database or a lagging replica, so compare its `DATABASE_URL` with that of ingest. A store that has loaded its entire block range is not behind, but a store of the reference does not report that, so silence this alert for it.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
@@ -198,6 +220,8 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("FogLedgerIsBehind"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`. It must be able to reach the network's nodes and archives. If `FogStoreIsFull` is firing, resolve that alert.",
       todo: "Check the [component that it is waiting for](#find-the-component-at-fault), which is usually the watcher or the ledger on its machine. If it names none, look for `FogStoreIsFull`, and read its log. The server catches up without a restart. Meanwhile, wallets miss spent outputs, and phones fail to sync once Fog view is far ahead.",
       example: {
         'chain_source_blocks{instance="a",role="fog-ledger"}': "100+1x30",
@@ -231,6 +255,8 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes",
+      fogHostTodo:
+        "This is normal while a host starts. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, and check its CPU load. If the alert persists, the site may have [outgrown its hosts](deployment-fog.md#move-from-fog-run).",
       todo: "The store cannot load records as fast as they arrive. This is normal at startup. If it persists, [add shards](tasks/08-scale.md).",
       example: { [view("db_fetcher_num_queued_records", ',instance="v"')]: "500x40" },
     },
@@ -247,6 +273,8 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity",
       details: "{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}",
+      fogHostTodo:
+        "[Restart the hosts](fog-maintenance.md#restart-a-host) one at a time, which resizes their maps. On SGX, first sign manifests with larger capacities.",
       todo: 'The store\'s oblivious map cannot grow, and the store stops loading blocks when the map is full. Before that happens, start a replacement with a larger `--omap-capacity` and enough memory for it, or [add a shard](tasks/08-scale.md) for new blocks. A store that has loaded its entire block range does not trigger this alert. If the alert has the label `map="outputs"`, it concerns the output map of a Fog ledger server or router, which holds the whole ledger, so a shard does not help. [Raise `--oblivious-outputs`](tasks/08-scale.md#grow-the-output-map) instead.',
       example: {
         [view("map_entries", ',instance="v"')]: "900x30",
@@ -273,6 +301,8 @@ export const fogAlerts: AlertGroup = {
       summary: "{{ $labels.instance }} has stopped loading blocks and is not ready",
       details:
         "{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}",
+      fogHostTodo:
+        "This host's wallets cannot sync. [Restart the hosts](fog-maintenance.md#restart-a-host) one at a time, which resizes their maps. On SGX, first sign manifests with larger capacities.",
       todo: "The store's oblivious map is full, or its enclave rejected an invalid record. The `Failed adding` log message has the reason. Routers no longer use the store, so unless a replica is ready, users see no payments from the start of a view store's block range onward, and a full key image store makes every sync fail. Restart it with a larger `--omap-capacity`, or [split its block range](tasks/08-scale.md). If the alert has the label `map=\"outputs\"`, it concerns the output map of a Fog ledger server or router. That server rejects all key image and output requests, so its wallets can neither sync nor pay, and its replicas fill up at the same block. [Raise `--oblivious-outputs`](tasks/08-scale.md#grow-the-output-map).",
       example: {
         [view("loading_has_stopped", ',instance="v"')]: "1x30",

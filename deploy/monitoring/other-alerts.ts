@@ -14,6 +14,8 @@ export const archiveAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "{{ $labels.instance }} cannot follow the ledger ({{ $labels.cause }}), so it misses new blocks",
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`. It must be able to reach a quorum of the network's nodes, and one archive. You can list other `archives` in `fog.toml`.",
       todo: "The log message `the ledger cannot follow the network` names the peers or archives. See [A ledger copy is stalled](archives.md#a-ledger-copy-is-stalled). Syncing resumes automatically once the cause is removed.",
       example: { 'ledger_sync_stalled{instance="s",cause="noQuorum"}': "1x30" },
     },
@@ -36,7 +38,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ArchiveIsBehind"),
-      todo: "Lagging nodes and ledger copies depend on this archive to catch up. Check the `ledger-distribution` log for errors from the destination. The most common cause is expired credentials.",
+      todo: "Lagging nodes and ledger copies depend on this archive to catch up. Check the `ledger-distribution` log for errors from the destination. The most common cause is expired credentials. If the archive is lost, [restore it](archives.md#restore-an-archive).",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="d",db_path="/l"}': "100+1x30",
         'ledger_distribution_gauge{op="published_blocks",instance="d"}': "90x30",
@@ -44,7 +46,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ArchiveCannotBeRead"),
-      todo: "The watcher's log gives the reason. Notify the archive's operator. While the archive is unreadable, blocks that only this node signed have no timestamps.",
+      todo: "The watcher's log gives the reason. Notify the archive's operator, who can [restore it](archives.md#restore-an-archive) if its files are lost or corrupt. While the archive is unreadable, blocks that only this node signed have no timestamps.",
       example: {
         'watcher_peer_gauge{op="is_readable",instance="w",remote_responder_id="https://one/"}': "0x30",
       },
@@ -67,6 +69,8 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("WatcherIsBehindOnAllArchives"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, and wait if its first sync is in progress. Otherwise, notify the archives' operators, or list other `archives` in `fog.toml`.",
       todo: "Wait if the watcher's log shows progress in its first sync. Otherwise, no archive has the latest blocks: check the addresses in the watcher's `--sources-path`, that `ledger-distribution` is running on the nodes, and whether `ArchiveIsBehind` or `WatcherReadsNoArchive` is firing. Fog servers that use this watcher wait for it.",
       example: {
         'chain_source_blocks{instance="a",role="watcher"}': "100+1x30",

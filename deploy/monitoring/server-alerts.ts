@@ -29,7 +29,9 @@ export const serverAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
       details: "{{ with $labels.part }} for its {{ . }} part, which is down or keeps restarting{{ end }}",
-      todo: "Resolve this alert first, because servers that depend on this one raise alerts too. Run `mobilecoin doctor` with the server's admin port on the server's own machine. If the connection is refused, read the end of its log, and start it. If it times out, the process is frozen or overloaded, so check the machine's memory and disk, and restart the process. If it responds, Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection. An ingest server [does not raise this alert](monitoring.md#ingest-failover) while another one is active with its key. If the alert has a `part` label, that part of [`fog run`](monitoring.md#fog-hosts) is down, is silent or keeps restarting, so run `mobilecoin fog status` on the host and read its log.",
+      fogHostTodo:
+        "If the alert has a `part` label, that [part](monitoring.md#fog-hosts) is down, is silent or keeps restarting. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, read its log, and start `fog run` if it has stopped. If its machine or disk is lost, [replace it](fog-lost-host.md#replace-one-host). If no other host is left, [recover from the loss of every host](fog-lost-host.md#recover-from-the-loss-of-every-host).",
+      todo: "Resolve this alert first, because servers that depend on this one raise alerts too. Run `mobilecoin doctor` with the server's admin port on the server's own machine. If the connection is refused, read the end of its log, and start it. If it times out, the process is frozen or overloaded, so check the machine's memory and disk, and restart the process. If it responds, Prometheus is scraping an address other than its `--admin-listen-uri`, or a firewall is blocking the connection. An ingest server [does not raise this alert](monitoring.md#ingest-failover) while another one is active with its key.\n\nIf a **validator has lost its disk or its machine**, do not just start it, because it could contradict its lost votes. Follow [Restore a node](restarts.md#restore-a-node). For other lost data, see the [emergency tasks](README.md#emergency).",
       example: { 'up{job="consensus",instance="a"}': "0x30", ...listPod("b", "1x5 stale", "1x5 0x30") },
       exampleLabels: ['instance="a"', 'instance="b"'],
       counterexample: {
@@ -45,7 +47,7 @@ export const serverAlerts: AlertGroup = {
       severity: "critical",
       summary: "A server has disappeared from Prometheus's targets",
       details: ": {{ $value }} missing from {{ or $labels.app $labels.service $labels.job }}",
-      todo: "A workload has [fewer targets than usual](monitoring.md#a-shared-prometheus). Kubernetes lists no target for a pod that is deleted or Pending, so run `kubectl get pods` and `kubectl get events`. The alert ends when a replacement appears, or a day after the target disappeared. If you removed, scaled down or relabeled the server on purpose, silence the alert for that workload for 25 hours. An ingest server [does not raise this alert](monitoring.md#ingest-failover) while another one is active with its key.",
+      todo: "A workload has [fewer targets than usual](monitoring.md#a-shared-prometheus). Kubernetes lists no target for a pod that is deleted or Pending, so run `kubectl get pods` and `kubectl get events`. If a validator has lost its volume, [restore the node](restarts.md#restore-a-node). The alert ends when a replacement appears, or a day after the target disappeared. If you removed, scaled down or relabeled the server on purpose, silence the alert for that workload for 25 hours. An ingest server [does not raise this alert](monitoring.md#ingest-failover) while another one is active with its key.",
       example: { ...listPod("a", "1x40"), ...listPod("b", "1x20 stale"), 'up{app="fog-view"}': "1x20 stale" },
       exampleLabels: ['app=""', 'app="fog-view"'],
       counterexample: {
@@ -58,11 +60,15 @@ export const serverAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ServerIsNotReady"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`. A first sync can take hours, so wait if its log shows progress.",
       todo: "The summary gives the [reason](fog.md#readiness). A first sync or an initial load can take hours, so wait if the log shows progress, and send the server no traffic until it is ready. Otherwise, check the [component that it is waiting for](#find-the-component-at-fault).",
       example: { 'chain_not_ready{instance="a",role="fog-ledger",reason="firstSync"}': "1x30" },
     },
     {
       ...declareAlert("ServerCannotAnswer"),
+      fogHostTodo:
+        "[Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, and follow its advice. The host becomes ready again automatically.",
       todo: "The summary gives the [reason](fog.md#readiness). Check the [component that it is waiting for](#find-the-component-at-fault). The server becomes ready again automatically, so restart it only to correct an option. If every replica is affected, wallets cannot sync.",
       example: { 'chain_not_ready{instance="a",role="fog-view-router",reason="storesUnavailable"}': "1x30" },
     },

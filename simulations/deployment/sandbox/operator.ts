@@ -72,7 +72,7 @@ export class Operator {
   /** Creates the keys, certificates and origin block that every deployment starts from. */
   async createNetworkFiles(): Promise<void> {
     await this.follow("tasks/02-certificates.md#create-the-certificates");
-    await this.follow("deployment.md");
+    await this.follow("deployment.md#create-the-networks-files");
   }
 
   /** Runs the `sh` blocks of a page in the operator manual, up to the first one that starts a server in a terminal. */
