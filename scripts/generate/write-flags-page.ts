@@ -1,5 +1,5 @@
 /** Writes the manual's tables of the reference programs' options. */
 import { writeFileSync } from "node:fs";
-import { buildFlagsPage, FLAGS_PAGE } from "../../apps/cli/src/reference/testing/flags-page.ts";
+import { buildFlagsPage, FLAGS_PAGE } from "./flags-page.ts";
 
 writeFileSync(FLAGS_PAGE, buildFlagsPage());

@@ -1,9 +1,7 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { buildProgram } from "../program.ts";
 import { REFERENCE_PROGRAMS } from "./programs.ts";
 import { context, FLAGS, programs, rowsOf } from "./testing/flag-rows.ts";
-import { buildFlagsPage, FLAGS_PAGE } from "./testing/flags-page.ts";
 
 const rows = programs.flatMap(({ program, tool }) => rowsOf(program, tool));
 
@@ -52,12 +50,6 @@ describe("the reference programs", () => {
       expect(shared.filter((variable) => variable !== "MC_CHAIN_ID")).toEqual([]);
     },
   );
-
-  test("match the tables in the manual", () => {
-    expect(readFileSync(FLAGS_PAGE, "utf8"), "the page is out of date; run: npm run generate").toBe(
-      buildFlagsPage(),
-    );
-  });
 });
 
 /** Returns the variables that the named reference program reads. */

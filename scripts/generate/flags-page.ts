@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
-import { buildSettingsSection } from "../../../../../deploy/reference/page.ts";
-import { IgnoredOption } from "../../options/ignored-option.ts";
-import { DIFFERENCES } from "../differences.ts";
-import { REFERENCE_PROGRAMS } from "../programs.ts";
-import { programs, rowsOf } from "./flag-rows.ts";
+import { IgnoredOption } from "../../apps/cli/src/options/ignored-option.ts";
+import { DIFFERENCES } from "../../apps/cli/src/reference/differences.ts";
+import { REFERENCE_PROGRAMS } from "../../apps/cli/src/reference/programs.ts";
+import { programs, rowsOf } from "../../apps/cli/src/reference/testing/flag-rows.ts";
+import { buildSettingsSection } from "../../deploy/reference/page.ts";
 
-export const FLAGS_PAGE = fileURLToPath(new URL("../../../../../docs/operators/flags.md", import.meta.url));
+export const FLAGS_PAGE = fileURLToPath(new URL("../../docs/operators/flags.md", import.meta.url));
 const MARKER = "<!-- The rest of this page is generated. To update it, run: npm run generate -->";
 
 /** Returns the page's handwritten introduction, followed by the current tables. Throws if the page has no marker. */
