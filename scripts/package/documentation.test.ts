@@ -8,7 +8,9 @@ const root = join(import.meta.dirname, "../..");
 const combined = collectDocumentation(root);
 
 function isInstalled(documents: typeof combined, target: string): boolean {
-  return documents.has(target) || documents.keys().some((path) => path.startsWith(posix.join(target, "/")));
+  return (
+    documents.has(target) || [...documents.keys()].some((path) => path.startsWith(posix.join(target, "/")))
+  );
 }
 
 test("the combined package has every page that the programs and the deployment files cite", () => {

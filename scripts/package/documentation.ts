@@ -73,7 +73,7 @@ export function relinkPage(
       if (href === undefined) return code;
       const label = relinkPage(rawLabel, source, paths, describeLocation);
       const target = posix.join(posix.dirname(source), href).replace(/\/$/, "");
-      const isDirectory = paths.values().some((path) => path.startsWith(`${target}/`));
+      const isDirectory = [...paths.values()].some((path) => path.startsWith(`${target}/`));
       const installed = isDirectory ? target : paths.get(target);
       if (installed === undefined) return `${label} (\`${target}\` in ${describeLocation(target)})`;
       return `${prefix}[${label}](${posix.relative(directory, installed) || "."}${anchor})`;
