@@ -57,14 +57,18 @@ function listGuides(): string {
   ]).join("\n");
 }
 
-/** Returns the pages that a section lists by name. A nested section is represented by its first page. */
+/** Returns the pages that a section lists by name. A nested section is represented by its first page, or else by its subsections. */
 function listNamedPages({ entries }: Section): (readonly [page: string, label: string])[] {
   return entries.flatMap((entry) => {
     if (typeof entry === "string") return PAGES.includes(entry) ? [[entry, readHeading(entry)] as const] : [];
     if (!("title" in entry)) return [entry];
     const pages = entry.entries.filter((inner) => typeof inner === "string" || !("title" in inner));
+    if (pages.length === 0) return listNamedPages(entry);
     return listNamedPages({ ...entry, entries: pages })
       .slice(0, 1)
-      .map(([page]) => [page, entry.title] as const);
+      .map(
+        ([page, label]) =>
+          [page, label.startsWith(entry.title) ? label : `${entry.title}: ${label}`] as const,
+      );
   });
 }
