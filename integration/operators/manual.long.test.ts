@@ -340,13 +340,16 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
       BACKUP: "insecure-fog-ingest://localhost:4644/",
       PEERS: "insecure-igp://localhost:4634/",
       FOG_URL,
+      MC_CHAIN_ID: "example",
     });
     await pay();
   });
 
   test("recover from a lost key", async () => {
     await loseIngest(4634);
-    const LOST_KEY = await operator.run(`mobilecoin fog-report-cli --fog-url ${FOG_URL} --no-validate`);
+    const LOST_KEY = await operator.run(
+      `mobilecoin fog-report-cli --chain-id example --fog-url ${FOG_URL} --no-validate`,
+    );
     const { output } = await follow("tasks/07-lost-key.md", { LOST_KEY, NEW: await startIngest(4635) });
     expect(JSON.parse(output)).toHaveLength(1);
     await pay();
