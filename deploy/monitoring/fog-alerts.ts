@@ -99,7 +99,7 @@ export const fogAlerts: AlertGroup = {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
       fogHostTodo:
-        "Do not restart the host that is scanning. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, which names any missing host. Start that host, or [replace it](fog-lost-host.md#replace-one-host) if its machine or disk is lost. If you have only one host, [add a second](fog-quick-start.md#add-a-second-host).",
+        "If your public URL leads only to a lost host, users can neither sync nor be paid, so point it at a surviving host first. Do not restart the host that is scanning. [Check the host](fog-maintenance.md#check-a-host) with `mobilecoin fog status`, which names any missing host. Start that host, or [replace it](fog-lost-host.md#replace-one-host) if its machine or disk is lost. If you have only one host, [add a second](fog-quick-start.md#add-a-second-host).",
       todo: `Do not restart or update a key's only holder, because the key could be lost with it. The summary lists the servers that respond, each with its reason. If it lists only the \`active\` one, start the server that is down, which [does not page](monitoring.md#ingest-failover), or [add a backup](deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
@@ -134,7 +134,7 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
       fogHostTodo:
-        "[Check that PostgreSQL is running and reachable](fog-lost-database.md#check-the-database). Fog reconnects automatically, and your users cannot be paid until then. Only if the database is permanently lost, [promote a standby](fog-lost-database.md#promote-a-standby) or [load a backup](fog-lost-database.md#restore-the-database).",
+        "[Check that PostgreSQL is running and reachable](fog-lost-database.md#check-the-database). Fog reconnects automatically, and your users can neither send nor receive payments until then. Only if the database is permanently lost, [promote a standby](fog-lost-database.md#promote-a-standby) or [load a backup](fog-lost-database.md#restore-the-database).",
       todo: "The server's log message `the recovery database is unreachable` has the reason for each host; see [Troubleshooting](postgresql.md#troubleshooting). Start PostgreSQL, or [fail over](deployment-fog.md#fail-over-the-database) to a replica. Only if every copy is permanently lost, [restore a backup](deployment-fog.md#restore). The Fog servers reconnect automatically. Until then, no one can pay your users, and users see no new payments.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },
