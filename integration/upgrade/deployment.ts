@@ -2,30 +2,40 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { Operator, type Procedure } from "../../testkit/cli/procedure.ts";
 import { installCommand, type Release, type Step, Terminal } from "../../testkit/cli/terminal.ts";
 
 /** The manual uses the ports from 4600 to 4799. */
 const MANUAL_PORTS = { first: 4600, count: 200, pattern: /\b4[67]\d\d\b/g };
 
 /** A replacement for `systemctl start`, `stop` and `restart`. A start fails if the server exits before it is running. */
-const SYSTEMCTL = `systemctl() {
-  local action=$1 unit; shift
-  if [ $action != start ]; then
-    for unit; do kill $(< units/$unit.pid) || return; done
-    for unit; do wait $(< units/$unit.pid) || return; cat units/$unit.log >> units/$unit.earlier.log; done
-  fi
-  if [ $action = stop ]; then return; fi
-  for unit; do : > units/$unit.log; bash units/$unit >> units/$unit.log 2>&1 < /dev/null & echo $! > units/$unit.pid; done
+const SYSTEMCTL = `action=$1; shift
+cd units
+if [ $action != start ]; then
+  for unit; do kill $(< $unit.pid) || exit; done
   for unit; do
-    until grep -qE 'Ctrl-C|waiting for the lease' units/$unit.log; do
-      kill -0 $(< units/$unit.pid) 2> /dev/null || { tail -n 3 units/$unit.log; return 1; }
-      sleep 0.2
-    done
+    until [ -s $unit.status ]; do sleep 0.1; done
+    [ $(< $unit.status) = 0 ] || exit
+    cat $unit.log >> $unit.earlier.log
   done
-}`;
+fi
+if [ $action = stop ]; then exit 0; fi
+for unit; do
+  : > $unit.log; : > $unit.status
+  (
+    env -i bash -c "cd ..; source units/$unit.env; source units/$unit" & echo $! > $unit.pid
+    wait $!; echo $? > $unit.status
+  ) >> $unit.log 2>&1 < /dev/null &
+done
+for unit; do
+  until grep -qE 'Ctrl-C|waiting for the lease' $unit.log; do
+    if [ -s $unit.status ]; then tail -n 3 $unit.log; exit 1; fi
+    sleep 0.2
+  done
+done`;
 
 /** A replacement for `journalctl --unit UNIT --since TIME`. It prints the whole log of the unit's latest run. */
-const JOURNALCTL = "journalctl() { cat units/$2.log; }";
+const JOURNALCTL = "cat units/$2.log";
 
 /** The instance names that the manual uses. `#` is the server's number. */
 const INSTANCES: Readonly<Record<string, string>> = {
@@ -38,23 +48,32 @@ const INSTANCES: Readonly<Record<string, string>> = {
 
 export class Deployment implements Disposable {
   readonly directory: string;
-  readonly #terminal: Terminal;
+  readonly #operator: Operator;
+  readonly #setup: Terminal;
+  #terminal: Terminal;
   readonly #ports: readonly number[];
   readonly #counts = new Map<string, number>();
 
-  private constructor(directory: string, terminal: Terminal, ports: readonly number[]) {
+  private constructor(directory: string, env: NodeJS.ProcessEnv, ports: readonly number[]) {
     this.directory = directory;
-    this.#terminal = terminal;
+    this.#operator = new Operator(directory, { PATH: env.PATH });
+    this.#setup = new Terminal(directory, env);
+    this.#terminal = this.#setup;
     this.#ports = ports;
   }
 
   static async create(directory: string, release: Release, env: NodeJS.ProcessEnv): Promise<Deployment> {
     mkdirSync(join(directory, "units"), { recursive: true });
     const ports = await freePorts(MANUAL_PORTS.count);
-    const terminal = new Terminal(directory, { ...env, PATH: installCommand(directory, release) });
-    const deployment = new Deployment(directory, terminal, ports);
-    await deployment.shell(`${SYSTEMCTL}\n${JOURNALCTL}`);
-    return deployment;
+    const PATH = installCommand(directory, release);
+    for (const [name, script] of Object.entries({ systemctl: SYSTEMCTL, journalctl: JOURNALCTL }))
+      writeFileSync(join(directory, "bin", name), `#!/bin/bash\n${script}\n`, { mode: 0o755 });
+    return new Deployment(directory, { ...env, PATH }, ports);
+  }
+
+  /** Runs later steps in a new `set -eu` shell that has only a procedure's inputs. */
+  async openShell(procedure: Procedure, inputs: Readonly<Record<string, string>>): Promise<void> {
+    this.#terminal = await this.#operator.follow({ ...procedure, steps: [] }, inputs);
   }
 
   /** Replaces the manual's ports, including those that a loop over the three nodes writes as `470$N`. */
@@ -68,12 +87,13 @@ export class Deployment implements Disposable {
     return this.#terminal.run({ isServer: false, commands: this.mapPorts(commands) });
   }
 
-  /** Runs a step. A server step becomes a unit, or one unit per node if it is a loop. */
+  /** Runs a step. A server step becomes a unit with the shell's variables, or one unit per node if it is a loop. */
   run({ isServer, commands }: Step): Promise<void> {
     if (!isServer) return this.shell(commands);
     const [, body] = /^for N in 1 2 3; do (.*) & done/.exec(commands) ?? [];
     const scripts = body === undefined ? [commands] : [1, 2, 3].map((node) => `N=${node}\n${body}`);
-    return this.shell(`systemctl start ${scripts.map((script) => this.#addUnit(script)).join(" ")}`);
+    const units = scripts.map((script) => this.#addUnit(script)).join(" ");
+    return this.shell(`for UNIT in ${units}; do export -p > units/$UNIT.env; done\nsystemctl start ${units}`);
   }
 
   #addUnit(script: string): string {
@@ -90,6 +110,7 @@ export class Deployment implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    this.#terminal.close();
+    this.#operator[Symbol.dispose]();
+    this.#setup.close();
   }
 }

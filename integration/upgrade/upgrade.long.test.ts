@@ -22,20 +22,29 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 // The procedure replaces the enclaves, so it does not apply to a release that has the current ones.
 const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave(release.version))!;
 
-const PROCEDURES: readonly { page: string; inputs?: string }[] = [
-  { page: "tasks/09-upgrade-enclave.md" },
-  ...["ingest4", "ingest3"].flatMap((name) => [
-    { page: "drills.md#simulate-a-microcode-update", inputs: `INSTANCE=${name} SEAL=${name}.seal` },
-    {
-      page: "tasks/10-update-microcode.md#ingest-servers",
-      inputs: "SERVERS='insecure-fog-ingest://localhost:4646/ insecure-fog-ingest://localhost:4647/'",
-    },
-  ]),
-  {
-    page: "tasks/10-update-microcode.md#consensus-nodes",
-    inputs: "NODE=node2 SEALED_KEY=node2/sealed-key NETWORK=wallets.json",
-  },
-];
+const MC_USER_CAPACITY = "65536";
+
+/** Returns each procedure's page and inputs, in order. */
+function listProcedures(deployment: Deployment, DATABASE_URL: string): [string, Record<string, string>][] {
+  const ENCLAVE = "--enclave-mode worker --development-root attestation";
+  const SERVERS = deployment.mapPorts(
+    "insecure-fog-ingest://localhost:4646/ insecure-fog-ingest://localhost:4647/",
+  );
+  return [
+    [
+      "tasks/09-upgrade-enclave.md",
+      { DATABASE_URL, ENCLAVE, MC_CHAIN_ID: "example", MC_LEDGER_DB: "node1/ledger", MC_USER_CAPACITY },
+    ],
+    ["drills.md#simulate-a-microcode-update", { INSTANCE: "ingest4", SEAL: "ingest4.seal" }],
+    ["tasks/10-update-microcode.md#ingest-servers", { SERVERS }],
+    ["drills.md#simulate-a-microcode-update", { INSTANCE: "ingest3", SEAL: "ingest3.seal" }],
+    ["tasks/10-update-microcode.md#ingest-servers", { SERVERS }],
+    [
+      "tasks/10-update-microcode.md#consensus-nodes",
+      { NODE: "node2", SEALED_KEY: "node2/sealed-key", NETWORK: "wallets.json" },
+    ],
+  ];
+}
 
 test(`an upgrade from release ${version} loses and repeats no payment`, { timeout: 1_800_000 }, async ({
   skip,
@@ -49,7 +58,9 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   using fogDatabase = temporaryPostgres();
   using walletDatabase = temporaryPostgres();
   using deployment = await Deployment.create(directory, previous, {
-    ...process.env,
+    AWS_EC2_METADATA_DISABLED: "true",
+    HOME: directory,
+    MC_USER_CAPACITY,
     DATABASE_URL: fogDatabase.url,
     MC_WALLET_DATABASE_URL: walletDatabase.url,
   });
@@ -65,9 +76,10 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await checkProgress("rolling back an in-place ingest upgrade");
 
   installCommand(directory);
-  for (const { page, inputs = "" } of PROCEDURES) {
-    await deployment.shell(inputs);
-    for (const [index, step] of readProcedure(page).steps.entries()) {
+  for (const [page, inputs] of listProcedures(deployment, fogDatabase.url)) {
+    const procedure = readProcedure(page);
+    await deployment.openShell(procedure, inputs);
+    for (const [index, step] of procedure.steps.entries()) {
       await deployment.run(step);
       if (!step.isServer && !leavesNodesStopped(step))
         await checkProgress(`${page}, code block ${index + 1}`);
@@ -117,7 +129,6 @@ async function bringUp(deployment: Deployment, release: Release): Promise<void> 
     if (step.commands.includes("mobilecoin wallet-service")) break;
     await deployment.run(step);
   }
-  await deployment.shell("export MC_USER_CAPACITY=65536");
   for (const port of WALLET_PORTS) {
     await deployment.run({
       isServer: true,
