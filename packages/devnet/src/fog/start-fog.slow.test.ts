@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -17,11 +17,15 @@ test("V8 does not optimize the database, but still optimizes the curve code", ()
     const account = AccountKey.fromMnemonic(generateMnemonic());
     for (let i = 0n; i < 200n; i++) account.subaddress(i);`;
   const flags = ["--allow-natives-syntax", "--trace-wasm-compilation-times", "--wasm-sync-tier-up"];
-  const trace = execFileSync(process.execPath, [...flags, "--input-type=module", "--eval", script], {
+  // V8 does not repeat a write to a full pipe, so the trace goes to a file.
+  const path = join(directory, "trace");
+  const file = openSync(path, "a");
+  onTestFinished(() => closeSync(file));
+  execFileSync(process.execPath, [...flags, "--input-type=module", "--eval", script], {
     cwd: import.meta.dirname,
-    encoding: "utf8",
-    maxBuffer: 2 ** 26,
+    stdio: ["ignore", file, "pipe"],
   });
+  const trace = readFileSync(path, "utf8");
 
   // PostgreSQL is the only module with a function whose index is this high.
   const postgres = /(\w+)#3000 using Liftoff/.exec(trace)?.[1];
