@@ -34,6 +34,16 @@ function renderSpecs(chart: string, values: object) {
   return new Map(objects.map(({ kind, metadata, spec }) => [`${kind}/${metadata.name}`, spec]));
 }
 
+/** An ingress may gain paths, but must keep each one that it had. */
+function allowNewPaths(spec: object): object {
+  const rule = z.looseObject({ http: z.object({ paths: z.array(z.looseObject({})) }) });
+  const { rules } = z.object({ rules: z.array(rule) }).parse(spec);
+  return {
+    ...spec,
+    rules: rules.map((old) => ({ ...old, http: { paths: expect.arrayContaining(old.http.paths) } })),
+  };
+}
+
 /** Separates the requests of a container's probes from its other settings. */
 function splitContainer({ startupProbe, livenessProbe, readinessProbe, ...settings }: ContainerSpec) {
   const probes = [startupProbe, livenessProbe, readinessProbe].map(
@@ -82,7 +92,9 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
       for (const [name, { template, ...spec }] of renderSpecs(chart, values)) {
         // This policy gains a port for each new metrics endpoint.
         if (name === "NetworkPolicy/metrics") continue;
-        expect(current.get(name), name).toMatchObject(spec);
+        expect(current.get(name), name).toMatchObject(
+          name.startsWith("Ingress/") ? allowNewPaths(spec) : spec,
+        );
         if (template === undefined) continue;
 
         if (template.metadata.labels.app === "consensus-node")

@@ -55,7 +55,10 @@ export async function expectWithinBudget(
       "large polls",
     )
     .toEqual([]);
-  const rejected = log.filter(({ path, status }) => !path.endsWith(".pb") && [404, 429].includes(status));
+  // The public ingresses do not route the optional held requests. Each attempt still counts against the budget.
+  const rejected = log
+    .filter(({ path, status }) => !(status === 404 && path.endsWith("/WaitForBlock")))
+    .filter(({ path, status }) => !path.endsWith(".pb") && [404, 429].includes(status));
   expect.soft(rejected, "unrouted or rate-limited calls").toEqual([]);
 }
 
