@@ -10,7 +10,7 @@ interface Pace {
   readonly mayHold: boolean;
 }
 
-/** Tells the scheduler how closely the app is being watched. Calls may cross a worker boundary. */
+/** Provides the scheduler with the sync interval that suits the app's visibility. Calls may cross a worker boundary. */
 export interface AppActivity {
   readonly readPace: () => Pace | Promise<Pace>;
   /** Sets the function that starts a sync immediately. A restarted engine replaces the previous function. */

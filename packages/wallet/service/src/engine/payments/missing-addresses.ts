@@ -46,9 +46,9 @@ export async function deferUncertainConflict<T>(
     } catch (error) {
       const { wallet } = account.opened;
       const isConflict = isKeyError(error) && readKeyRejection(error) !== "cancelled";
-      const skipsBlocks =
+      const isPartialImport =
         ledger.verifiesBlocks && account.record.isImported && wallet.coverage.kind === "fromBlock";
-      if (!isConflict || !(skipsBlocks || OVER_FOG.includes(wallet.coverage.kind))) throw error;
+      if (!isConflict || !(isPartialImport || OVER_FOG.includes(wallet.coverage.kind))) throw error;
       if ((await wallet.payment(idempotencyKey))?.outcome === "paid") throw error;
       const blockIndex = await wallet.findUnfundedLock(idempotencyKey);
       if (blockIndex !== undefined && mayLackOutputs(account, blockIndex)) {
@@ -57,7 +57,7 @@ export async function deferUncertainConflict<T>(
           unknown,
           { idempotencyKey },
           "unrecorded",
-          skipsBlocks ? IMPORT_ADVICE : ADVICE,
+          isPartialImport ? IMPORT_ADVICE : ADVICE,
         );
       }
       if (isRepeat) throw error;
