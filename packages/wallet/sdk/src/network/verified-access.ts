@@ -11,6 +11,7 @@ import type { BlockRange } from "./block-range.ts";
 import { missingBlock } from "./call-failure.ts";
 import type { ConsensusConnection } from "./consensus-connection.ts";
 import type { FogAccess, KeyKind, LedgerAccess, NetworkState, NetworkStateOptions } from "./ledger-access.ts";
+import { readLedgerBlock } from "./read-ledger-block.ts";
 
 /** How long scans share one poll of the nodes, in milliseconds. */
 const HEIGHTS_LIFETIME_MS = 1_000;
@@ -145,7 +146,7 @@ export class VerifiedAccess implements LedgerAccess {
   async txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
     const index = await this.findVerified("output", publicKey);
     if (index === undefined) return undefined;
-    const block = await this.#readBlock(index);
+    const block = await readLedgerBlock(this, index);
     return block.firstTxOutIndex + BigInt(findPosition(block, "output", publicKey));
   }
 
@@ -159,7 +160,7 @@ export class VerifiedAccess implements LedgerAccess {
     if (hint !== undefined) await this.#poll();
     const { blockCount } = await this.heights();
     if (hint !== undefined && hint < blockCount) {
-      if (findPosition(await this.#readBlock(hint), kind, key) >= 0) return hint;
+      if (findPosition(await readLedgerBlock(this, hint), kind, key) >= 0) return hint;
     }
 
     if (range === undefined) throw unknownAbsence(kind);
@@ -185,11 +186,6 @@ export class VerifiedAccess implements LedgerAccess {
         if (findPosition(block, kind, key) >= 0) return block.index;
     }
     return undefined;
-  }
-
-  async #readBlock(index: BlockIndex): Promise<ScannedBlock> {
-    for await (const block of this.blocks(index, index + 1n)) return block;
-    throw missingBlock("NodeUnavailable", index);
   }
 
   #poll(): Promise<LedgerHeights> {

@@ -1,9 +1,9 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
-import { missingBlock } from "../network/call-failure.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
+import { readLedgerBlock } from "../network/read-ledger-block.ts";
 import { findBlockBefore } from "./find-block-before.ts";
 
 /** The newest blocks are always scanned, because Fog may lag and a new account's first payment may just have arrived. */
@@ -91,10 +91,7 @@ function parseStartTime(month: string): bigint {
 
 /** Returns one block from a ledger or from Fog. */
 export async function readBlock(network: FogAccess | LedgerAccess, index: BlockIndex) {
-  if ("blocks" in network) {
-    for await (const block of network.blocks(index, index + 1n)) return block;
-    throw missingBlock("NodeUnavailable", index);
-  }
+  if ("blocks" in network) return readLedgerBlock(network, index);
   if (network.readBlock === undefined) throw new TypeError("planScan needs a connection that serves blocks");
   return network.readBlock(index);
 }

@@ -9,6 +9,7 @@ import type { WalletState } from "../../account/state/wallet-state.ts";
 import { rangeOf } from "../../account/subaddresses/subaddress-book.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { LedgerAccess } from "../../network/ledger-access.ts";
+import { readLedgerBlock } from "../../network/read-ledger-block.ts";
 
 const CONCURRENT_READS = 16;
 
@@ -36,13 +37,11 @@ export async function applyEarlierHistory(
   );
   state.track([...new Set(outputs.map(({ subaddressIndex }) => subaddressIndex))].map(rangeOf));
 
-  const readBlock = async (index: bigint) => {
-    for await (const block of ledger.blocks(index, index + 1n)) return block;
-    throw missingBlock("NodeUnavailable", index);
-  };
   using checker = state.createChecker();
   for (let start = 0; start < indices.length; start += CONCURRENT_READS) {
-    const reads = indices.slice(start, start + CONCURRENT_READS).map(readBlock);
+    const reads = indices
+      .slice(start, start + CONCURRENT_READS)
+      .map((index) => readLedgerBlock(ledger, index));
     for (const block of await abortable(Promise.all(reads), signal)) {
       const checked = await checker.check([block]);
       // Fog has not named the spend of any other output, which would therefore appear unspent.

@@ -8,6 +8,7 @@ import type { WalletState } from "../../account/state/wallet-state.ts";
 import type { Subaddresses } from "../../account/subaddresses/subaddress-book.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../../network/ledger-access.ts";
+import { readLedgerBlock } from "../../network/read-ledger-block.ts";
 import { checkedBlocks } from "../../scan/checked-blocks.ts";
 import { checkHere, InlineChecker, type OutputChecker } from "../../scan/output-checker.ts";
 import type { BlockOutputs, ScannedBlock } from "../../scan/scanned-block.ts";
@@ -212,9 +213,8 @@ export class LedgerSource implements AccountSource {
       : new InlineChecker(options);
   }
 
-  async readBlock(index: bigint): Promise<BlockOutputs> {
-    for await (const block of this.#ledger.blocks(index, index + 1n)) if (block.index === index) return block;
-    throw missingBlock("NodeUnavailable", index);
+  readBlock(index: bigint): Promise<BlockOutputs> {
+    return readLedgerBlock(this.#ledger, index);
   }
 
   lookAt(subaddresses: Subaddresses): void {
