@@ -80,6 +80,11 @@ export class Services {
 
   #relay(listen: Endpoint, service: string, port: string, pod: string | undefined): void {
     createServer({ noDelay: true }, (socket) => {
+      // A connection that the client has already reset has no address, so no policy can be applied to it.
+      if (socket.remoteAddress === undefined) {
+        socket.destroy();
+        return;
+      }
       const labels = this.#pods.find(({ address }) => address === socket.remoteAddress)?.labels ?? {};
       const endpoints = this.endpoints({ labels }, service, port);
       const endpoint = pod === undefined ? endpoints.values().next().value : endpoints.get(pod);
