@@ -10,7 +10,8 @@ import {
 } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { formatNetworkConfig, type NetworkConfig, parseNetworkConfig } from "@mobilecoin-ts/consensus";
 import { bytesToHex, encodeEd25519PrivateDer } from "@mobilecoin-ts/crypto";
 import {
   clientResponderId,
@@ -18,14 +19,18 @@ import {
   devnetAccount,
   NetworkAccess,
   type NetworkPlan,
+  type NodePlan,
   nodeArchiveFolder,
   peerResponderId,
 } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { Wallet } from "@mobilecoin-ts/sdk";
+import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { Operator, readProcedure } from "../../testkit/cli/procedure.ts";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
+import { Operator, readProcedure, sliceProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";
 
 const unitFiles = fileURLToPath(new URL("../../deploy/systemd", import.meta.url));
@@ -40,15 +45,20 @@ const sources = join(settings, "watcher.toml");
 const ARCHIVE = join(state, "node0/archive");
 const BACKUP = join(directory, "node2.tar.gz");
 const PATHS = { LEDGER: "ledger", SEALED_KEY: "signing-key" };
+/** The indices of the nodes with which the network starts. */
+const PLANNED = [0, 1, 2];
 const LONG = { timeout: 900_000 };
 
 let plan: NetworkPlan;
+/** The three planned nodes, and a fourth one that joins later. */
+let nodes: readonly NodePlan[];
 let operator: Operator;
 
 /** Emulates systemd: runs each unit's command in its directory with its environment file, and stops it with SIGTERM. */
 const SYSTEMCTL = `#!/bin/bash
 action=$1; shift
 if [ "$action $1" = "enable --now" ]; then action=start; shift; fi
+if [ "$action $1" = "disable --now" ]; then action=stop; shift; fi
 for unit; do
   name=\${unit#*@}; running='${directory}'/$unit.pid
   if [ $action != start ] && [ -e "$running" ]; then
@@ -79,8 +89,8 @@ function adapt(commands: string): string {
     .replaceAll("chown -R mobilecoin:", `chown -R ${userInfo().uid}`);
 }
 
-const follow = (link: string, inputs: Readonly<Record<string, string>>) =>
-  operator.follow(readProcedure(link), inputs, adapt);
+const follow = (link: string, inputs: Readonly<Record<string, string>>, start = 0, end?: number) =>
+  operator.follow(sliceProcedure(readProcedure(link), start, end), inputs, adapt);
 const run = (commands: string) => operator.follow({ inputs: [], steps: [{ isServer: false, commands }] });
 const listClientUris = () => plan.nodes.map((node) => `insecure-mc://${clientResponderId(node)}`).join();
 const readLog = (name: string) =>
@@ -88,13 +98,19 @@ const readLog = (name: string) =>
 
 /** Returns the inputs that identify a node. */
 function identify(index: number) {
-  const { name, adminPort } = plan.nodes[index]!;
+  const { name, adminPort } = nodes[index]!;
   return { NAME: name, ADMIN_URI: `insecure-mca://127.0.0.1:${adminPort}/` };
 }
 
 async function readLatestBlock(path = join(state, "node0/ledger")) {
   await using store = LedgerStore.open(path, { readOnly: true });
   return store.latestBlock();
+}
+
+async function pay(wallet: Wallet): Promise<void> {
+  await wallet.sync();
+  const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
+  await payment.confirmed();
 }
 
 /** Sends payments until `work` finishes. Fails if a payment fails, or if none is confirmed in that time. */
@@ -105,9 +121,7 @@ async function payDuring(work: () => Promise<unknown>): Promise<void> {
   const done = new AbortController();
   const paying = (async () => {
     while (!done.signal.aborted) {
-      await wallet.sync();
-      const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
-      await payment.confirmed();
+      await pay(wallet);
       confirmed++;
       // Leave the CPU to the servers most of the time.
       await sleep(PAUSE_MS);
@@ -122,12 +136,76 @@ async function payDuring(work: () => Promise<unknown>): Promise<void> {
   }
 }
 
+/** Sends a payment, and waits until the specified nodes have the same block for it. */
+async function expectAgreement(...indices: readonly number[]): Promise<void> {
+  await using ledger = await NetworkAccess.open({ ...plan, nodes: indices.map((index) => nodes[index]!) });
+  await pay(new Wallet({ account: devnetAccount(0), ledger }));
+  const block = ledger.store.latestBlock();
+  for (const store of ledger.stores) await expect.poll(() => store.latestBlock()).toEqual(block);
+}
+
+/** Waits until a node passes a check, and returns the output. Runs in this process to save CPU time. */
+async function check(index: number, condition: "voting" | "safe-to-stop"): Promise<string> {
+  const result = await mobilecoinHere([
+    "consensus-tool",
+    "check",
+    identify(index).ADMIN_URI,
+    "--for",
+    condition,
+    "--wait",
+    "600",
+  ]);
+  expect(result).toMatchObject({ status: 0 });
+  return result.out;
+}
+
+async function restart(index: number, whileDown?: () => Promise<void>): Promise<void> {
+  await run(`systemctl stop mobilecoin-consensus-node@node${index}`);
+  await whileDown?.();
+  await run(`systemctl start mobilecoin-consensus-node@node${index}`);
+  await check(index, "voting");
+}
+
+/** Restarts the planned nodes one at a time. `whileLastIsDown` runs when the others have their new settings. */
+async function restartInTurn(whileLastIsDown?: () => Promise<void>): Promise<void> {
+  for (const index of PLANNED) {
+    await check(index, "safe-to-stop");
+    await restart(index, index === PLANNED.at(-1) ? whileLastIsDown : undefined);
+  }
+}
+
+const readNetwork = (index: number) =>
+  parseNetworkConfig(readFileSync(join(state, `node${index}/network.toml`), "utf8"), "toml");
+
+function writeNetwork(index: number, config: NetworkConfig): void {
+  writeFileSync(join(state, `node${index}/network.toml`), formatNetworkConfig(config, "toml"));
+}
+
+/** Edits the network files of the three planned nodes. */
+function editNetworks(edit: (config: NetworkConfig, index: number) => Partial<NetworkConfig>): void {
+  for (const index of PLANNED) {
+    const config = readNetwork(index);
+    writeNetwork(index, { ...config, ...edit(config, index) });
+  }
+}
+
+/** Returns a node's peer URI with the public key that `network new-key` has printed. */
+function createPeerUri(node: NodePlan, output: string): ServiceUri {
+  const key = /^[0-9a-f]{64}/m.exec(output)?.[0];
+  return new ServiceUri("consensusPeer", `insecure-mcp://${peerResponderId(node)}/?consensus-msg-key=${key}`);
+}
+
 beforeAll(async () => {
   const devnet = await Devnet.start(network, { topology: "dense3", fog: false, anyPorts: true });
   plan = devnet.plan;
   await devnet.close();
   mkdirSync(settings);
-  for (const node of plan.nodes) {
+  const [clientPort = 0, peerPort = 0, adminPort = 0] = await freePorts(3);
+  const folder = join(state, "node3");
+  mkdirSync(folder);
+  // The fourth node has a copy of the first one's key until its procedure creates a new one.
+  nodes = [...plan.nodes, { ...plan.nodes[0]!, name: "node3", folder, clientPort, peerPort, adminPort }];
+  for (const node of nodes) {
     copyFileSync(join(network, "tokens.json"), join(node.folder, "tokens.json"));
     cpSync(join(network, "attestation"), join(node.folder, "attestation"), { recursive: true });
     writeSettings(node.name, {
@@ -171,9 +249,53 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-test("payments continue during a rolling upgrade", LONG, async () => {
-  for (const index of plan.nodes.keys())
+test("payments continue during the rolling restarts that add and remove a validator", LONG, async () => {
+  const original = PLANNED.map(readNetwork);
+  const added = nodes[3]!;
+  const trustOthers = (index: number) => {
+    const others = nodes.toSpliced(index, 1);
+    const members = others.map((node) => ({ kind: "node" as const, responderId: peerResponderId(node) }));
+    const txSourceUrls = others.map((node) => `${pathToFileURL(nodeArchiveFolder(node))}/`);
+    return { quorumSet: { threshold: 2, members }, txSourceUrls };
+  };
+  const peers = new Map(original.flatMap((config) => config.broadcastPeers).map((uri) => [uri.href, uri]));
+  writeNetwork(3, { broadcastPeers: [...peers.values()], knownPeers: [], ...trustOthers(3) });
+
+  const inputs = { ...identify(3), KEY_FILE: "node3.pem", LEDGER: "ledger", ARCHIVE };
+  const { output } = await follow("maintenance.md#add-a-validator", inputs, 0, 1);
+  editNetworks(({ broadcastPeers }) => ({
+    broadcastPeers: [...broadcastPeers, createPeerUri(added, output)],
+  }));
+  for (const index of PLANNED)
     await payDuring(() => follow("restarts.md#upgrade-without-downtime", identify(index)));
+  await follow("maintenance.md#add-a-validator", inputs, 1);
+  editNetworks((_, index) => trustOthers(index));
+  // A quorum is now three nodes, so this block needs the new node's votes.
+  await restartInTurn(() => expectAgreement(0, 1, 3));
+  await expect.poll(() => check(2, "voting")).toContain(`peer ${peerResponderId(added)}: voting`);
+
+  editNetworks((_, index) => ({ quorumSet: original[index]!.quorumSet }));
+  await restartInTurn();
+  await follow("maintenance.md#remove-a-validator", identify(3));
+  expect(globSync("*@node3.pid", { cwd: directory })).toEqual([]);
+  editNetworks((_, index) => original[index]!);
+  await restartInTurn(() => expectAgreement(0, 1));
+  expect(await check(2, "voting")).not.toContain(peerResponderId(added));
+});
+
+test("a node votes with a new message-signing key", LONG, async () => {
+  const inputs = { NAME: "node0", KEY_FILE: "node0.pem" };
+  const { output } = await follow("maintenance.md#replace-a-message-signing-key", inputs, 0, 1);
+  await follow("maintenance.md#replace-a-message-signing-key", inputs, 1);
+  const changed = createPeerUri(nodes[0]!, output);
+  editNetworks(({ broadcastPeers }) => ({
+    broadcastPeers: broadcastPeers.map((uri) => (uri.responderId === changed.responderId ? changed : uri)),
+  }));
+
+  // The network has no spare node, so the page omits the `safe-to-stop` checks.
+  await restart(1);
+  await restart(2, () => expectAgreement(0, 1));
+  await expect.poll(() => check(2, "voting")).toContain(`peer ${changed.responderId}: voting`);
 });
 
 test.for(["a lost disk", "a rollback"])("a node is restored after %s", LONG, async (failure) => {

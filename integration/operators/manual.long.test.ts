@@ -12,6 +12,7 @@ import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { Operator, readFirstHour, readProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand, type Terminal } from "../../testkit/cli/terminal.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
+import { startRelay } from "../../testkit/network/relay.ts";
 
 const manual = fileURLToPath(new URL("../../docs/operators", import.meta.url));
 const databases = process.env.MOBILECOIN_TEST_POSTGRES;
@@ -26,6 +27,8 @@ const read = (file: string) => readFileSync(at(file), "utf8");
 const PATH = installCommand(directory);
 const operator = new Operator(directory, { PATH });
 const follow = (link: string, inputs: Record<string, string>) => operator.follow(readProcedure(link), inputs);
+const startServer = (commands: string) =>
+  operator.follow({ inputs: [], steps: [{ isServer: true, commands }] });
 const bringUp = readProcedure("first-hour.md#bring-up-a-new-network");
 const resources = new AsyncDisposableStack();
 /** The tutorial's terminal. No other procedure runs in it. */
@@ -211,10 +214,21 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   let balance = 1;
   const runInTutorial = (commands: string) => tutorial.run({ isServer: false, commands });
 
+  const readPublishedKey = (url: string) =>
+    operator.run(`mobilecoin fog-report-cli --chain-id example --fog-url ${url} --no-validate`);
+  const waitForBalance = (port: number) =>
+    runInTutorial(
+      `until ask ${port} get_account_status '{"account_id":"'$PHONE'"}' | grep '"unspent":"${balance}000000000000"'; do sleep 0.5; done`,
+    );
+
   /** Pays 1 MOB to the tutorial's Fog wallet, and waits for its new balance. */
-  const pay = () =>
-    runInTutorial(`until pay $(sed 's/.*"main_address":"\\([^"]*\\).*/\\1/' phone.json) | grep transaction_log; do sleep 1; done
-      until ask 4671 get_account_status '{"account_id":"'$PHONE'"}' | grep '"unspent":"${++balance}000000000000"'; do sleep 0.5; done`);
+  async function pay() {
+    await runInTutorial(
+      `until pay $(sed 's/.*"main_address":"\\([^"]*\\).*/\\1/' phone.json) | grep transaction_log; do sleep 1; done`,
+    );
+    balance++;
+    await waitForBalance(4671);
+  }
 
   /** Starts an ingest server without automatic failover. Its client port is `port + 10`. */
   async function startIngest(port: number, database = DATABASE_URL, peerPorts = [port]) {
@@ -224,7 +238,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
         --user-capacity 65536 --pubkey-expiry-window 4 --state-file ${port}.state --local-node-id localhost:${port} \\
         --peers ${peers} --peer-listen-uri insecure-igp://127.0.0.1:${port}/ \\
         --client-listen-uri insecure-fog-ingest://127.0.0.1:${port + 10}/`;
-    await operator.follow({ inputs: [], steps: [{ isServer: true, commands }] });
+    await startServer(commands);
     return `insecure-fog-ingest://localhost:${port + 10}/`;
   }
   const loseIngest = (port: number) =>
@@ -237,7 +251,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
       // With `exec`, killing a job stops its server.
       await tutorial.run({
         ...step,
-        commands: step.commands.replace(/^mobilecoin fog-ingest-server/, "exec $&"),
+        commands: step.commands.replace(/^mobilecoin fog-(ingest|report)-server/, "exec $&"),
       });
     }
   });
@@ -259,6 +273,31 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     const chain = read("chain.pem");
     await follow("tasks/02-certificates.md#renew-the-certificate", { CERTIFICATES: directory });
     expect(read("chain.pem")).not.toBe(chain);
+  });
+
+  test("replace the report server", async () => {
+    await startServer(`DATABASE_URL='${DATABASE_URL}' mobilecoin fog-report-server --chain-id example \\
+      --client-listen-uri insecure-fog://127.0.0.1:4623/ --signing-chain chain.pem --signing-key report.key`);
+    expect(await readPublishedKey("insecure-fog://localhost:4623")).toBe(await readPublishedKey(FOG_URL));
+
+    await runInTutorial("OLD_PID=$(jobs -p %?fog-report-server); kill $OLD_PID; wait $OLD_PID");
+    // The relay acts as a load balancer that switches the public URL to the new server.
+    resources.use(await startRelay(4623, { port: 4622 }));
+    await follow("deployment-fog.md#upgrade-without-downtime", { NETWORK: "wallets.json" });
+    await pay();
+  });
+
+  test("back up and restore a running wallet service", async () => {
+    // The variable replaces the passphrase prompt.
+    using owner = new Operator(directory, { PATH, MC_PASSWORD: "practice" });
+    await owner.follow(readProcedure("../wallet-service/backup.md#back-up-and-restore"), {}, (commands) =>
+      commands.replaceAll("/srv/wallet", "phone").replaceAll("/srv/", ""),
+    );
+    const restored = await startServer(
+      "MC_PASSWORD=practice mobilecoin wallet-service --network wallets.json --wallet-db restored --listen-port 4672 --no-mobilecoind",
+    );
+    await waitForBalance(4672);
+    restored.close();
   });
 
   test("mint a token", async () => {
@@ -347,9 +386,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("recover from a lost key", async () => {
     await loseIngest(4634);
-    const LOST_KEY = await operator.run(
-      `mobilecoin fog-report-cli --chain-id example --fog-url ${FOG_URL} --no-validate`,
-    );
+    const LOST_KEY = await readPublishedKey(FOG_URL);
     const { output } = await follow("tasks/07-lost-key.md", { LOST_KEY, NEW: await startIngest(4635) });
     expect(JSON.parse(output)).toHaveLength(1);
     await pay();
@@ -370,14 +407,29 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     expect(await countBlocks(restored)).toBe(await countBlocks(DATABASE_URL));
   });
 
-  test("bring up an ingest cluster", async () => {
+  test("bring up an ingest cluster, and let an overseer activate its backup", async () => {
     const empty = await createDatabase("empty");
     await operator.run(`DATABASE_URL='${empty}' mobilecoin fog-sql-recovery-db-migrations`);
     const start = (port: number) => startIngest(port, empty, [4636, 4637]);
-    const { output } = await follow("deployment-fog.md#bring-up-an-ingest-cluster", {
-      SERVER: await start(4636),
-      BACKUP: await start(4637),
-    });
+    const SERVER = await start(4636);
+    const BACKUP = await start(4637);
+    const { output } = await follow("deployment-fog.md#bring-up-an-ingest-cluster", { SERVER, BACKUP });
     expect(output).toContain("No problem found");
+
+    const callBackup = async (...words: string[]) =>
+      (await mobilecoinHere(["fog-ingest-client", "--uri", BACKUP, ...words])).out;
+    await loseIngest(4636);
+    await callBackup("set-peers", "insecure-igp://localhost:4637/");
+    await startServer(
+      `DATABASE_URL='${empty}' mobilecoin fog-overseer --overseer-listen-port 4666 --ingest-cluster-uris ${BACKUP}`,
+    );
+    const callOverseer = (method: string, route: string) =>
+      operator.run(`curl -fsS -X ${method} http://127.0.0.1:4666/${route}`);
+    expect(await callOverseer("GET", "status")).toContain("is disabled");
+    expect(await callBackup("get-status")).toContain("Idle");
+
+    await callOverseer("POST", "enable");
+    await expect.poll(() => callBackup("get-status"), { interval: 500 }).toContain("Active");
+    expect(await callOverseer("POST", "disable")).toContain("successfully disabled");
   });
 });

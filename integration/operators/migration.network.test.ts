@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 import { parseEnv } from "node:util";
 import { createClient } from "@connectrpc/connect";
 import { referenceSimulationAuthority, simulatedSigStruct } from "@mobilecoin-ts/attestation";
@@ -26,12 +26,12 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { DEFAULT_FEE_RECIPIENT } from "../../packages/node/consensus/src/enclave/trusted-config.ts";
 import { writeReferenceWatcherDb } from "../../packages/node/ledger-sync/src/testing/reference-watcher-db.ts";
 import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
-import { installCommand, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
+import { Operator, readProcedure } from "../../testkit/cli/procedure.ts";
+import { installCommand, type Step, type Terminal } from "../../testkit/cli/terminal.ts";
 
 // A devnet that presents the reference's root and enclave identity stands in for a Rust network. It has two nodes, so
 // a block proves that the replaced node has attested its peer and takes part in consensus.
 
-const steps = stepsOf(fileURLToPath(new URL("../../docs/operators/migration.md", import.meta.url)));
 const directory = mkdtempSync(join(tmpdir(), "migration-"));
 const at = (name: string) => join(directory, name);
 const parts = new AsyncDisposableStack();
@@ -39,12 +39,14 @@ let devnet: Devnet;
 let replaced: NodePlan;
 let variables: Readonly<Record<string, string>>;
 let terminal: Terminal;
+/** The current procedure's remaining steps. */
+let steps: Step[] = [];
 
 /**
  * Makes the shell record each command's variables and arguments instead of running it. Short commands then run in this
  * process, which saves most of the test's CPU time.
  */
-const RECORD_COMMANDS = `mobilecoin() { { env | grep ^MC_; printf '%s\\n' -- "$@" ""; } >> commands; }`;
+const RECORD_COMMANDS = `mobilecoin() { { env | sed -n /^MC_/p; printf '%s\\n' -- "$@" ""; } >> commands; }`;
 
 const clientUri = (node: NodePlan) => `insecure-mc://${clientResponderId(node)}/`;
 
@@ -86,22 +88,20 @@ beforeAll(async () => {
     MC_SEALED_BLOCK_SIGNING_KEY: at("rust-sealed-key"),
     MC_FEE_SPEND_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.spendPublicKey),
     MC_FEE_VIEW_PUBLIC_KEY: bytesToHex(DEFAULT_FEE_RECIPIENT.viewPublicKey),
-    MC_WATCHER_DB: at("rust-watcher"),
-    DATA: directory,
-    CONSENSUS_ENCLAVE_CSS: sigStructFile(devnet.dataDir),
   };
-  const enclave = { MC_ENCLAVE_MODE: "worker", MC_ENCLAVE_WORKERS: "0" };
-  terminal = new Terminal(directory, {
-    ...process.env,
-    ...variables,
-    ...enclave,
-    PATH: installCommand(directory),
-  });
-  parts.defer(() => terminal.close());
 });
 afterAll(() => parts.disposeAsync());
 
-/** Runs the page's remaining steps, up to and including the first one that matches. */
+/** Opens a new shell for a section of the page. Fails if the previous section has steps left. */
+async function openProcedure(anchor: string, inputs: Record<string, string>, env: NodeJS.ProcessEnv = {}) {
+  expect(steps).toEqual([]);
+  const procedure = readProcedure(`migration.md#${anchor}`);
+  const operator = parts.use(new Operator(directory, { ...env, PATH: installCommand(directory) }));
+  terminal = await operator.follow({ ...procedure, steps: [] }, inputs);
+  steps = [...procedure.steps];
+}
+
+/** Runs the procedure's remaining steps, up to and including the first one that matches. */
 async function followUntil(last: RegExp): Promise<void> {
   const count = steps.findIndex(({ commands }) => last.test(commands)) + 1;
   expect(count).toBeGreaterThan(0);
@@ -113,7 +113,7 @@ async function followUntil(last: RegExp): Promise<void> {
       commands: isServer ? `exec ${commands}` : `${RECORD_COMMANDS}\n${commands}`,
     });
     for (const recorded of readFileSync(at("commands"), "utf8").split("\n\n").slice(0, -1)) {
-      const [environment = "", words = ""] = recorded.split("\n--\n");
+      const [environment = "", words = ""] = recorded.split(/^--\n/m);
       expect(await runWith(parseEnv(environment), words.split("\n"))).toMatchObject({ status: 0 });
     }
   }
@@ -141,7 +141,14 @@ async function startupError(...flags: readonly string[]): Promise<string> {
   return err;
 }
 
-test("the ledger is converted", () => followUntil(/ledger convert/));
+test("the ledger is converted", async () => {
+  await openProcedure(
+    "replace-a-validator",
+    { DATA: directory, CONSENSUS_ENCLAVE_CSS: sigStructFile(devnet.dataDir) },
+    { ...variables, MC_ENCLAVE_MODE: "worker", MC_ENCLAVE_WORKERS: "0" },
+  );
+  await followUntil(/ledger convert/);
+});
 
 test("a node names the sealed key file that it cannot use, and leaves it unchanged", async () => {
   const before = readFileSync(at("rust-sealed-key"));
@@ -162,6 +169,7 @@ test("the replacement takes part in consensus", async () => {
 
 test("the network continues with the ledger that was converted back", async () => {
   await terminal.run({ isServer: false, commands: "kill $! && wait $!" });
+  await openProcedure("go-back", { DATA: directory });
   await followUntil(/--to-reference/);
   rmSync(nodeLedgerFolder(replaced), { recursive: true });
   await copyOriginLedger(nodeLedgerFolder(replaced), at("reference-ledger"));
@@ -171,6 +179,7 @@ test("the network continues with the ledger that was converted back", async () =
 });
 
 test("mobilecoind returns signatures from the converted watcher database and from the archives", async () => {
+  await openProcedure("convert-a-watcher-database", { MC_WATCHER_DB: at("rust-watcher"), DATA: directory });
   await followUntil(/watcher convert/);
   expect(steps).toEqual([]);
   const archive = nodeArchiveFolder(devnet.plan.nodes[0]!);

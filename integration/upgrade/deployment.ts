@@ -37,7 +37,7 @@ done`;
 /** A replacement for `journalctl --unit UNIT --since TIME`. It prints the whole log of the unit's latest run. */
 const JOURNALCTL = "cat units/$2.log";
 
-/** The instance names that the manual uses. `#` is the server's number. */
+/** The units' instance names. `#` is the server's number. */
 const INSTANCES: Readonly<Record<string, string>> = {
   "consensus-node": "node#",
   "ledger-distribution": "node#",
@@ -49,16 +49,14 @@ const INSTANCES: Readonly<Record<string, string>> = {
 export class Deployment implements Disposable {
   readonly directory: string;
   readonly #operator: Operator;
-  readonly #setup: Terminal;
-  #terminal: Terminal;
+  readonly #terminal: Terminal;
   readonly #ports: readonly number[];
   readonly #counts = new Map<string, number>();
 
   private constructor(directory: string, env: NodeJS.ProcessEnv, ports: readonly number[]) {
     this.directory = directory;
     this.#operator = new Operator(directory, { PATH: env.PATH });
-    this.#setup = new Terminal(directory, env);
-    this.#terminal = this.#setup;
+    this.#terminal = new Terminal(directory, env);
     this.#ports = ports;
   }
 
@@ -71,9 +69,9 @@ export class Deployment implements Disposable {
     return new Deployment(directory, { ...env, PATH }, ports);
   }
 
-  /** Runs later steps in a new `set -eu` shell that has only a procedure's inputs. */
-  async openShell(procedure: Procedure, inputs: Readonly<Record<string, string>>): Promise<void> {
-    this.#terminal = await this.#operator.follow({ ...procedure, steps: [] }, inputs);
+  /** Runs a procedure in a new `set -eu` shell that has only its inputs, and returns the last step's output. */
+  async follow(procedure: Procedure, inputs: Readonly<Record<string, string>>): Promise<string> {
+    return (await this.#operator.follow(procedure, inputs)).output;
   }
 
   /** Replaces the manual's ports, including those that a loop over the three nodes writes as `470$N`. */
@@ -111,6 +109,6 @@ export class Deployment implements Disposable {
 
   [Symbol.dispose](): void {
     this.#operator[Symbol.dispose]();
-    this.#setup.close();
+    this.#terminal.close();
   }
 }

@@ -6,13 +6,14 @@ import { spawnSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { expect, test } from "vitest";
 import { readSourceLock } from "../../apps/cli/src/commands/enclave/lock-files.ts";
 import { RELEASES } from "../../scripts/release/releases.ts";
 import { readLedger } from "../../testkit/bookkeeper/read-ledger.ts";
-import { readFirstHour, readProcedure } from "../../testkit/cli/procedure.ts";
-import { installCommand, type Release, type Step } from "../../testkit/cli/terminal.ts";
+import { readFirstHour, readProcedure, sliceProcedure } from "../../testkit/cli/procedure.ts";
+import { installCommand, type Release } from "../../testkit/cli/terminal.ts";
 import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { Deployment } from "./deployment.ts";
@@ -23,28 +24,14 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave(release.version))!;
 
 const MC_USER_CAPACITY = "65536";
-
-/** Returns each procedure's page and inputs, in order. */
-function listProcedures(deployment: Deployment, DATABASE_URL: string): [string, Record<string, string>][] {
-  const ENCLAVE = "--enclave-mode worker --development-root attestation";
-  const SERVERS = deployment.mapPorts(
-    "insecure-fog-ingest://localhost:4646/ insecure-fog-ingest://localhost:4647/",
-  );
-  return [
-    [
-      "tasks/09-upgrade-enclave.md",
-      { DATABASE_URL, ENCLAVE, MC_CHAIN_ID: "example", MC_LEDGER_DB: "node1/ledger", MC_USER_CAPACITY },
-    ],
-    ["drills.md#simulate-a-microcode-update", { INSTANCE: "ingest4", SEAL: "ingest4.seal" }],
-    ["tasks/10-update-microcode.md#ingest-servers", { SERVERS }],
-    ["drills.md#simulate-a-microcode-update", { INSTANCE: "ingest3", SEAL: "ingest3.seal" }],
-    ["tasks/10-update-microcode.md#ingest-servers", { SERVERS }],
-    [
-      "tasks/10-update-microcode.md#consensus-nodes",
-      { NODE: "node2", SEALED_KEY: "node2/sealed-key", NETWORK: "wallets.json" },
-    ],
-  ];
-}
+const UPGRADE = "tasks/09-upgrade-enclave.md";
+const NETWORK = "wallets.json";
+const NODE_NAMES = ["node1", "node2", "node3"];
+const NODE_URIS = [4711, 4712, 4713].map((port) => `insecure-mc://localhost:${port}/`);
+/** The flags with which the first hour describes its network. */
+const DESCRIBE = `--name Example --chain-id example --development-root attestation/development-root.pem
+  --node ${NODE_URIS.join(" ")} --fog-report insecure-fog://localhost:4622 --fog-authority root.pem
+  --fog-view insecure-fog-view://localhost:4655/ --fog-ledger insecure-fog-ledger://localhost:4660/`;
 
 test(`an upgrade from release ${version} loses and repeats no payment`, { timeout: 1_800_000 }, async ({
   skip,
@@ -75,16 +62,49 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await rollBackIngest(deployment, previous);
   await checkProgress("rolling back an in-place ingest upgrade");
 
-  installCommand(directory);
-  for (const [page, inputs] of listProcedures(deployment, fogDatabase.url)) {
-    const procedure = readProcedure(page);
-    await deployment.openShell(procedure, inputs);
-    for (const [index, step] of procedure.steps.entries()) {
-      await deployment.run(step);
-      if (!step.isServer && !leavesNodesStopped(step))
-        await checkProgress(`${page}, code block ${index + 1}`);
+  const follow = async (link: string, inputs: Record<string, string>) => {
+    const procedure = readProcedure(link);
+    for (const index of procedure.steps.keys()) {
+      await deployment.follow(sliceProcedure(procedure, index, index + 1), inputs);
+      await checkProgress(`${link}, code block ${index + 1}`);
     }
+  };
+  const listIngestUris = (...ports: number[]) =>
+    ports.map((port) => deployment.mapPorts(`insecure-fog-ingest://localhost:${port}/`));
+  const DATABASE_URL = fogDatabase.url;
+
+  installCommand(directory);
+  await follow(`${UPGRADE}#prepare`, {
+    RELEASE: "v2",
+    TRUSTED: "trusted.json",
+    WATCHER_TRUSTED: "trusted-identities.json",
+    NETWORK,
+    DESCRIBE: deployment.mapPorts(DESCRIBE),
+    WATCHER: "watcher",
+    WALLET: "wallet1",
+    STANDBY: "wallet2",
+  });
+  await follow(`${UPGRADE}#upgrade-the-view-ledger-and-report-servers`, { DATABASE_URL, NAME: "fog" });
+  await startSecondCluster(deployment);
+  const cluster = listIngestUris(4646, 4647);
+  await follow(`${UPGRADE}#replace-the-ingest-cluster`, {
+    OLD: listIngestUris(4641, 4642).join(),
+    NEW: cluster.join(),
+    DATABASE_URL,
+  });
+  await deployment.shell("systemctl stop mobilecoin-fog-ingest-server@ingest{1,2}");
+  await upgradeNodes(deployment, () => checkProgress("upgrading the consensus nodes"));
+  await follow(`${UPGRADE}#check-the-result`, { NETWORK, WATCHER_DB: "watcher" });
+
+  for (const INSTANCE of ["ingest4", "ingest3"]) {
+    await follow("drills.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
+    await follow("tasks/10-update-microcode.md#ingest-servers", { SERVERS: cluster.join(" ") });
   }
+  await follow("tasks/10-update-microcode.md#consensus-nodes", {
+    NODE: "node2",
+    SEALED_KEY: "node2/sealed-key",
+    NETWORK,
+  });
   await deployment.shell(
     "grep 'copied it from a peer' units/*@ingest3.log\ngrep 'copied it from a peer' units/*@ingest4.log",
   );
@@ -95,7 +115,7 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   for (const value of [...traffic.paid]) expect(await traffic.pay(value)).toBe("succeeded");
   await traffic.expectProgress();
   await traffic.finish();
-  for (const node of ["node1", "node2", "node3"]) {
+  for (const node of NODE_NAMES) {
     await using ledger = LedgerStore.open(join(directory, node, "ledger"), { readOnly: true });
     await expect.poll(() => readPayments(ledger, traffic), { interval: 1_000 }).toEqual(traffic.paid);
   }
@@ -110,11 +130,49 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   expect(JSON.parse(readFileSync(join(directory, "missed.json"), "utf8"))).toEqual([]);
 });
 
-function leavesNodesStopped({ commands }: Step): boolean {
-  return (
-    commands.includes("systemctl stop mobilecoin-consensus-node") &&
-    !commands.includes("systemctl start mobilecoin-consensus-node")
-  );
+/** Starts the units `ingest3` and `ingest4` with the first cluster's settings. */
+async function startSecondCluster(deployment: Deployment): Promise<void> {
+  for (const [name, port] of Object.entries({ ingest3: 4636, ingest4: 4637 })) {
+    const commands = `export MC_PEERS=insecure-igp://localhost:4636/,insecure-igp://localhost:4637/
+mobilecoin fog-ingest-server --local-node-id localhost:${port} --peer-listen-uri insecure-igp://127.0.0.1:${port}/ \\
+  --client-listen-uri insecure-fog-ingest://127.0.0.1:${port + 10}/ --state-file ${name}.state \\
+  --enclave-mode worker --development-root attestation --seal-folder ${name}.seal`;
+    await deployment.run({ isServer: true, commands });
+  }
+}
+
+/** Stops all nodes and starts them with the new enclave. Every operator completes a step before the next one starts. */
+async function upgradeNodes(deployment: Deployment, waitForPayment: () => Promise<void>): Promise<void> {
+  const stopAll = readProcedure("restarts.md#stop-all-nodes-for-a-change");
+  const upgrade = readProcedure(`${UPGRADE}#upgrade-the-consensus-nodes`);
+  const NODES = deployment.mapPorts(NODE_URIS.join());
+  const followStop = (NAME: string, start: number, end?: number) =>
+    deployment.follow(sliceProcedure(stopAll, start, end), {
+      NAME,
+      LEDGER: join(deployment.directory, NAME, "ledger"),
+      NODES,
+    });
+  const followUpgrade = (NAME: string, start: number, end?: number) =>
+    deployment.follow(sliceProcedure(upgrade, start, end), {
+      NAME,
+      SEALED_KEY: join(deployment.directory, NAME, "sealed-key"),
+    });
+
+  // All client traffic comes from the wallet services.
+  await deployment.shell("for N in 2 1; do systemctl stop mobilecoin-wallet-service@wallet$N; done");
+  await followStop("node1", 0, 1);
+  const outputs = await Promise.all(NODE_NAMES.map((name) => followStop(name, 1, 2)));
+  {
+    await using ledger = LedgerStore.open(join(deployment.directory, "node1/ledger"), { readOnly: true });
+    for (const output of outputs) expect(output).toContain(bytesToHex(ledger.latestBlock().id));
+  }
+
+  await Promise.all(NODE_NAMES.map((name) => followUpgrade(name, 0, 1)));
+  await Promise.all(NODE_NAMES.map((name) => followStop(name, 2, 3)));
+  await Promise.all(NODE_NAMES.map((name) => followUpgrade(name, 1)));
+  await deployment.shell("for N in 1 2; do systemctl start mobilecoin-wallet-service@wallet$N; done");
+  await waitForPayment();
+  await followStop("node1", 3);
 }
 
 function hasOtherIngestEnclave(release: string): boolean {

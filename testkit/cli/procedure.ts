@@ -30,6 +30,12 @@ export function readProcedure(link: string, manual = MANUAL): Procedure {
   return { inputs: [...table.matchAll(/^\| `(\w+)` \|/gm)].map(([, name = ""]) => name), steps };
 }
 
+/** Returns a slice of a procedure's code blocks, so that a test can perform the manual steps between them. */
+export function sliceProcedure({ inputs, steps }: Procedure, start: number, end?: number): Procedure {
+  if (start >= steps.length) throw new Error(`expected more than ${start} code blocks, got ${steps.length}`);
+  return { inputs, steps: steps.slice(start, end) };
+}
+
 /** Returns the steps of a release's tutorial. A numbered item that starts with a link includes the linked steps. */
 export function readFirstHour(manual = MANUAL): Step[] {
   return readFileSync(join(manual, "first-hour.md"), "utf8")
