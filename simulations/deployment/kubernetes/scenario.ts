@@ -46,7 +46,13 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
     "the manual creates the network's files",
     () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image("mobilecoin-ts"))]),
   ];
-  yield ["the manual starts every pod and job", () => operator.follow("kubernetes.md")];
+  yield [
+    "the manual starts every pod and job",
+    async () => {
+      for (const section of ["configure", "install-without-helm", "activate-fog"])
+        await operator.follow(`kubernetes.md#${section}`);
+    },
+  ];
 
   const [node1, node2, node3] = [cluster.pod("node1-0"), cluster.pod("node2-0"), cluster.pod("node3-0")];
   const payments = new Payments(sandbox, directory);

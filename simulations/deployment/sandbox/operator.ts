@@ -1,15 +1,13 @@
+import { deepEqual } from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readProcedure } from "../../../testkit/cli/procedure.ts";
 import type { Image, Mount } from "../images/image.ts";
-import { Container } from "./container.ts";
+import { Container, type ContainerOptions } from "./container.ts";
 import type { Sandbox } from "./sandbox.ts";
-
-const STEP_FINISHED = "@@ step finished";
 
 export interface OperatorOptions {
   /** The image that provides the `mobilecoin` command. */
@@ -19,15 +17,15 @@ export interface OperatorOptions {
   /** The working directory, in which `deploy` leads to the deployment files. */
   readonly directory: string;
   readonly mounts?: readonly Mount[];
-  readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The root shell of an operator who follows the manual. A command that fails ends the shell and fails the check. */
+/** An operator who follows each procedure of the manual as root, in a new `set -eu` shell. */
 export class Operator {
-  readonly #shell: Container;
-  readonly #lines: AsyncIterator<string>;
+  readonly #sandbox: Sandbox;
+  readonly #shell: Omit<ContainerOptions, "command">;
 
-  constructor(sandbox: Sandbox, { image, tool, directory, mounts = [], env = {} }: OperatorOptions) {
+  constructor(sandbox: Sandbox, { image, tool, directory, mounts = [] }: OperatorOptions) {
+    this.#sandbox = sandbox;
     const sockets = sandbox.newDirectory();
     createServer(async (request, response) => {
       const args = (await text(request)).split("\0").slice(0, -1);
@@ -40,11 +38,10 @@ export class Operator {
     writeFileSync(join(sockets, tool.name), `#!/bin/bash\n${relay}\n`, { mode: 0o755 });
 
     mkdirSync(join(directory, "deploy"));
-    this.#shell = new Container(sandbox, {
+    this.#shell = {
       name: "operator",
       image,
-      command: ["bash", "-e", "-o", "pipefail"],
-      env: { ...env, PATH: `/run/tool:${image.env.PATH}`, HOME: "/root" },
+      env: { PATH: `/run/tool:${image.env.PATH}`, HOME: "/root" },
       mounts: [
         { source: directory, target: "/root", isWritable: true },
         { source: sandbox.deploy, target: "/root/deploy" },
@@ -55,18 +52,7 @@ export class Operator {
       group: 0,
       workingDirectory: "/root",
       isRootReadOnly: false,
-    }).keepRunning();
-    this.#lines = createInterface(this.#shell.process.stdout)[Symbol.asyncIterator]();
-  }
-
-  /** Runs shell commands to completion. */
-  async #run(commands: string): Promise<void> {
-    this.#shell.process.stdin.write(`{\n${commands}\n} < /dev/null\necho "${STEP_FINISHED}"\n`);
-    for (;;) {
-      const line = await this.#lines.next();
-      if (line.done === true) return this.#shell.succeeded();
-      if (line.value.endsWith(STEP_FINISHED)) return;
-    }
+    };
   }
 
   /** Creates the keys, certificates and origin block that every deployment starts from. */
@@ -75,11 +61,17 @@ export class Operator {
     await this.follow("deployment.md#create-the-networks-files");
   }
 
-  /** Runs the `sh` blocks of a page in the operator manual, up to the first one that starts a server in a terminal. */
-  async follow(page: string): Promise<void> {
-    for (const { isServer, commands } of readProcedure(page).steps) {
-      if (isServer) return;
-      await this.#run(commands);
-    }
+  /** Runs a procedure's `sh` blocks. Throws if a command fails, or if `inputs` differs from the procedure's list. */
+  async follow(link: string, inputs: Readonly<Record<string, string>> = {}): Promise<void> {
+    const procedure = readProcedure(link);
+    deepEqual(Object.keys(inputs).sort(), procedure.inputs.toSorted());
+    const script = procedure.steps.map(({ commands }) => commands).join("");
+    const shell = new Container(this.#sandbox, {
+      ...this.#shell,
+      command: ["bash", "--norc", "-euo", "pipefail", "-c", script],
+      env: { ...this.#shell.env, ...inputs },
+    });
+    shell.process.stdin.end();
+    await shell.succeeded();
   }
 }

@@ -9,6 +9,7 @@ import { Operator } from "../sandbox/operator.ts";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Machine } from "./machine.ts";
 
+const DATABASE_URL = "postgres://fog:practice@localhost/recovery";
 /** The admin ports that the manual lists. */
 const ADMIN_PORTS = [8001, 8002, 7222, 7225, 7226, 7227, 7228, 7229];
 
@@ -23,13 +24,13 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
     tool: { name: "systemctl", run: (args) => machine.systemctl(args) },
     directory,
     mounts: machine.mounts,
-    env: { DATABASE_URL: "postgres://fog:practice@localhost/recovery" },
   });
   yield [
     "the manual creates the network's files",
     () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image), startDatabase(sandbox)]),
   ];
-  yield ["the manual starts the example's units", () => operator.follow("systemd.md")];
+  yield ["the manual starts the node's units", () => operator.follow("systemd.md#start-a-node")];
+  yield ["the manual starts Fog's units", () => operator.follow("systemd.md#start-fog", { DATABASE_URL })];
   yield ["HAProxy starts with the example's configuration", () => startProxy(sandbox)];
   const payments = new Payments(sandbox, directory);
   yield ["a Fog account receives a payment", () => payments.fromTreasury()];
