@@ -102,6 +102,8 @@ async function payOnce({ alice, bob, accounts }: Story): Promise<void> {
   await review(alice, "1");
   await alice.press("Send now");
   await alice.seeBubble(AT.first, "Paid", "1 MOB");
+  // The payment can be confirmed before its message is posted, and a later message would then precede it.
+  await bob.seeBubble(AT.first, "Received", "1 MOB");
 }
 
 async function endRequests({ alice, bob, accounts, backend }: Story): Promise<void> {
