@@ -120,7 +120,9 @@ async function checkFault(run: Run, { fault, mode }: Injection): Promise<void> {
 }
 
 async function checkOutage({ wallets, log }: Run, view: OperatorView, fault: Fault): Promise<void> {
-  for (let i = 0; i < BLOCKS_DURING_FAULT && !fault.haltsChain; i++) await wallets.addBlock(startDeadline());
+  // Faster blocks would outrun the published Fog key, so wallets would fail even without the fault.
+  for (let i = 0; i < BLOCKS_DURING_FAULT && !fault.haltsChain; i++)
+    await Promise.all([wallets.addBlock(startDeadline()), sleep(BUSY_INTERVAL_MS)]);
   const failure = await wallets.findFailure(
     AbortSignal.timeout(fault.isRedundant ? DEADLINE_MS : WALLET_PATIENCE_MS),
   );
