@@ -22,7 +22,7 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/wallet-test.ts",
       summary: "the SDK's wallets, with faults and adversaries",
       tiers: {
-        nightly: { minutes: 2, runs: ["--from SEED --seeds 300", "--real-proofs --from SEED --seeds 10"] },
+        nightly: { minutes: 1, runs: ["--from SEED --seeds 300", "--real-proofs --from SEED --seeds 10"] },
         weekly: {
           minutes: 180,
           runs: [
@@ -64,7 +64,7 @@ export const SIMULATIONS: Catalog = {
       summary: "the alerts and dashboards, and the signals of each component's failure",
       needs: ["Prometheus", "PostgreSQL", "OpenSSL"],
       tiers: {
-        nightly: { minutes: 4, runs: ["--seed SEED --sample 3"] },
+        nightly: { minutes: 5, runs: ["--seed SEED --sample 3"] },
         weekly: { minutes: 30, runs: ["--only signals --mode both"] },
       },
     },
@@ -72,13 +72,13 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/helm-test.ts",
       summary: "the Helm chart, on a temporary control plane",
       needs: ["Helm 4", "Kubernetes", "Git history"],
-      tiers: { nightly: { minutes: 5, runs: [""] } },
+      tiers: { nightly: { minutes: 6, runs: [""] } },
     },
     install: {
       entry: "simulations/install-test.ts",
       summary: "every form of the package, on every supported runtime",
       tiers: {
-        nightly: { minutes: 6, runs: ["--only client --only runtimes"] },
+        nightly: { minutes: 4, runs: ["--only client --only runtimes"] },
         weekly: { minutes: 60, runs: [""] },
       },
     },
@@ -106,7 +106,7 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/hostile-requests.ts",
       summary: "malformed and replayed requests to nodes and the wallet service",
       tiers: {
-        nightly: { minutes: 2, runs: ["--seed SEED --requests 2000"] },
+        nightly: { minutes: 1, runs: ["--seed SEED --requests 2000"] },
         weekly: { minutes: 60, runs: ["--seed SEED"] },
       },
     },
@@ -127,7 +127,7 @@ export const SIMULATIONS: Catalog = {
       summary: "random actions in the web wallet",
       needs: ["Chromium"],
       tiers: {
-        nightly: { minutes: 5, runs: ["--from SEED --seeds 1"] },
+        nightly: { minutes: 4, runs: ["--from SEED --seeds 1"] },
         weekly: { minutes: 60, runs: ["--from SEED --seeds 4"] },
       },
     },
@@ -135,7 +135,7 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/long-tests.ts",
       summary: "the long tier of test files",
       needs: TIER_NEEDS.long,
-      tiers: { nightly: { minutes: 33, runs: ["--seed SEED"] } },
+      tiers: { nightly: { minutes: 37, runs: ["--seed SEED"] } },
     },
     fog: {
       entry: "simulations/fog-test.ts",
@@ -166,7 +166,7 @@ export const SIMULATIONS: Catalog = {
       summary: "forged transactions, and changes to the verifier and the curve kernel",
       tiers: {
         nightly: {
-          minutes: 4,
+          minutes: 3,
           runs: [
             "--seed SEED --forgeries 1",
             "--seed SEED --verifier --mutations 10",
