@@ -249,7 +249,7 @@ afterAll(() => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-test("payments continue during the rolling restarts that add and remove a validator", LONG, async () => {
+test("payments continue during a rolling restart, and a validator joins and leaves", LONG, async () => {
   const original = PLANNED.map(readNetwork);
   const added = nodes[3]!;
   const trustOthers = (index: number) => {

@@ -11,6 +11,7 @@ const MANUAL_PORTS = { first: 4600, count: 200, pattern: /\b4[67]\d\d\b/g };
 /** A replacement for `systemctl start`, `stop` and `restart`. A start fails if the server exits before it is running. */
 const SYSTEMCTL = `action=$1; shift
 cd units
+if [ $action = is-active ]; then kill -0 $(< $1.pid); exit; fi
 if [ $action != start ]; then
   for unit; do kill $(< $unit.pid) || exit; done
   for unit; do
