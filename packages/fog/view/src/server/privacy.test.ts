@@ -105,7 +105,16 @@ const strangers = (count: number) => Array.from({ length: count }, () => systemR
 test.each([
   [
     "a router and its stores",
-    () => new ShardRouter({ enclave: router.calls, shards, service: "a", metrics, log }),
+    // Health probes run on a timer, and would appear among a query's calls on a slow machine.
+    () =>
+      new ShardRouter({
+        enclave: router.calls,
+        shards,
+        service: "a",
+        metrics,
+        log,
+        probeIntervalMs: 3_600_000,
+      }),
   ],
   [
     "a store that serves wallets directly",
