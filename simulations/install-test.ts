@@ -3,7 +3,7 @@
  * on the oldest and newest supported Node.js versions. It also sends payments from Bun, Deno and workerd, and checks
  * the error that is reported on Node.js 20.
  */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -84,48 +84,53 @@ for (const { name, packages, ...options } of wanted) {
     );
   }
 }
-if (selected.includes("client")) {
-  await withDevnet([whole], versions.pinned, async (directory, network) => {
-    for (const manager of PACKAGE_MANAGERS) {
-      await check(`client with ${manager}`, async () => {
-        const folder = await installClient(manager, client, directory);
-        expectPaid(await payOver(network, { folder, node: versions.oldest, packageName: CLIENT }));
-      });
-    }
-    await check("client with Plug'n'Play", () => writeUnderPlugAndPlay(client, directory));
-    for (const tarball of [client, whole])
-      await check(`linters on ${basename(tarball)}`, () => lintPackage(tarball, directory));
-  });
-}
-if (selected.includes("runtimes")) {
-  await withDevnet([whole, client], versions.pinned, async (directory, network) => {
-    for (const runtime of RUNTIMES) {
-      for (const name of ["mobilecoin-ts", CLIENT])
-        await check(`${name} on ${runtime}`, async () => {
-          const { version, output } = await payOnRuntime(
-            runtime,
-            directory,
-            new URL(network.url).origin,
-            name,
-          );
-          expectPaid(output);
-          process.stdout.write(`${runtime} ${version} paid ${output}`);
-        });
-      if (runtime !== "workerd")
-        await check(`proxies on ${runtime}`, () =>
-          checkProxyOnRuntime(runtime, directory, new URL(network.url).origin),
-        );
-    }
-    await check("version error on Node.js 20", async () => {
-      const output = await payOver(network, { folder: directory, node: await installNode("20.19") }).catch(
-        String,
-      );
-      if (!/requires Node\.js [\d.]+ or later/.test(output)) throw new Error(`unexpected output: ${output}`);
-    });
+if (selected.includes("client") || selected.includes("runtimes")) {
+  await withDevnet([whole], versions.pinned, async (_directory, network) => {
+    if (selected.includes("client")) await checkClient(network);
+    if (selected.includes("runtimes")) await checkRuntimes(network);
   });
 }
 process.stdout.write(`${passed} passed, ${failed} failed, 0 skipped\n`);
 process.exitCode = failed > 0 ? 1 : 0;
+
+async function checkClient(network: InstalledNetwork): Promise<void> {
+  // Inside the devnet's directory, an app could import the packages that are installed there.
+  using apps = mkdtempDisposableSync(join(tmpdir(), "install-test-apps-"));
+  for (const manager of PACKAGE_MANAGERS) {
+    await check(`client with ${manager}`, async () => {
+      const folder = await installClient(manager, client, apps.path);
+      expectPaid(await payOver(network, { folder, node: versions.oldest, packageName: CLIENT }));
+    });
+  }
+  await check("client with Plug'n'Play", () => writeUnderPlugAndPlay(client, apps.path));
+  for (const tarball of [client, whole])
+    await check(`linters on ${basename(tarball)}`, () => lintPackage(tarball, apps.path));
+}
+
+async function checkRuntimes(network: InstalledNetwork): Promise<void> {
+  using app = mkdtempDisposableSync(join(tmpdir(), "install-test-runtimes-"));
+  const directory = app.path;
+  await installIn(directory, [whole, client], versions.pinned);
+
+  for (const runtime of RUNTIMES) {
+    for (const name of ["mobilecoin-ts", CLIENT])
+      await check(`${name} on ${runtime}`, async () => {
+        const { version, output } = await payOnRuntime(runtime, directory, new URL(network.url).origin, name);
+        expectPaid(output);
+        process.stdout.write(`${runtime} ${version} paid ${output}`);
+      });
+    if (runtime !== "workerd")
+      await check(`proxies on ${runtime}`, () =>
+        checkProxyOnRuntime(runtime, directory, new URL(network.url).origin),
+      );
+  }
+  await check("version error on Node.js 20", async () => {
+    const output = await payOver(network, { folder: directory, node: await installNode("20.19") }).catch(
+      String,
+    );
+    if (!/requires Node\.js [\d.]+ or later/.test(output)) throw new Error(`unexpected output: ${output}`);
+  });
+}
 
 /** Runs one check and reports its result. */
 async function check(name: string, work: () => Promise<void>): Promise<void> {
@@ -150,15 +155,11 @@ async function withDevnet(
   node: string,
   work: (directory: string, network: InstalledNetwork) => Promise<void>,
 ): Promise<void> {
-  const directory = mkdtempSync(join(tmpdir(), "install-test-"));
-  try {
-    await installIn(directory, packages, node);
-    await using network = await startNetwork(directory, node);
-    await work(directory, network);
-    await network.end();
-  } finally {
-    rmSync(directory, { recursive: true, force: true });
-  }
+  using directory = mkdtempDisposableSync(join(tmpdir(), "install-test-"));
+  await installIn(directory.path, packages, node);
+  await using network = await startNetwork(directory.path, node);
+  await work(directory.path, network);
+  await network.end();
 }
 
 function expectPaid(output: string): void {

@@ -34,7 +34,8 @@ export class ControlPlane implements AsyncDisposable {
   readonly #kubeconfig = join(this.#directory, "kubeconfig");
   readonly #options = {
     cwd: this.#directory,
-    env: { PATH: process.env.PATH, HOME: this.#directory, KUBECONFIG: this.#kubeconfig },
+    // All of the programs are written in Go, and use less CPU time if they collect garbage less often.
+    env: { PATH: process.env.PATH, HOME: this.#directory, KUBECONFIG: this.#kubeconfig, GOGC: "400" },
   };
   readonly #servers = new AsyncDisposableStack();
   readonly #signal: AbortSignal;

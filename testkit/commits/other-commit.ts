@@ -1,11 +1,14 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { FileLock } from "@mobilecoin-ts/runtime/files";
 import { findRelease, RELEASES } from "../../scripts/release/releases.ts";
 import { findTestkitImports } from "./testkit-imports.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
+const CHECKOUTS = join(root, ".state/commits");
+const LOCK_TIMEOUT_MS = 900_000;
 
 /**
  * The directory in the other commit's checkout into which code from this checkout is copied. Imports in the copied code
@@ -30,7 +33,7 @@ export interface OtherCommit {
 
 /**
  * Checks out a commit and installs its dependencies. This takes about a minute the first time. The result is cached in
- * .state/commits.
+ * .state/commits. If another thread or process is setting up the commit, the call blocks until it has finished.
  *
  * @param revision A release's version, such as `0.3`, or any git revision, such as a hash, a tag or `HEAD~3`.
  * @throws Error if the commit does not exist or its dependencies cannot be installed.
@@ -54,7 +57,14 @@ export function otherCommit(revision: string): OtherCommit {
       { cause },
     );
   }
-  const directory = join(root, ".state/commits", hash);
+
+  const directory = join(CHECKOUTS, hash);
+  mkdirSync(CHECKOUTS, { recursive: true });
+  using resources = new DisposableStack();
+  const lock = new FileLock(`${directory}.lock`, LOCK_TIMEOUT_MS);
+  resources.defer(() => lock.close());
+  if (!lock.take()) throw new Error(`timed out waiting for another process to set up commit ${hash}`);
+
   if (!existsSync(join(directory, "package.json"))) {
     rmSync(directory, { recursive: true, force: true });
     git("clone", "--quiet", "--no-checkout", "--", root, directory);

@@ -1,6 +1,6 @@
 /** Installs the published package in its own directory and runs it on the Node.js versions that users have. */
 import { execFile } from "node:child_process";
-import { cpSync, existsSync, globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -29,15 +29,12 @@ export async function nodeVersions(): Promise<NodeVersions> {
 
 /** Installs a Node.js version such as "22.16" into `.state`, once, and returns the directory of its executable. */
 export async function installNode(version: string): Promise<string> {
-  const directory = join(root, `.state/node-${version}`);
-  const bin = join(directory, "node_modules/node/bin");
-  if (!existsSync(bin)) {
-    mkdirSync(directory, { recursive: true });
+  const installed = await buildOnce(join(root, `.state/node-${version}`), "installed", async (directory) => {
     const manifest = { private: true, allowScripts: { node: true } };
     writeFileSync(join(directory, "package.json"), JSON.stringify(manifest));
     await run("npm", ["install", "--prefix", directory, `node@${version}.0`], { cwd: directory });
-  }
-  return bin;
+  });
+  return join(installed, "node_modules/node/bin");
 }
 
 /** The paths of the packed packages. */

@@ -2,7 +2,7 @@
 
 import { equal } from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { startTestProxy } from "@mobilecoin-ts/service/testing";
@@ -119,9 +119,10 @@ function toolEnvironment(directory: string): NodeJS.ProcessEnv {
   };
 }
 
-/** Installs a command from npm. Returns an environment that has it on `PATH`, with telemetry and update checks turned off. */
+/** Installs a command from npm, once. Returns an environment that has it on `PATH`, with telemetry and update checks turned off. */
 export async function installTool(name: string, directory: string): Promise<NodeJS.ProcessEnv> {
   const env = toolEnvironment(directory);
+  if (existsSync(join(directory, "package-lock.json"))) return env;
   mkdirSync(directory, { recursive: true });
   writeFileSync(
     join(directory, "package.json"),
