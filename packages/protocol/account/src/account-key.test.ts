@@ -59,7 +59,10 @@ describe("example values from 01 section 5.3", () => {
     expect((await AccountKey.derive(phrase, 3)).equals(expected)).toBe(true);
     vi.stubGlobal("crypto", undefined);
     expect((await AccountKey.derive(phrase, 3)).equals(expected)).toBe(true);
+    vi.stubGlobal("process", undefined);
+    const portable = AccountKey.fromMnemonic(phrase, 3);
     vi.unstubAllGlobals();
+    expect(portable.equals(expected)).toBe(true);
     await expect(AccountKey.derive("no phrase")).rejects.toMatchObject({ code: "InvalidMnemonic" });
   });
 

@@ -54,7 +54,11 @@ export function mnemonicEntropy(mnemonic: string): Uint8Array {
  * `InvalidMnemonic`.
  */
 export function mnemonicSeed(mnemonic: string): Uint8Array {
-  return mnemonicToSeedSync(normalizeMnemonic(mnemonic));
+  const phrase = normalizeMnemonic(mnemonic);
+  // Node.js derives the seed about 20 times faster. A normalized phrase is ASCII, so it is already in NFKD form.
+  const native = globalThis.process?.getBuiltinModule?.("node:crypto");
+  if (native === undefined) return mnemonicToSeedSync(phrase);
+  return new Uint8Array(native.pbkdf2Sync(phrase, "mnemonic", 2048, 64, "sha512"));
 }
 
 /**
