@@ -4,8 +4,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { mobilecoin, mobilecoinHere, startMobilecoin, startNpm } from "../../testkit/cli/mobilecoin.ts";
 
+/** The options of the `small` network, for tests that do not depend on the number of validators. */
+const ONE_NODE = ["--no-fog", "--nodes", "1"];
+
 let directory: string;
-const dataDir = () => ["--data-dir", join(directory, "net")];
+const dataDir = (name = "net") => ["--data-dir", join(directory, name)];
 const commands = (...lines: readonly string[]) => `${lines.join("\n")}\n`;
 
 beforeAll(async () => {
@@ -65,29 +68,29 @@ describe("mobilecoin", () => {
 
   test("survives invalid and failing commands at the prompt", async () => {
     const session = await mobilecoin(
-      ["devnet", "--no-fog", ...dataDir()],
+      ["devnet", ...ONE_NODE, ...dataDir("small")],
       commands('send --from "devnet-0', "account import carol", "account balance devnet-0"),
     );
     expect(session.status).toBe(1);
     expect(session.err).toMatch(/unclosed quotation mark: "/);
     expect(session.err).toMatch(/the devnet prompt cannot ask for a recovery phrase/);
     expect(session.out).toContain("The network has stopped");
-    const nothing = ["send", "--from", "devnet-0", "--to", "devnet-1", "--amount", "0", ...dataDir()];
+    const nothing = ["send", "--from", "devnet-0", "--to", "devnet-1", "--amount", "0", ...dataDir("small")];
     expect(await mobilecoinHere(nothing)).toMatchObject({ status: 1, out: "" });
   });
 
   test("stops cleanly on a signal while waiting for input", async () => {
-    await using network = startMobilecoin(["devnet", "--no-fog", ...dataDir()]);
+    await using network = startMobilecoin(["devnet", ...ONE_NODE, ...dataDir("small")]);
     network.write("account list\n");
     await network.says(/their recovery phrase is public/);
     network.kill("SIGINT");
     expect(await network.ended).toMatchObject({ status: 0, err: "" });
-    expect(existsSync(join(directory, "net/node.json"))).toBe(false);
+    expect(existsSync(join(directory, "small/node.json"))).toBe(false);
   });
 
   test("pays a b58 address and a mob: URI", async () => {
     const { address } = JSON.parse(
-      (await mobilecoinHere(["account", "address", "devnet-3", "--json", ...dataDir()])).out,
+      (await mobilecoinHere(["account", "address", "devnet-3", "--json", ...dataDir("small")])).out,
     );
     for (const to of [address, `mob:///b58/${address}`]) {
       const paid = await mobilecoinHere([
@@ -98,7 +101,7 @@ describe("mobilecoin", () => {
         to,
         "--amount",
         "0.5",
-        ...dataDir(),
+        ...dataDir("small"),
       ]);
       expect(paid).toMatchObject({ status: 0 });
     }
@@ -200,7 +203,7 @@ describe("mobilecoin", () => {
 
   test("lets other processes use a network run by npm, and stops it when npm is signalled", async () => {
     // Run from outside the clone, because npm changes to the clone's directory.
-    await using network = startNpm("devnet", ["--no-fog", "--no-prompt", "--data-dir", "net"], directory);
+    await using network = startNpm("devnet", [...ONE_NODE, "--no-prompt", "--data-dir", "small"], directory);
     await network.says(/Running/);
     const paid = await mobilecoin([
       "send",
@@ -210,10 +213,10 @@ describe("mobilecoin", () => {
       "devnet-2",
       "--amount",
       "1",
-      ...dataDir(),
+      ...dataDir("small"),
     ]);
     expect(paid).toMatchObject({ status: 0 });
-    const second = await mobilecoin(["devnet", "--no-fog", ...dataDir()]);
+    const second = await mobilecoin(["devnet", ...ONE_NODE, ...dataDir("small")]);
     expect(second).toMatchObject({ status: 1 });
     expect(second.err).toContain("is already running");
     network.kill("SIGINT");
@@ -221,6 +224,6 @@ describe("mobilecoin", () => {
       status: 0,
       out: expect.stringContaining("The network has stopped"),
     });
-    expect(existsSync(join(directory, "net/node.json"))).toBe(false);
+    expect(existsSync(join(directory, "small/node.json"))).toBe(false);
   });
 });

@@ -1,34 +1,71 @@
-import { cpSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Devnet, devnetAccount, type NodePlan, peerResponderId } from "@mobilecoin-ts/devnet";
+import {
+  Devnet,
+  devnetAccount,
+  type NetworkPlan,
+  type NodePlan,
+  peerResponderId,
+} from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { Wallet } from "@mobilecoin-ts/sdk";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { Tx } from "@mobilecoin-ts/transaction";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { NetworkAccess } from "../../packages/devnet/src/client/network-access.ts";
 import type { NodeHost } from "../../packages/devnet/src/nodes/node-host.ts";
 import { runNode } from "../../packages/devnet/src/nodes/run-node.ts";
 import { VoteDatabase } from "../../packages/node/consensus/src/node/votes/vote-database.ts";
+import { waitUntil } from "../../testkit/time/wait-until.ts";
+
+/** The instant at which the first node has stored a ballot of this kind, or the block. */
+type Instant = "b" | "p" | "c" | "block";
 
 let directory: string;
-let devnet: Devnet;
+let plan: NetworkPlan;
+let stored: { readonly folder: string; readonly id: Uint8Array } | undefined;
+/** A payment that was not proposed before the power cut. */
+let second: Tx;
 /** The nodes that have been started after the power cut. */
-let restarted: NodeHost[];
-let isCut: boolean;
+const restarted: NodeHost[] = [];
 const onFatal = vi.fn();
 
-beforeEach(async () => {
+// Makes one payment, and copies the disks at each instant.
+beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "power-cut-"));
-  devnet = await Devnet.start(join(directory, "net"), { topology: "dense3", anyPorts: true });
-  [restarted, isCut] = [[], false];
+  await using devnet = await Devnet.start(join(directory, "net"), { topology: "dense3", anyPorts: true });
+  plan = devnet.plan;
+  second = await prepare(devnet.ledger, 2);
+
+  const { write } = VoteDatabase.prototype;
+  using _votes = vi.spyOn(VoteDatabase.prototype, "write").mockImplementation(function (
+    this: VoteDatabase,
+    votes,
+    oldestSlot,
+  ) {
+    write.call(this, votes, oldestSlot);
+    for (const field of ["b", "p", "c"] as const) if (votes.ballots[field] !== undefined) copyDisks(field);
+  });
+  const { appendBlock } = LedgerStore.prototype;
+  using _blocks = vi.spyOn(LedgerStore.prototype, "appendBlock").mockImplementation(function (
+    this: LedgerStore,
+    data,
+  ) {
+    appendBlock.call(this, data);
+    stored ??= { folder: this.folder, id: data.block.id };
+    copyDisks("block");
+  });
+  await devnet.ledger.propose(await prepare(devnet.ledger, 1));
+  await waitUntil("the first block", () => stored);
 });
 
 afterEach(async () => {
   vi.restoreAllMocks();
-  await Promise.all([devnet.close(), ...restarted.map((host) => host.stop())]);
-  rmSync(directory, { recursive: true });
+  await Promise.all(restarted.splice(0).map((host) => host.stop()));
   expect(onFatal).not.toHaveBeenCalled();
 });
+
+afterAll(() => rmSync(directory, { recursive: true }));
 
 async function prepare(ledger: NetworkAccess, payer: number) {
   const wallet = new Wallet({ ledger, account: devnetAccount(payer) });
@@ -36,40 +73,24 @@ async function prepare(ledger: NetworkAccess, payer: number) {
   return (await wallet.prepare({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).tx;
 }
 
-/** Copies all disks, once. All nodes run on this thread, so the copies show one instant. */
-function cutPower(): void {
-  if (isCut) return;
-  isCut = true;
-  for (const { name, folder } of devnet.plan.nodes)
-    cpSync(folder, join(directory, name), { recursive: true, filter: (path) => !/lock(\.mdb)?$/.test(path) });
-}
-
-/** Cuts the power when the first node has stored this ballot. */
-function cutPowerAtVote(field: "b" | "p" | "c"): void {
-  const { write } = VoteDatabase.prototype;
-  vi.spyOn(VoteDatabase.prototype, "write").mockImplementation(function (
-    this: VoteDatabase,
-    votes,
-    oldestSlot,
-  ) {
-    write.call(this, votes, oldestSlot);
-    if (votes.ballots[field] !== undefined) cutPower();
+/** Copies all disks, once per instant. All nodes run on this thread, so the copies are consistent. */
+function copyDisks(instant: Instant): void {
+  const copy = join(directory, instant);
+  if (existsSync(copy)) return;
+  cpSync(plan.dataDir, copy, {
+    recursive: true,
+    filter: (path) => !/(lock|lock\.mdb|node\.json)$/.test(path),
   });
 }
 
-/** Proposes a payment, waits for `cutPower`, stops the network, and returns its disks to that instant. */
-async function payUntilPowerCut(): Promise<void> {
-  await devnet.ledger.propose(await prepare(devnet.ledger, 1));
-  await expect.poll(() => isCut).toBe(true);
-  await devnet.close();
-  for (const { name, folder } of devnet.plan.nodes) {
-    rmSync(folder, { recursive: true });
-    renameSync(join(directory, name), folder);
-  }
+/** Returns the stopped network's disks to an instant. */
+function cutPowerAt(instant: Instant): void {
+  rmSync(plan.dataDir, { recursive: true });
+  cpSync(join(directory, instant), plan.dataDir, { recursive: true });
 }
 
 async function restart(nodes: readonly NodePlan[]): Promise<void> {
-  restarted.push(...(await Promise.all(nodes.map((node) => runNode(devnet.plan, node, onFatal)))));
+  restarted.push(...(await Promise.all(nodes.map((node) => runNode(plan, node, onFatal)))));
 }
 
 const listStatuses = () => Promise.all(restarted.map((host) => host.status()));
@@ -85,28 +106,19 @@ async function payOnAllNodes(ledger: NetworkAccess): Promise<void> {
 }
 
 test("the block that one node stored before a power cut becomes the block of all nodes", async () => {
-  const second = await prepare(devnet.ledger, 2);
-  const { appendBlock } = LedgerStore.prototype;
-  let stored: { readonly folder: string; readonly id: Uint8Array } | undefined;
-  vi.spyOn(LedgerStore.prototype, "appendBlock").mockImplementation(function (this: LedgerStore, data) {
-    appendBlock.call(this, data);
-    stored ??= { folder: this.folder, id: data.block.id };
-    cutPower();
-  });
-  await payUntilPowerCut();
-
+  cutPowerAt("block");
   const isAhead = ({ folder }: NodePlan) => stored?.folder.startsWith(folder) === true;
-  await restart(devnet.plan.nodes.filter((node) => !isAhead(node)));
+  await restart(plan.nodes.filter((node) => !isAhead(node)));
   {
-    await using ledger = await NetworkAccess.open(devnet.plan);
+    await using ledger = await NetworkAccess.open(plan);
     await ledger.propose(second);
     // Each of the two nodes either finishes a block, or has voted and waits.
     const isUndecided = async () =>
       (await listStatuses()).some((node) => node.blockCount === 1n && node.phase === "idle");
     await expect.poll(isUndecided).toBe(false);
   }
-  await restart(devnet.plan.nodes.filter(isAhead));
-  await using ledger = await NetworkAccess.open(devnet.plan);
+  await restart(plan.nodes.filter(isAhead));
+  await using ledger = await NetworkAccess.open(plan);
   await payOnAllNodes(ledger);
   expect(ledger.stores.map((store) => store.block(1n).id)).toEqual(Array(3).fill(stored?.id));
 });
@@ -116,19 +128,17 @@ test.each([
   ["accepted a ballot", "p"],
   ["voted to commit a ballot", "c"],
 ] as const)("the network continues after a power cut just after one node has %s", async (_, field) => {
-  cutPowerAtVote(field);
-  await payUntilPowerCut();
-  await restart(devnet.plan.nodes);
-  await using ledger = await NetworkAccess.open(devnet.plan);
+  cutPowerAt(field);
+  await restart(plan.nodes);
+  await using ledger = await NetworkAccess.open(plan);
   await payOnAllNodes(ledger);
 });
 
 test("each node in turn can be partitioned during the recovery from a power cut", async () => {
-  cutPowerAtVote("c");
-  await payUntilPowerCut();
-  const { nodes } = devnet.plan;
+  cutPowerAt("c");
+  const { nodes } = plan;
   await restart(nodes);
-  await using ledger = await NetworkAccess.open(devnet.plan);
+  await using ledger = await NetworkAccess.open(plan);
   const addresses = nodes.map(peerResponderId);
   for (const [isolated, payer] of [
     [2, 0],
@@ -147,15 +157,15 @@ test("each node in turn can be partitioned during the recovery from a power cut"
 });
 
 test("a devnet that starts with an open slot changes its rules only after the next payment", async () => {
-  cutPowerAtVote("p");
-  await payUntilPowerCut();
-  devnet = await Devnet.start(devnet.dataDir, { anyPorts: true });
+  cutPowerAt("p");
+  await using devnet = await Devnet.start(plan.dataDir, { anyPorts: true });
   await expect(devnet.changeRules({ minimumFee: 512_000_000n })).rejects.toMatchObject({ code: "OpenSlot" });
   await payOnAllNodes(devnet.ledger);
   await devnet.changeRules({ minimumFee: 512_000_000n });
 });
 
 test("nodes that are stopped together first finish the payment that they are voting on", async () => {
+  await using devnet = await Devnet.start(join(directory, "stopped"), { topology: "dense3", anyPorts: true });
   const stopping = Promise.withResolvers<unknown>();
   const { write } = VoteDatabase.prototype;
   const spy = vi.spyOn(VoteDatabase.prototype, "write").mockImplementation(function (

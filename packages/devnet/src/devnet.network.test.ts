@@ -23,14 +23,12 @@ import { OUTPUTS_PER_ACCOUNT } from "./ledger/devnet-ledger.ts";
 let dataDir: string;
 let devnet: Devnet;
 
-beforeEach(async () => {
+beforeEach(() => {
   dataDir = mkdtempSync(join(tmpdir(), "devnet-"));
-  vi.stubEnv("MC_SCP_DEBUG_DUMP", join(dataDir, "scp"));
-  devnet = await Devnet.start(dataDir, { topology: "single", anyPorts: true });
 });
 
 afterEach(async () => {
-  await devnet.close();
+  await devnet?.close();
   vi.unstubAllEnvs();
   rmSync(dataDir, { recursive: true, force: true });
 });
@@ -41,7 +39,12 @@ const walletOf = (account: AccountKey, ledger: Devnet["ledger"] = devnet.ledger)
   new Wallet({ account, ledger });
 const mobOf = (wallet: Wallet) => wallet.balances().get(0n) ?? 0n;
 
-describe("devnet", () => {
+describe("a devnet with one node", () => {
+  beforeEach(async () => {
+    vi.stubEnv("MC_SCP_DEBUG_DUMP", join(dataDir, "scp"));
+    devnet = await Devnet.start(dataDir, { topology: "single", anyPorts: true });
+  });
+
   test("funds its accounts, and both wallets of a payment report matching histories", async () => {
     const payer = walletOf(devnetAccount(1));
     const bob = AccountKey.random();
@@ -131,16 +134,6 @@ describe("devnet", () => {
     }
   });
 
-  test("accepts a payment at another node if the first node is behind", async () => {
-    await using network = await Devnet.start(join(dataDir, "three"), { topology: "dense3", anyPorts: true });
-    await network.partition(["node0"]);
-    await using others = await NetworkAccess.open(network.plan, 1);
-    const payment = { to: devnetAccount(0).defaultSubaddress, amount: MOB };
-    await (await walletOf(devnetAccount(1), others).send(payment)).confirmed();
-    expect(await (await walletOf(devnetAccount(1), network.ledger).send(payment)).confirmed()).toBe(2n);
-    expect(network.ledger.stores[0]?.blockCount()).toBe(1n);
-  });
-
   test("reports why a wallet cannot make a payment", async () => {
     const payer = walletOf(devnetAccount(1));
     const to = devnetAccount(0).defaultSubaddress;
@@ -201,8 +194,20 @@ describe("devnet", () => {
     const { port } = JSON.parse(readFileSync(file, "utf8"));
     const other = mkdtempSync(join(tmpdir(), "devnet-"));
     writeFileSync(join(other, "node.json"), JSON.stringify({ pid: process.pid, port, token: "00" }));
-    await (await Devnet.start(other)).close();
+    await (await Devnet.start(other, { topology: "single", anyPorts: true })).close();
     rmSync(other, { recursive: true });
+  });
+});
+
+describe("devnet", () => {
+  test("accepts a payment at another node if the first node is behind", async () => {
+    await using network = await Devnet.start(join(dataDir, "three"), { topology: "dense3", anyPorts: true });
+    await network.partition(["node0"]);
+    await using others = await NetworkAccess.open(network.plan, 1);
+    const payment = { to: devnetAccount(0).defaultSubaddress, amount: MOB };
+    await (await walletOf(devnetAccount(1), others).send(payment)).confirmed();
+    expect(await (await walletOf(devnetAccount(1), network.ledger).send(payment)).confirmed()).toBe(2n);
+    expect(network.ledger.stores[0]?.blockCount()).toBe(1n);
   });
 
   test("is upgraded to a higher block version, never to a lower one", async () => {
@@ -214,13 +219,12 @@ describe("devnet", () => {
       await Promise.all(payments.map((payment) => payment.confirmed()));
       return devnet.store.latestBlock().version;
     };
-    const old = mkdtempSync(join(tmpdir(), "devnet-"));
     const restart = async (version?: number) => {
       await devnet.close();
       const blockVersionOf = version === undefined ? {} : { blockVersion: blockVersion(version) };
-      devnet = await Devnet.start(old, { topology: "single", ...blockVersionOf });
+      devnet = await Devnet.start(dataDir, { topology: "single", ...blockVersionOf });
     };
-    await restart(1);
+    devnet = await Devnet.start(dataDir, { topology: "single", blockVersion: blockVersion(1) });
     expect(await pay()).toBe(1);
     await restart(3);
     expect(await pay()).toBe(3);
@@ -229,10 +233,9 @@ describe("devnet", () => {
     expect(await pay()).toBe(3);
     await devnet.close();
     // Even if misconfigured, a node does not start with a block version that would fail at the next block.
-    const file = join(old, "network.json");
+    const file = join(dataDir, "network.json");
     writeFileSync(file, readFileSync(file, "utf8").replace('"block_version": 3', '"block_version": 2'));
-    await expect(Devnet.start(old)).rejects.toThrow("configure block version 3");
-    rmSync(old, { recursive: true });
+    await expect(Devnet.start(dataDir)).rejects.toThrow("configure block version 3");
   });
 
   test("is not created by connecting to it", async () => {

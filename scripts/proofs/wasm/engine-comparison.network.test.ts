@@ -22,7 +22,7 @@ function createInterpreter(name: KernelName, host: Host = {}): Engine & { listSk
   machine.pageCount = WORKLOAD_PAGES;
   const engine: Engine = {
     call: (callee, ...args) => Number(machine.call(callee, ...args)),
-    read: (address, length) => Uint8Array.from(machine.memory.read(address, length), Number),
+    read: (address, length) => new Uint8Array(machine.memory.read(address, length).map(Number)),
     write: (address, bytes) => machine.memory.write(address, [...bytes]),
   };
   for (const [callee, run] of Object.entries(host)) {

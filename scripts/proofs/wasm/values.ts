@@ -30,8 +30,12 @@ export interface Domain<Unknown> {
 
 const view = new DataView(new ArrayBuffer(8));
 
-export function toBytes<Unknown>(word: Word<Unknown>, size: number): Byte<Unknown>[] {
-  const bytes: Byte<Unknown>[] = [];
+/** Appends a word's little-endian bytes to `bytes`, and returns that array. */
+export function toBytes<Unknown>(
+  word: Word<Unknown>,
+  size: number,
+  bytes: Byte<Unknown>[] = [],
+): Byte<Unknown>[] {
   if (typeof word === "bigint") view.setBigUint64(0, word, true);
   for (let start = 0; start < size; start++) {
     bytes.push(typeof word === "bigint" ? view.getUint8(start) : { word, size, start });
@@ -85,9 +89,12 @@ export class Vector<Unknown> {
   }
 
   get bytes(): readonly Byte<Unknown>[] {
+    if (this.#bytes !== undefined) return this.#bytes;
     const lanes = this.#lanes ?? [];
-    this.#bytes ??= lanes.flatMap((lane) => toBytes(lane, 16 / lanes.length));
-    return this.#bytes;
+    const bytes: Byte<Unknown>[] = [];
+    for (const lane of lanes) toBytes(lane, 16 / lanes.length, bytes);
+    this.#bytes = bytes;
+    return bytes;
   }
 
   /** Returns whether the vector can be read as two lanes without assembling unknown words. */

@@ -22,7 +22,9 @@ export class MemoryLedgerService {
     readonly outputs: readonly TxOut[];
     readonly timestamp: bigint;
   }[] = [];
-  readonly #txOuts: { readonly txOut: TxOut; readonly blockIndex: bigint }[] = [];
+  readonly #txOuts: TxOut[] = [];
+  /** Maps each output's public key, in hex, to the index of the first block that contains it. */
+  readonly #created = new Map<string, bigint>();
   readonly #tree = new MerkleTree();
   /** Maps each spent key image, in hex, to its block index. */
   readonly #spent = new Map<string, bigint>();
@@ -49,11 +51,10 @@ export class MemoryLedgerService {
         getTxOuts: ({ txOutPubkeys }) => ({
           ...this.#heights(),
           results: txOutPubkeys.map((txOutPubkey) => {
-            const publicKey = bytesToHex(txOutPubkey.data);
-            const found = this.#txOuts.find(({ txOut }) => bytesToHex(txOut.publicKey) === publicKey);
-            return found === undefined
+            const blockIndex = this.#created.get(bytesToHex(txOutPubkey.data));
+            return blockIndex === undefined
               ? { txOutPubkey, resultCode: TxOutResultCode.NotFound }
-              : { txOutPubkey, resultCode: TxOutResultCode.Found, blockIndex: found.blockIndex };
+              : { txOutPubkey, resultCode: TxOutResultCode.Found, blockIndex };
           }),
         }),
       });
@@ -66,7 +67,9 @@ export class MemoryLedgerService {
     this.#blocks.push({ firstTxOutIndex: BigInt(this.#txOuts.length), outputs, timestamp });
     for (const keyImage of keyImages) this.#spent.set(bytesToHex(keyImage), blockIndex);
     for (const txOut of outputs) {
-      this.#txOuts.push({ txOut, blockIndex });
+      const publicKey = bytesToHex(txOut.publicKey);
+      if (!this.#created.has(publicKey)) this.#created.set(publicKey, blockIndex);
+      this.#txOuts.push(txOut);
       this.#tree.push(txOutMerkleLeaf(txOut));
     }
   }
@@ -99,7 +102,7 @@ export class MemoryLedgerService {
             output: txOutCodec.defaultValue(),
             proof: membershipProofCodec.defaultValue(),
           }
-        : { index, code: OUTPUT_CODES.exists, output: found.txOut, proof: this.#tree.proof(index) };
+        : { index, code: OUTPUT_CODES.exists, output: found, proof: this.#tree.proof(index) };
     });
     return getOutputsResponseCodec.encode({ ...this.#state, results });
   }

@@ -10,7 +10,7 @@ import type { SignatureSource } from "../model/ledger-reads.ts";
 import { backUpWalletService, restoreWalletService } from "../operations/backup/maintenance.ts";
 import { openDirectory } from "../operations/startup/open-directory.ts";
 import { type ServedEngine, serveEngine } from "../operations/startup/serve-engine.ts";
-import { synced } from "./test-engine.ts";
+import { createLocalBareSigner, synced } from "./test-engine.ts";
 
 export const SHOP = AccountKey.fromRootEntropy(new Uint8Array(32).fill(9));
 
@@ -136,7 +136,7 @@ export class TestShop implements AsyncDisposable {
     const engineClock = { ...systemClock, now: () => systemClock.now() + this.skippedMs };
     this.engine = await openDirectory(
       this.#store,
-      { ...options, watcher: this.watcher, clock: engineClock },
+      { ...options, watcher: this.watcher, clock: engineClock, signerFor: createLocalBareSigner },
       this.#parts,
     );
     // The test clock stands still, so the wait for the network's next response must take no time.
