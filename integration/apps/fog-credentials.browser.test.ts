@@ -19,7 +19,7 @@ describe.skipIf(chromiumPath === undefined)("a devnet whose Fog service requires
   afterAll(() => apps[Symbol.asyncDispose]());
 
   test("serves a web wallet that receives and pays", async () => {
-    const page = await (await apps.newVisitor()).newPage();
+    await using page = await (await apps.newVisitor()).newPage();
     const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
     await wallet.create();
     await wallet.getTestFunds();

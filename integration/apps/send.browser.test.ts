@@ -1,6 +1,7 @@
-import { encodePrintable, readPrintable } from "@mobilecoin-ts/account";
+import { AccountKey, encodePrintable, readPrintable } from "@mobilecoin-ts/account";
+import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { VAULT_DATABASE } from "../../apps/wallet/src/vault/stored-vault.ts";
 import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
@@ -9,6 +10,9 @@ import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { startBlockingProxy } from "./blocking-proxy.ts";
 
 const chromiumPath = findChromium();
+
+/** Matches the URL of every call to a node or to Fog, but not the wallet's own files. */
+const ANY_CALL = /\/[\w.]+\.\w+\/[A-Z]\w+$/;
 
 /** Delays the vault's transactions. Returns a handle to a function that releases them. */
 function blockVault(page: Page) {
@@ -26,13 +30,16 @@ function blockVault(page: Page) {
   }, VAULT_DATABASE);
 }
 
-test.skipIf(chromiumPath === undefined)(
-  "sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment",
-  async () => {
-    await using apps = await RunningApps.start(chromiumPath ?? "");
+describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => {
+  let apps: RunningApps;
+  beforeAll(async () => {
+    apps = await RunningApps.start(chromiumPath ?? "");
+  });
+  afterAll(() => apps?.[Symbol.asyncDispose]());
+
+  test("sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment", async () => {
     using proxy = await startBlockingProxy();
-    const visitor = await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } });
-    visitor.setDefaultTimeout(200_000);
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } });
     // The test answers every HTTPS request itself, so none leaves this machine.
     const priceRequests: string[] = [];
     await visitor.route(/^https:/, (route) => {
@@ -146,5 +153,105 @@ test.skipIf(chromiumPath === undefined)(
     await wallet.go("/settings/rates");
     await page.getByRole("radio", { name: /^0\.25/ }).click();
     await page.getByText("1 MOB ≈ £0.25").waitFor();
-  },
-);
+  });
+
+  test("a payment that is stopped offline stays stopped in two tabs and across a reload, and is canceled later", async () => {
+    using proxy = await startBlockingProxy();
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } });
+    const sender = await WalletPage.open(chromiumDriver(await visitor.newPage()), apps.wallet);
+    await sender.create();
+    await sender.getTestFunds();
+    const lostProposals = proxy.block(/\/ClientTxPropose$/);
+    const payee = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+    await sender.review(payee, "7");
+    await sender.confirm();
+    await sender.waitForStatus("pending", "delayed");
+
+    // The first tab keeps retrying the payment while the second one stops it.
+    const outage = proxy.block(ANY_CALL);
+    const page = await visitor.newPage();
+    const button = (name: string) => page.getByRole("button", { name, exact: true });
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    const unlock = async () => (await wallet.isLocked()) && wallet.unlock();
+    await unlock();
+    // The button moves when the payment becomes delayed, so a click could miss it.
+    await button("Cancel payment").press("Enter");
+    await button("Close").click();
+    await page.reload();
+    await unlock();
+    await wallet.waitForStatus("pending", "delayed");
+    await button("Cancel payment").press("Enter");
+    await button("Stop payment").click();
+    await sender.waitForStatus("stopped");
+    await button("Finish canceling").click();
+    await page.getByRole("dialog").getByText("can’t reach the network").waitFor();
+    await page.reload();
+    await unlock();
+    await page.getByText("You stopped this payment").waitFor();
+
+    // Both tabs sync a new block, in which time a retry would have paid the recipient.
+    outage[Symbol.dispose]();
+    lostProposals[Symbol.dispose]();
+    await sender.getTestFunds();
+    for (const tab of [sender, wallet]) {
+      const { payments } = await tab.home("the second deposit", ({ activity }) => activity.length >= 2);
+      expect(payments.map(({ status }) => status)).toEqual(["stopped"]);
+    }
+
+    await button("Finish canceling").click();
+    await button("Pay fee and cancel").click();
+    for (const tab of [sender, wallet]) await tab.waitForStatus("canceled");
+    const { balances } = await wallet.home("the cancellation", ({ activity }) => activity.length >= 3);
+    expect(balances).toMatchObject({ MOB: "199.9996" });
+  });
+
+  test("after a revert, a wallet resyncs on a devnet without resending a payment, and asks first elsewhere", async () => {
+    using proxy = await startBlockingProxy();
+    const fund = (to: string, mob: bigint) =>
+      commandDevnet(apps.dataDir, { command: "pay", to, amount: mob * 10n ** 12n, tokenId: 0n });
+    const waitForBalance = (wallet: WalletPage, mob: string) =>
+      wallet.home(`${mob} MOB`, ({ balances }) => balances.MOB === mob);
+    const openPage = async () =>
+      (await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } })).newPage();
+
+    await using localPage = await openPage();
+    const local = await WalletPage.open(chromiumDriver(localPage), apps.wallet);
+    await local.create();
+    await using remotePage = await openPage();
+    // A description with any other node address is not a local devnet's.
+    const description = await (await fetch(new URL("../network.json", apps.wallet))).text();
+    const body = description.replaceAll("insecure-mc://localhost:", "insecure-mc://127.0.0.1:");
+    await remotePage.route("**/network.json", (route) => route.fulfill({ body }));
+    const remote = await WalletPage.open(chromiumDriver(remotePage), apps.wallet);
+    await remote.create();
+    const payee = await remote.address();
+
+    await fund(await local.address(), 100n);
+    await waitForBalance(local, "100");
+    await commandDevnet(apps.dataDir, { command: "snapshot", name: "funded" });
+    const lostProposals = proxy.block(/\/ClientTxPropose$/);
+    await local.review(payee, "7");
+    await local.confirm();
+    await local.waitForStatus("pending", "delayed");
+    await fund(await local.address(), 20n);
+    await fund(payee, 30n);
+    await local.home("the second deposit", ({ activity }) => activity.length === 2);
+    await waitForBalance(remote, "30");
+
+    await commandDevnet(apps.dataDir, { command: "revert", name: "funded" });
+    expect((await waitForBalance(local, "100")).payments).toEqual([]);
+    lostProposals[Symbol.dispose]();
+    await local.go("/history");
+    await localPage.getByText("Payments before the resync").click();
+    expect(await localPage.locator("details[open]").textContent()).toMatch(/resync7\sMOB/);
+
+    await fund(payee, 2n);
+    await fund(payee, 3n);
+    const resync = remotePage.getByRole("button", { name: "Resync" });
+    await resync.waitFor();
+    await remotePage.reload();
+    await remote.unlock();
+    await resync.click();
+    await waitForBalance(remote, "5");
+  });
+});

@@ -95,7 +95,7 @@ describe("restoring and protecting the web wallet", () => {
     await wallet.go("/settings/accounts/scan");
     await page.getByText("its available balance will appear without a scan").waitFor();
 
-    const other = await (await apps.newVisitor()).newPage();
+    const other = await (await apps.newVisitor({ serviceWorkers: "block" })).newPage();
     const restored = await WalletPage.open(chromiumDriver(other), apps.wallet);
     await restored.restore(phrase);
     expect(Object.values((await restored.home()).balances)).toContain("99.9996");

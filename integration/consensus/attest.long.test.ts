@@ -13,11 +13,11 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type RunningServer, startServer } from "@mobilecoin-ts/service";
 import { AttestedApi } from "@mobilecoin-ts/wire/gen/attest_pb";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { mobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { mobilecoin, mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 
 const RESPONDER_ID = "node.test:443";
 
-const attest = (...words: readonly string[]) => mobilecoin(["attest", ...words]);
+const attest = (...words: readonly string[]) => mobilecoinHere(["attest", ...words]);
 
 let directory: string;
 let server: RunningServer;
@@ -86,10 +86,16 @@ describe("mobilecoin attest", () => {
   test("inspects and verifies a running node", async () => {
     const uri = `insecure-mc://127.0.0.1:${server.port}/?responder-id=${RESPONDER_ID}`;
     expect(JSON.parse((await attest("inspect", uri, "--json")).out)).toMatchObject({ mrEnclave });
-    const { status, out, err } = await attest("verify", uri, ...trust());
+    // Separate processes also show that the command closes its connection and exits.
+    const { status, out, err } = await mobilecoin(["attest", "verify", uri, ...trust()]);
     expect({ status, err }).toEqual({ status: 0, err: "" });
     expect(out).toContain(mrEnclave);
-    const other = await attest("verify", `insecure-mc://127.0.0.1:${server.port}/`, ...trust());
+    const other = await mobilecoin([
+      "attest",
+      "verify",
+      `insecure-mc://127.0.0.1:${server.port}/`,
+      ...trust(),
+    ]);
     expect(other.status).toBe(1);
     expect(other.err).toContain("[HandshakeRead]");
   });

@@ -57,7 +57,7 @@ test.skipIf(!hasPromtool() || !hasPostgres() || process.platform === "win32")(
     await server.says(/insecure-mca:/);
     const alerts = new AlertObserver([{ job: "fog-report", url: `http://127.0.0.1:${adminPort}/metrics` }]);
     const checkAll = () => doctor(uri, admin, postgres.url, "--timeout", "60");
-    await expect.poll(checkAll).toMatch(/^No problem found\./);
+    await expect.poll(checkAll, { interval: 500 }).toMatch(/^No problem found\./);
 
     server.kill("SIGSTOP");
     const [firing, diagnosis] = await Promise.all([alerts.firingAfter(5), doctor(uri, "--timeout", "1")]);
@@ -65,7 +65,7 @@ test.skipIf(!hasPromtool() || !hasPostgres() || process.platform === "win32")(
     expect(diagnosis).toContain(`problem: ${uri}: the server is not responding: no response within 1 s`);
 
     server.kill("SIGCONT");
-    await expect.poll(checkAll).toMatch(/^No problem found\./);
+    await expect.poll(checkAll, { interval: 500 }).toMatch(/^No problem found\./);
     expect(await alerts.firingAfter(1)).not.toContain("ServerIsDown");
 
     // A blocked query hangs only the reports, and the health check still passes.
@@ -76,6 +76,6 @@ test.skipIf(!hasPromtool() || !hasPostgres() || process.platform === "win32")(
         .poll(() => doctor(uri, "--timeout", "1"))
         .toContain("the server is running but returned no reports");
     });
-    await expect.poll(checkAll).toMatch(/^No problem found/);
+    await expect.poll(checkAll, { interval: 500 }).toMatch(/^No problem found/);
   },
 );
