@@ -21,6 +21,7 @@ import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { LOCK_FILE, readLockfile } from "../../scripts/package/locked-dependencies.ts";
 import { readManifest } from "../../scripts/package/workspace.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
+import type { RunningCommand } from "../../testkit/cli/running-command.ts";
 import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { readStages } from "../../testkit/package/containerfile.ts";
 import { buildPackages, onNode, type Tarballs } from "../../testkit/package/installed-package.ts";
@@ -152,9 +153,10 @@ test.runIf(process.platform === "linux")(
     const installWith = (checkout: string, ...args: string[]) =>
       run("sh", [join(checkout, "deploy/install.sh"), ...args, cwd], options);
     const [port, admin] = await freePorts(2);
-    const crashPart = async () => {
+    const crashPart = async ({ pid: hostPid }: RunningCommand) => {
+      if (hostPid === undefined) throw new Error("the Fog host is not running");
       const findPart = () =>
-        listProcessTree(process.pid).find((pid) => readCommandLine(pid).includes("fog part ledger"));
+        listProcessTree(hostPid).find((pid) => readCommandLine(pid).includes("fog part ledger"));
       const read = async () => (await fetch(`http://127.0.0.1:${admin}/metrics`)).text();
       const crashed = findPart();
       if (crashed === undefined) throw new Error("the ledger part is not running");
@@ -174,11 +176,11 @@ test.runIf(process.platform === "linux")(
 
     await installWith(root, "--no-switch", tarballs.whole);
     expect(await shell("mobilecoin --version")).toContain("0.8.0");
-    await crashPart();
+    await crashPart(oldHost);
 
     await installWith(root, tarballs.whole);
     expect(await shell("mobilecoin --version")).toContain(version);
-    await crashPart();
+    await crashPart(oldHost);
 
     oldHost.kill("SIGTERM");
     await oldHost.ended;
@@ -187,6 +189,6 @@ test.runIf(process.platform === "linux")(
     await installWith(root, OLD);
     expect(await shell("mobilecoin --version")).toContain("0.8.0");
     expect(new Set(readdirSync(join(cwd, RELEASES)))).toEqual(new Set(["0.8.0", version]));
-    await crashPart();
+    await crashPart(host);
   },
 );
