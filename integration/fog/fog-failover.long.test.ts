@@ -16,10 +16,10 @@ const VERSION = 2;
 test("wallets miss no payment when PostgreSQL fails over to a lagging replica", async ({ skip }) => {
   skip(!hasPostgres() || !hasPromtool(), "PostgreSQL or promtool is not installed");
   await using resources = new AsyncDisposableStack();
-  const postgres = resources.use(temporaryPostgres());
+  const postgres = resources.use(temporaryPostgres(undefined, { settings: ["fsync = off"] }));
   const database = resources.use(RecoveryDatabase.onServer({ url: postgres.url }));
   await database.migrate();
-  const cluster = resources.use(await TestCluster.create());
+  const cluster = resources.use(await TestCluster.create(database));
   const { chain } = cluster;
   const servers = await startFogServers(resources, database, chain.ledger);
   await servers.waitUntilReady();
@@ -35,7 +35,7 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
     });
 
   const metrics = new MetricsRegistry();
-  let ingest = await cluster.start("ingest", { database, metrics });
+  let ingest = await cluster.start("ingest", { metrics });
   resources.defer(() => ingest[Symbol.asyncDispose]());
   const admin = await startAdminServer(new ServiceUri("admin", "insecure-mca://127.0.0.1:0/"), {
     name: "Fog Ingest",
@@ -51,7 +51,7 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
   const restartIngest = async (whileStopped = () => {}) => {
     await ingest[Symbol.asyncDispose]();
     whileStopped();
-    ingest = await cluster.start("ingest", { database });
+    ingest = await cluster.start("ingest");
   };
   const beforeKey = postgres.startLaggingReplica();
   const key = (await ingest.client.activate()).ingressPubkey!.data;
@@ -107,7 +107,7 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
   // The replica lacks even the ingress key, and only a backup server's state file remembers where the key starts.
   const status = await database.ingressKeyStatus(key);
   {
-    await using backup = await cluster.start("backup", { database });
+    await using backup = await cluster.start("backup");
     await makePeers(ingest, backup);
     await backup.client.syncKeysFromRemote(ingest.server.peerUri.href);
     await expect
@@ -116,7 +116,7 @@ test("wallets miss no payment when PostgreSQL fails over to a lagging replica", 
   }
   await ingest[Symbol.asyncDispose]();
   beforeKey.promote();
-  ingest = await cluster.start("backup", { database });
+  ingest = await cluster.start("backup");
   await makePeers(ingest);
   await ingest.client.activate();
   await pay(256n);

@@ -237,8 +237,11 @@ beforeAll(async () => {
 });
 
 beforeEach(async () => {
-  await run(`systemctl start mobilecoin-{consensus-node,ledger-distribution}@node{0,1,2} mobilecoin-watcher@watcher
-    mobilecoin consensus-tool wait-for-block --index 0 ${listClientUris()}`);
+  await run(
+    "systemctl start mobilecoin-{consensus-node,ledger-distribution}@node{0,1,2} mobilecoin-watcher@watcher",
+  );
+  const result = await mobilecoinHere(["consensus-tool", "wait-for-block", "--index", "0", listClientUris()]);
+  expect(result).toMatchObject({ status: 0 });
 }, LONG.timeout);
 
 afterAll(() => {

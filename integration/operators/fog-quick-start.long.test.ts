@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 
@@ -17,24 +18,24 @@ function findStep(part: string): Step {
 }
 
 /** Opens a terminal in an empty directory, with an empty database. */
-function openTerminal(resources: AsyncDisposableStack) {
+async function openTerminal(resources: AsyncDisposableStack) {
   const directory = resources.use(mkdtempDisposableSync(join(tmpdir(), "fog-quick-start-"))).path;
   const { url } = resources.use(temporaryPostgres(undefined, { settings: ["fsync = off"] }));
-  const env = {
-    NODE_COMPILE_CACHE: join(directory, "cache"),
-    ...process.env,
-    PATH: installCommand(directory),
-    DATABASE_URL: url,
-  };
+  const env = { ...process.env, PATH: installCommand(directory), DATABASE_URL: url };
   const terminal = new Terminal(directory, env);
   resources.defer(() => terminal.close());
+  const [publicPort, adminPort, peerPort] = await freePorts(3);
+  const addresses = `localhost:${publicPort} --admin 127.0.0.1:${adminPort} --peer-address 127.0.0.1:${peerPort}`;
+  const adapt = (commands: string) =>
+    commands.replace("localhost:8600", addresses).replace("mobilecoin devnet", "$& --nodes 1");
   const shell = (commands: string) => terminal.run({ isServer: false, commands });
   return {
     directory,
     terminal,
     shell,
-    /** Runs a step. With `exec`, `$!` is a server's process id. */
-    run: (step: Step) => terminal.run(step.isServer ? { ...step, commands: `exec ${step.commands}` } : step),
+    /** Runs a step on free ports and with one validator. With `exec`, `$!` is a server's process id. */
+    run: ({ isServer, commands }: Step) =>
+      terminal.run({ isServer, commands: adapt(isServer ? `exec ${commands}` : commands) }),
     /** Repeats the page's payment, and waits for the new balance. */
     pay(balance: string) {
       const { commands } = findStep("mobilecoin send");
@@ -64,7 +65,7 @@ test.skipIf(!hasPostgres() || process.platform !== "linux")(
     mkdirSync(join(ROOT, ".state"), { recursive: true });
     const next = resources.use(mkdtempDisposableSync(join(ROOT, ".state/next-release-"))).path;
     createNextRelease(next);
-    const { directory, terminal, run, shell, pay } = openTerminal(resources);
+    const { directory, terminal, run, shell, pay } = await openTerminal(resources);
     const [init, start] = [findStep("fog init"), findStep("mobilecoin fog run\n")];
     for (const step of [findStep("mobilecoin devnet"), init, start, findStep("mobilecoin send")])
       await run(step);

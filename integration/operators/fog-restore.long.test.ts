@@ -89,11 +89,11 @@ describe.skipIf(!hasPostgres())("fog-restore", () => {
     await stop(old);
     restoreDump();
     const fresh = await site.start("fresh", { blocks });
-    const restore = () => site.restore("--new", listUris(fresh), "--yes", "--timeout", "3");
-    expect((await restore()).err).toContain("is not current");
+    const restore = (...words: string[]) => site.restore("--new", listUris(fresh), "--yes", ...words);
+    expect((await restore("--timeout", "3")).err).toContain("is not current");
     expect(await site.database.reports()).toEqual([]);
     catchUp();
-    const mistyped = await site.restore("--new", listUris(fresh), "--yes", "--unknown-key-since", "999");
+    const mistyped = await restore("--unknown-key-since", "999");
     expect(mistyped.err).toContain("at most the network's height");
     expect(await restore()).toMatchObject({ status: 0, out: expect.stringContaining("iOS SDK skips") });
     expect(await site.database.missedBlockRanges()).toEqual([

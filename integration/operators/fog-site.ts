@@ -21,6 +21,18 @@ export const EXPIRY_WINDOW = 4n;
 
 let databaseCount = 0;
 
+interface Connection {
+  readonly url: string;
+  readonly database: RecoveryDatabase;
+}
+
+function createDatabase(serverUrl: string): Connection {
+  const name = `fog_${databaseCount++}`;
+  execFileSync(postgresProgram("createdb"), ["--maintenance-db", serverUrl, name]);
+  const url = serverUrl.replace("/postgres?", `/${name}?`);
+  return { url, database: RecoveryDatabase.onServer({ url }) };
+}
+
 /** A Fog deployment on PostgreSQL with one user, and its own record of what that user was paid. */
 export class FogSite implements AsyncDisposable {
   readonly #resources = new AsyncDisposableStack();
@@ -28,17 +40,18 @@ export class FogSite implements AsyncDisposable {
   readonly #cluster: TestCluster;
   readonly #user = new FogUser();
   readonly #payments: { readonly blockIndex: bigint; readonly value: bigint }[] = [];
-  #current: { readonly url: string; readonly database: RecoveryDatabase };
+  #current: Connection;
 
-  private constructor(postgres: Pick<TemporaryPostgres, "url">, cluster: TestCluster) {
+  private constructor(postgres: Pick<TemporaryPostgres, "url">, cluster: TestCluster, first: Connection) {
     this.#postgres = postgres;
     this.#cluster = this.#resources.use(cluster);
-    this.#current = this.createDatabase();
+    this.#current = first;
   }
 
   static async create(postgres: Pick<TemporaryPostgres, "url">): Promise<FogSite> {
-    const site = new FogSite(postgres, await TestCluster.create());
-    await site.database.migrate();
+    const first = createDatabase(postgres.url);
+    await first.database.migrate();
+    const site = new FogSite(postgres, await TestCluster.create(first.database), first);
     site.chain.addEmpty(2);
     return site;
   }
@@ -55,11 +68,9 @@ export class FogSite implements AsyncDisposable {
     return this.chain.ledger.blockCount();
   }
 
-  createDatabase(): { readonly url: string; readonly database: RecoveryDatabase } {
-    const name = `fog_${databaseCount++}`;
-    execFileSync(postgresProgram("createdb"), ["--maintenance-db", this.#postgres.url, name]);
-    const url = this.#postgres.url.replace("/postgres?", `/${name}?`);
-    return { url, database: this.#resources.use(RecoveryDatabase.onServer({ url })) };
+  createDatabase(): Connection {
+    const { url, database } = createDatabase(this.#postgres.url);
+    return { url, database: this.#resources.use(database) };
   }
 
   /** Dumps the database. The result restores the dump into a new database, which later servers and commands use. */

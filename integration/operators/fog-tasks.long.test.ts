@@ -17,7 +17,7 @@ test.skipIf(!hasPostgres())(
     using postgres = temporaryPostgres(undefined, { settings: ["fsync = off"] });
     using operator = new Operator(directory.path, { PATH: installCommand(directory.path) });
     const read = (file: string) => readFileSync(join(directory.path, file), "utf8");
-    const [publicPort, adminPort, peerPort] = await freePorts(3);
+    const [publicPort, adminPort, peerPort, secondPeerPort] = await freePorts(4);
     const PEER_ADDRESS = `127.0.0.1:${peerPort}`;
     const host = { MC_FOG_DIR: "fog" };
 
@@ -38,6 +38,7 @@ test.skipIf(!hasPostgres())(
             /mobilecoin fog run(?: --dir (\w+))?/,
             (command, name = inputs.MC_FOG_DIR ?? "fog") => `echo $BASHPID > ${name}.pid; exec ${command}`,
           )
+          .replace("join --dir fog2", `$& --peer-address 127.0.0.1:${secondPeerPort}`)
           .replace("fog restore", `$& ${restoreFlags}`),
       );
     }

@@ -51,7 +51,14 @@ function readAdminPorts(): number[] {
 async function expectHealthy(ports: readonly number[]): Promise<void> {
   const urls = ports.map((port) => `http://127.0.0.1:${port}/`);
   const findProblems = async () => (await doctorFindings(...urls)).filter((line) => /^problem/.test(line));
-  await expect.poll(findProblems, { timeout: 30_000 }).toEqual([]);
+  await expect.poll(findProblems, { interval: 1_000 }).toEqual([]);
+}
+
+/** Runs one of the test's own commands in this process to save CPU time, and returns its output. */
+async function runHere(...words: string[]): Promise<string> {
+  const { status, out, err } = await mobilecoinHere(words);
+  expect(status, err).toBe(0);
+  return out.trim();
 }
 
 async function query(statement: string): Promise<void> {
@@ -237,7 +244,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   let balance = 1;
 
   const readPublishedKey = (url: string) =>
-    operator.run(`mobilecoin fog-report-cli --chain-id example --fog-url ${url} --no-validate`);
+    runHere("fog-report-cli", "--chain-id", "example", "--fog-url", url, "--no-validate");
   const waitForBalance = (port: number) =>
     runInTutorial(
       `until ask ${port} get_account_status '{"account_id":"'$PHONE'"}' | grep '"unspent":"${balance}000000000000"'; do sleep 0.5; done`,
@@ -427,15 +434,14 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("bring up an ingest cluster, and let an overseer activate its backup", async () => {
     const empty = await createDatabase("empty");
-    await operator.run(`DATABASE_URL='${empty}' mobilecoin fog-sql-recovery-db-migrations`);
+    await runHere("fog-sql-recovery-db-migrations", "--database-url", empty);
     const start = (port: number) => startIngest(port, empty, [4636, 4637]);
     const SERVER = await start(4636);
     const BACKUP = await start(4637);
     const { output } = await follow("deployment-fog.md#bring-up-an-ingest-cluster", { SERVER, BACKUP });
     expect(output).toContain("No problem found");
 
-    const callBackup = async (...words: string[]) =>
-      (await mobilecoinHere(["fog-ingest-client", "--uri", BACKUP, ...words])).out;
+    const callBackup = (...words: string[]) => runHere("fog-ingest-client", "--uri", BACKUP, ...words);
     await loseIngest(4636);
     await callBackup("set-peers", "insecure-igp://localhost:4637/");
     await startServer(

@@ -85,9 +85,9 @@ describe.skipIf(!hasPostgres())("a replicated recovery database", () => {
         "one-standby.conf",
       );
       const standby = postgres.startReplica({ slot: "db2" });
-      const cluster = resources.use(await TestCluster.create());
+      const cluster = resources.use(await TestCluster.create(writer));
       const { chain } = cluster;
-      let ingest = await cluster.start("ingest", { database: writer });
+      let ingest = await cluster.start("ingest");
       resources.defer(() => ingest[Symbol.asyncDispose]());
       const key = (await ingest.client.activate()).ingressPubkey!.data;
       const user = new FogUser();
@@ -114,7 +114,7 @@ describe.skipIf(!hasPostgres())("a replicated recovery database", () => {
       standby.stop();
       await pay(2n);
       await ingest[Symbol.asyncDispose]();
-      ingest = await cluster.start("ingest", { database: writer });
+      ingest = await cluster.start("ingest");
       await pay(4n);
       const [served, findings] = await Promise.all([reader.reports(), doctor(), untilStalled()]);
       for (const phone of phones)

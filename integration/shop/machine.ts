@@ -18,14 +18,7 @@ export async function createMachine() {
   const docker = `#!/bin/sh\nexec '${process.execPath}' '${join(import.meta.dirname, "local-docker.ts")}' "$@"\n`;
   writeFileSync(join(home, "bin/docker"), docker, { mode: 0o755 });
   const CURL_CA_BUNDLE = join(home, "ca.pem");
-  const terminal = new Terminal(root, {
-    HOME: home,
-    PATH,
-    NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
-    API_PORT,
-    CHECKOUT_PORT,
-    CURL_CA_BUNDLE,
-  });
+  const terminal = new Terminal(root, { HOME: home, PATH, API_PORT, CHECKOUT_PORT, CURL_CA_BUNDLE });
   parts.defer(() => terminal.close());
   return {
     shop: join(home, "shop"),

@@ -42,8 +42,8 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   const previous = otherCommit(commit);
   const directory = join(root, ".state/upgrade");
   rmSync(directory, { recursive: true, force: true });
-  using fogDatabase = temporaryPostgres();
-  using walletDatabase = temporaryPostgres();
+  using fogDatabase = temporaryPostgres(undefined, { settings: ["fsync = off"] });
+  using walletDatabase = temporaryPostgres(undefined, { settings: ["fsync = off"] });
   using deployment = await Deployment.create(directory, previous, {
     AWS_EC2_METADATA_DISABLED: "true",
     HOME: directory,

@@ -65,7 +65,6 @@ export class Operator implements Disposable {
     this.#directory = directory;
     this.#env = {
       HOME: directory,
-      NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? join(directory, "compile-cache"),
       // No test may query the instance metadata service.
       AWS_EC2_METADATA_DISABLED: "true",
       ...env,

@@ -15,6 +15,9 @@ const CURRENT: Release = {
   node: process.execPath,
 };
 
+/** Without this cache, every command would strip the types from its sources and compile them again. */
+const NODE_COMPILE_CACHE = process.env.NODE_COMPILE_CACHE ?? join(CURRENT.directory, ".state/compile-cache");
+
 export interface Step {
   /** Whether the commands keep running, as if in a separate terminal. */
   readonly isServer: boolean;
@@ -44,7 +47,11 @@ export class Terminal {
   #steps = 0;
 
   constructor(directory: string, env: NodeJS.ProcessEnv) {
-    this.#shell = spawn("bash", ["-E", "-o", "pipefail"], { cwd: directory, env, detached: true });
+    this.#shell = spawn("bash", ["-E", "-o", "pipefail"], {
+      cwd: directory,
+      env: { NODE_COMPILE_CACHE, ...env },
+      detached: true,
+    });
     const take = (text: string) => {
       this.#output += text;
     };
