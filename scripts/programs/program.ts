@@ -4,8 +4,13 @@ import type { Requirement } from "../test-run/requirements.ts";
 export interface Part {
   /** The options of each run. An empty string runs the program with its defaults. `SEED` stands for the tier's seed. */
   readonly runs: readonly [string, ...string[]];
-  /** The time budget for all runs, on two cores. Default: no limit. */
+  /** The time budget for all runs, on two idle cores. Default: no limit. */
   readonly minutes?: number;
+  /**
+   * A `background` part runs next to the others, which use the cores while it waits. A part that needs idle cores runs `alone`,
+   * before all others. Default: `foreground`.
+   */
+  readonly queue?: "alone" | "background" | "foreground";
 }
 
 /** A simulation or a benchmark. */

@@ -36,6 +36,10 @@ const DECLARED_SKIPS = 'console.log("skipped 3, IPv6 is not available: a, b: c")
 /** Starts a process that inherits standard error. The command's output ends only after that process has exited. */
 const START_SERVER = `import { spawn } from "node:child_process";
   spawn(process.execPath, ["-e", "setTimeout(() => {}, 600_000)"], { stdio: "inherit" }).on("spawn", () => console.log("waiting"));`;
+/** Returns a program that exits only after its partner has started. */
+const meet = (name: string, partner: string): string => `import { existsSync, writeFileSync } from "node:fs";
+  writeFileSync(new URL("${name}", import.meta.url), "");
+  setInterval(() => existsSync(new URL("${partner}", import.meta.url)) && process.exit(), 10);`;
 const catalog: Catalog = {
   command: "try",
   tierCommand: "ci",
@@ -55,6 +59,10 @@ const catalog: Catalog = {
     ...define("brief", "", { minutes: 0 }),
     ...define("hang", "setInterval(() => {}, 1000);", { minutes: 0.001 }),
     ...define("wait", START_SERVER),
+    ...define("front", meet("front", "back"), { minutes: 0.001 }),
+    ...define("back", meet("back", "front"), { minutes: 4, queue: "background" }),
+    ...define("first", ECHO, { minutes: 2, queue: "alone" }),
+    ...define("idle", "setInterval(() => {}, 1000);", { queue: "background" }),
   },
 };
 const main = writeProgram(
@@ -145,9 +153,16 @@ test("lets a part use the time that earlier parts left, or any time with --no-bu
   expect((await run("every", "brief", "--no-budget")).status).toBe(0);
 });
 
+test("runs a background part next to the others, with the time of both, after those that run alone", async () => {
+  const { output } = await run("every", "front", "back", "first");
+  expect(output).toContain("-- first\n[]\n\n> npm run try -- front");
+  expect(output.match(/ of 4\.0 min$/gm)).toHaveLength(2);
+  expect(output).toContain("\n3 passed, 0 failed, 0 skipped\n");
+});
+
 test.skipIf(process.platform === "win32")("stops a tier and its servers when it is interrupted", async () => {
-  expect(await run("every", "wait", "echo")).toEqual({
+  expect(await run("every", "wait", "echo", "idle")).toEqual({
     status: 130,
-    output: "\n> npm run try -- wait\nwaiting\n",
+    output: "\n> npm run try -- wait\n\n> npm run try -- idle\nwaiting\n",
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Runs the parts of a tier in turn, even if an earlier one failed. Each part has its own time budget, plus the time that
- * earlier parts left unused, so the sum of the budgets limits the whole tier.
+ * Runs the parts of each of a tier's queues in turn, even if an earlier one failed. A part may use the time that earlier parts of
+ * its queue left, and the sum of all budgets limits the whole tier.
  */
 import { UNDECLARED_SKIP_FIX } from "../test-run/declared-skips.ts";
 import { recordDurations } from "../test-run/durations.ts";
@@ -22,21 +22,43 @@ export interface TierOptions {
 export async function runTier(catalog: Catalog, options: TierOptions, durationsFile?: string): Promise<void> {
   const { tier, parts, seed, isStrict, hasBudget } = options;
   const total = { passed: 0, failed: 0, skipped: 0 };
-  let [times, problems, deadline] = ["", "", 0];
-  for (const part of parts) {
-    const start = performance.now();
-    const { name, minutes } = part;
-    deadline =
-      hasBudget && minutes !== undefined ? Math.max(deadline, start) + minutes * MINUTE_MS : Infinity;
-    await runPart(part);
-    const used = ((performance.now() - start) / MINUTE_MS).toFixed(1).padStart(5);
-    times += `${name.padEnd(16)}${used}${minutes === undefined ? "" : ` of ${minutes}`} min\n`;
+  let times = "";
+  let problems = "";
+  let isInterrupted = false;
+
+  const {
+    alone = [],
+    background = [],
+    foreground = [],
+  } = Object.groupBy(parts, ({ queue }) => queue ?? "foreground");
+  await runQueue(alone, sumBudgets(alone));
+  // These queues share the cores, so each one may take the time of both.
+  const shared = sumBudgets(foreground) + sumBudgets(background);
+  if (!isInterrupted) await Promise.all([runQueue(foreground, shared), runQueue(background, shared)]);
+  if (isInterrupted) {
+    process.stdout.write(`${times}${problems}`);
+    process.exit(130);
   }
   const { passed, failed, skipped } = total;
   process.stdout.write(`\n${times}${problems}\n${passed} passed, ${failed} failed, ${skipped} skipped\n`);
   process.exitCode = failed === 0 ? 0 : 1;
 
-  async function runPart({ name, entry, needs = [], runs }: NamedPart): Promise<void> {
+  /** Runs the parts in turn, and divides the time among them in proportion to their budgets. */
+  async function runQueue(queue: readonly NamedPart[], totalMinutes: number): Promise<void> {
+    const scale = sumBudgets(queue) === 0 ? 1 : totalMinutes / sumBudgets(queue);
+    let deadline = 0;
+    for (const part of queue) {
+      const start = performance.now();
+      const minutes = scale * (part.minutes ?? Infinity);
+      deadline = hasBudget ? Math.max(deadline, start) + minutes * MINUTE_MS : Infinity;
+      await runPart(part, deadline);
+      if (isInterrupted) return;
+      const used = ((performance.now() - start) / MINUTE_MS).toFixed(1).padStart(5);
+      times += `${part.name.padEnd(16)}${used}${minutes === Infinity ? "" : ` of ${minutes.toFixed(1)}`} min\n`;
+    }
+  }
+
+  async function runPart({ name, entry, needs = [], runs }: NamedPart, deadline: number): Promise<void> {
     const fail = (count: number, subject: string, ...reasons: string[]): void => {
       // A part that runs alone has no time left over from earlier parts.
       const repeat = `${catalog.tierCommand} ${tier} ${name} --seed ${seed} --no-budget${isStrict ? " --strict" : ""}`;
@@ -56,10 +78,8 @@ export async function runTier(catalog: Catalog, options: TierOptions, durationsF
       process.stdout.write(`\n> ${command}\n`);
       const start = performance.now();
       const result = await runProgram([entry, ...args], deadline - start);
-      if (result.ending === "interrupted") {
-        process.stdout.write(`${times}${problems}`);
-        process.exit(130);
-      }
+      isInterrupted ||= result.ending === "interrupted";
+      if (isInterrupted) return;
       const seconds = (performance.now() - start) / 1000;
       recordDurations([{ tier, name: `${name} ${run}`.trim(), seconds }], durationsFile);
       const rejected = isStrict ? result.skipped - result.declaredSkips : 0;
@@ -72,4 +92,8 @@ export async function runTier(catalog: Catalog, options: TierOptions, durationsF
       else if (result.skipped > 0) problems += `\nskipped ${result.skipped} in ${command}\n`;
     }
   }
+}
+
+function sumBudgets(parts: readonly NamedPart[]): number {
+  return parts.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
 }

@@ -64,7 +64,8 @@ export const SIMULATIONS: Catalog = {
       summary: "the alerts and dashboards, and the signals of each component's failure",
       needs: ["Prometheus", "PostgreSQL", "OpenSSL"],
       tiers: {
-        nightly: { minutes: 5, runs: ["--seed SEED --sample 3"] },
+        // On a busy machine, its short scrape timeouts would raise alerts.
+        nightly: { minutes: 5, queue: "alone", runs: ["--seed SEED --sample 3"] },
         weekly: { minutes: 30, runs: ["--only signals --mode both"] },
       },
     },
@@ -106,7 +107,8 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/hostile-requests.ts",
       summary: "malformed and replayed requests to nodes and the wallet service",
       tiers: {
-        nightly: { minutes: 1, runs: ["--seed SEED --requests 2000"] },
+        // It limits the response times.
+        nightly: { minutes: 1, queue: "alone", runs: ["--seed SEED --requests 2000"] },
         weekly: { minutes: 60, runs: ["--seed SEED"] },
       },
     },
@@ -135,7 +137,7 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/long-tests.ts",
       summary: "the long tier of test files",
       needs: TIER_NEEDS.long,
-      tiers: { nightly: { minutes: 37, runs: ["--seed SEED"] } },
+      tiers: { nightly: { minutes: 37, queue: "background", runs: ["--seed SEED"] } },
     },
     fog: {
       entry: "simulations/fog-test.ts",
