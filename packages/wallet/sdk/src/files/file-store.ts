@@ -1,4 +1,4 @@
-import { readdir, readFile, rm } from "node:fs/promises";
+import { access, readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { syncDirectory, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { SdkError } from "../error.ts";
@@ -42,7 +42,7 @@ class FileStore implements Store {
 
   async get(name: string): Promise<Uint8Array | undefined> {
     requireStoreName(name);
-    if (!this.#isFormatChecked) await this.#listFiles();
+    if (!this.#isFormatChecked) await this.#checkFormat();
     try {
       const { buffer, byteOffset, length } = await readFile(this.#path(name));
       return new Uint8Array(buffer, byteOffset, length);
@@ -67,6 +67,7 @@ class FileStore implements Store {
   }
 
   async names(prefix: string): Promise<readonly string[]> {
+    if (!this.#isFormatChecked) await this.#checkFormat();
     return (await this.#listFiles())
       .filter((file) => file.startsWith(prefix) && file.endsWith(EXTENSION))
       .map((file) => file.slice(0, -EXTENSION.length))
@@ -78,17 +79,24 @@ class FileStore implements Store {
     return this.#lock.close();
   }
 
-  /** Returns the directory's file names. Throws for an LMDB store, which would look like a wallet without pending payments. */
-  async #listFiles(): Promise<string[]> {
-    const files = await readdir(this.#directory).catch((cause): string[] => {
+  #listFiles(): Promise<string[]> {
+    return readdir(this.#directory).catch((cause): string[] => {
       if (isMissing(cause)) return [];
       throw diskFailure(this.#directory, cause);
     });
-    if (
-      !this.#isFormatChecked &&
-      files.includes(LMDB_FILE) &&
-      !files.some((file) => file.endsWith(EXTENSION))
-    ) {
+  }
+
+  /** Throws for an LMDB store, which would look like a wallet without pending payments. */
+  async #checkFormat(): Promise<void> {
+    // Listing a long history is slow, so look for the database first.
+    const hasDatabase = await access(join(this.#directory, LMDB_FILE)).then(
+      () => true,
+      (cause) => {
+        if (isMissing(cause)) return false;
+        throw diskFailure(this.#directory, cause);
+      },
+    );
+    if (hasDatabase && !(await this.#listFiles()).some((file) => file.endsWith(EXTENSION))) {
       throw new SdkError(
         "StoreUnavailable",
         `${this.#directory} contains an LMDB database, which fileStore cannot read: open it with lmdbStore from mobilecoin-ts/sdk/files, or use another directory`,
@@ -96,7 +104,6 @@ class FileStore implements Store {
       );
     }
     this.#isFormatChecked = true;
-    return files;
   }
 
   #path(name: string): string {

@@ -70,6 +70,14 @@ test("rejects a corrupt or unrelated LMDB file without modifying it", async () =
   expect(readdirSync(directory)).toEqual(before);
 });
 
+test("a file store reads its records next to an unrelated LMDB file", async () => {
+  const original = fileStore(directory);
+  await countUp(original);
+  await original.close();
+  writeFileSync(join(directory, "data.mdb"), "");
+  expect(await fileStore(directory).names("")).toEqual(["count"]);
+});
+
 test("a file store rejects the directory of an LMDB store", async () => {
   const original = lmdbStore(directory);
   await countUp(original);
