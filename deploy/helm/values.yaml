@@ -48,7 +48,7 @@ consensus:
   # A new installation needs only 64Gi for 4 million blocks. See docs/operators/sizing.md.
   disk: 512Gi
   # Wallets connect to clientHost, and other nodes connect to peerHost. A node may have its own `image`.
-  # Set `lostVotes: true` on a node before you replace its volume. See docs/operators/lost-votes.md.
+  # Set `lostVotes: true` on a node before you replace its volume. See docs/operators/restarts.md#lost-votes.
   nodes:
     - { name: node1, clientHost: node1.example.com, peerHost: peer1.example.com }
     - { name: node2, clientHost: node2.example.com, peerHost: peer2.example.com }

@@ -173,7 +173,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
         "VIEW_ENCLAVE_CSS",
         "VIEW_SIGSTRUCT_URI",
       ],
-      text: "Used by the reference's test client, which works unchanged against these servers but is not part of this package",
+      text: "Used by the reference's test client, which works unchanged against these servers",
     },
     {
       names: [

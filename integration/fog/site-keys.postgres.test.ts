@@ -111,6 +111,7 @@ describe.skipIf(!hasPostgres())("a Fog host's keys", () => {
     await using site = await createSite();
     const b = await site.start("b");
     await poll(() => b.part.readState().detail).toContain("has no ingress key");
+    await poll(async () => (await b.send("status")).problems.map(({ code }) => code)).toContain("restoreKey");
     const a = await site.start("a");
     await Promise.all([a.ready(), b.ready()]);
     await site.pay();

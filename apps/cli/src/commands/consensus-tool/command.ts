@@ -105,7 +105,7 @@ export function addConsensusToolCommands(
     "--sealed-block-signing-key": "MC_SEALED_BLOCK_SIGNING_KEY",
   })
     .description(
-      "let a node that has lost its votes vote on the next block; this can fork the chain unless you have checked every validator's ledger (see docs/operators/lost-votes.md)",
+      "let a node that has lost its votes vote on the next block; this can fork the chain unless you have checked every validator's ledger (see docs/operators/restarts.md#waive-the-wait)",
     )
     .requiredOption("--block-id <hex>", "id of the latest block, on which all operators have agreed")
     .addOption(createFileOption())

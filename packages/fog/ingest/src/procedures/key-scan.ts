@@ -44,7 +44,7 @@ export class KeyScan {
     throw new ProcedureError(
       "WrongKey",
       `${describeKey(record.ingressPublicKey)} was reported lost`,
-      "keep all state files, and follow docs/operators/tasks/07-lost-key.md",
+      "keep all state files, and follow docs/operators/deployment-fog.md#recover-from-a-lost-key",
     );
   }
 

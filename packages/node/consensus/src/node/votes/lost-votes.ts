@@ -51,7 +51,7 @@ export class LostVotes implements AsyncDisposable {
     if (!this.#wait?.isPending) return undefined;
     const { until } = this.#wait;
     return until === undefined
-      ? "the node has lost its votes, and the peers that respond do not form a quorum without it; start the other validators, or if they need this node, see mobilecoin consensus-tool waive-lost-votes --help"
+      ? "the node has lost its votes, and the peers that respond do not form a quorum without it; if this persists, start the other validators, or if they need this node, see mobilecoin consensus-tool waive-lost-votes --help"
       : `the node has lost its votes, so it waits until its peers have decided block ${until - 1n} and it has fetched that block; on an idle network, send a payment`;
   }
 
