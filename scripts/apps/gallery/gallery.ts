@@ -2,7 +2,7 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname } from "node:path";
-import axe, { type AxeResults, type RunOptions } from "axe-core";
+import axe, { type Result, type RunOptions } from "axe-core";
 import { type Browser, chromium, type Frame, type Page } from "playwright-core";
 import { bundleGallery } from "./bundle.ts";
 import { placeFrames, sizeFrames } from "./layout.ts";
@@ -127,7 +127,7 @@ export class Gallery implements AsyncDisposable {
       const overhang = await frame.evaluate(() => globalThis.gallery?.overhang() ?? 0);
       if (overhang > 0) found.push(`${view.name}: ${overhang} px too wide`);
       if (view.rules === undefined) continue;
-      for (const violation of (await runAxe(frame, view.rules)).violations) {
+      for (const violation of await runAxe(frame, view.rules)) {
         if (violation.impact !== "serious" && violation.impact !== "critical") continue;
         const [first, ...others] = violation.nodes.map(({ target }) => target.join(" "));
         const where = others.length === 0 ? first : `${first} and ${others.length} more`;
@@ -173,7 +173,8 @@ export class Gallery implements AsyncDisposable {
   }
 }
 
-async function runAxe(frame: Frame, rules: NonNullable<View["rules"]>): Promise<AxeResults> {
+/** Returns only the violations, because copying axe's full report out of the page is slow. */
+async function runAxe(frame: Frame, rules: NonNullable<View["rules"]>): Promise<Result[]> {
   if (!(await frame.evaluate(() => "axe" in globalThis))) await frame.evaluate(axe.source);
   const options: RunOptions = {
     iframes: false,
@@ -181,5 +182,5 @@ async function runAxe(frame: Frame, rules: NonNullable<View["rules"]>): Promise<
     ...(rules === "contrast" && { runOnly: ["color-contrast"] }),
     ...(rules === "structure" && { rules: { "color-contrast": { enabled: false } } }),
   };
-  return frame.evaluate(`axe.run(document, ${JSON.stringify(options)})`);
+  return frame.evaluate(`axe.run(document, ${JSON.stringify(options)}).then(({ violations }) => violations)`);
 }
