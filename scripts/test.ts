@@ -1,8 +1,8 @@
 /** `npm test`: runs checks and tests, then prints the skips, the failures and a one-line summary. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { constants, getPriority, setPriority } from "node:os";
+import { closeSync, existsSync, mkdtempDisposableSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { constants, getPriority, setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { findVectorsDirectory } from "../apps/cli/src/commands/demo/vectors-directory.ts";
@@ -119,10 +119,10 @@ async function watchTests(): Promise<void> {
 
 /** Starts the tests in a child process immediately, and records their results when it exits. */
 async function runTests(): Promise<void> {
-  const path = join(root, ".state/test-report.jsonl");
-  const logPath = join(root, ".state/test-output.log");
-  mkdirSync(join(root, ".state"), { recursive: true });
-  rmSync(path, { force: true });
+  // Several runs may share a checkout, as the nightly tier's parts do.
+  using directory = mkdtempDisposableSync(join(tmpdir(), "mobilecoin-test-run-"));
+  const path = join(directory.path, "report.jsonl");
+  const logPath = join(directory.path, "output.log");
   const main = fileURLToPath(new URL("./test-run/main.ts", import.meta.url));
   const { testNamePattern = "", verbose, shard } = options;
   const request: TestRequest = {
@@ -133,7 +133,7 @@ async function runTests(): Promise<void> {
     testNamePattern,
     shard,
   };
-  const requestPath = join(root, ".state/test-request.json");
+  const requestPath = join(directory.path, "request.json");
   writeFileSync(requestPath, JSON.stringify(request));
   // A file also captures the output of the processes that tests start, which Vitest cannot intercept.
   const log = openSync(logPath, "w");

@@ -8,7 +8,7 @@ export interface Part {
   readonly minutes?: number;
   /**
    * A `background` part runs next to the others, which use the cores while it waits. A part that needs idle cores runs `alone`,
-   * before all others. Default: `foreground`.
+   * after all others. Default: `foreground`.
    */
   readonly queue?: "alone" | "background" | "foreground";
 }

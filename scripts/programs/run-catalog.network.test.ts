@@ -61,7 +61,7 @@ const catalog: Catalog = {
     ...define("wait", START_SERVER),
     ...define("front", meet("front", "back"), { minutes: 0.001 }),
     ...define("back", meet("back", "front"), { minutes: 4, queue: "background" }),
-    ...define("first", ECHO, { minutes: 2, queue: "alone" }),
+    ...define("last", ECHO, { minutes: 0, queue: "alone" }),
     ...define("idle", "setInterval(() => {}, 1000);", { queue: "background" }),
   },
 };
@@ -153,9 +153,9 @@ test("lets a part use the time that earlier parts left, or any time with --no-bu
   expect((await run("every", "brief", "--no-budget")).status).toBe(0);
 });
 
-test("runs a background part next to the others, with the time of both, after those that run alone", async () => {
-  const { output } = await run("every", "front", "back", "first");
-  expect(output).toContain("-- first\n[]\n\n> npm run try -- front");
+test("runs a background part next to the others, with the time of both, before those that run alone", async () => {
+  const { output } = await run("every", "last", "front", "back");
+  expect(output).toContain("-- back\n\n> npm run try -- last\n[]");
   expect(output.match(/ of 4\.0 min$/gm)).toHaveLength(2);
   expect(output).toContain("\n3 passed, 0 failed, 0 skipped\n");
 });

@@ -1,6 +1,6 @@
 /**
- * Runs the parts of each of a tier's queues in turn, even if an earlier one failed. A part may use the time that earlier parts of
- * its queue left, and the sum of all budgets limits the whole tier.
+ * Runs the parts of each of a tier's queues in turn, even if an earlier one failed. A part may use the time that earlier parts
+ * left, and the sum of all budgets limits the whole tier.
  */
 import { UNDECLARED_SKIP_FIX } from "../test-run/declared-skips.ts";
 import { recordDurations } from "../test-run/durations.ts";
@@ -31,10 +31,11 @@ export async function runTier(catalog: Catalog, options: TierOptions, durationsF
     background = [],
     foreground = [],
   } = Object.groupBy(parts, ({ queue }) => queue ?? "foreground");
-  await runQueue(alone, sumBudgets(alone));
   // These queues share the cores, so each one may take the time of both.
   const shared = sumBudgets(foreground) + sumBudgets(background);
-  if (!isInterrupted) await Promise.all([runQueue(foreground, shared), runQueue(background, shared)]);
+  const sharedDeadline = performance.now() + shared * MINUTE_MS;
+  await Promise.all([runQueue(foreground, shared), runQueue(background, shared)]);
+  if (!isInterrupted) await runQueue(alone, sumBudgets(alone), sharedDeadline);
   if (isInterrupted) {
     process.stdout.write(`${times}${problems}`);
     process.exit(130);
@@ -44,9 +45,13 @@ export async function runTier(catalog: Catalog, options: TierOptions, durationsF
   process.exitCode = failed === 0 ? 0 : 1;
 
   /** Runs the parts in turn, and divides the time among them in proportion to their budgets. */
-  async function runQueue(queue: readonly NamedPart[], totalMinutes: number): Promise<void> {
+  async function runQueue(
+    queue: readonly NamedPart[],
+    totalMinutes: number,
+    earlierDeadline = 0,
+  ): Promise<void> {
     const scale = sumBudgets(queue) === 0 ? 1 : totalMinutes / sumBudgets(queue);
-    let deadline = 0;
+    let deadline = earlierDeadline;
     for (const part of queue) {
       const start = performance.now();
       const minutes = scale * (part.minutes ?? Infinity);
