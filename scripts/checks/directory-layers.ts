@@ -45,7 +45,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["network/http/"],
     ["network/"],
     ["tokens.ts"],
-    ["amounts.ts"],
+    ["amounts.ts", "parse-amount.ts"],
     ["sync/binding/"],
     ["sync/fog/", "sync/ledger/", "sync/schedule/"],
     ["sync/"],

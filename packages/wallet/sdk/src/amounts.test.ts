@@ -1,14 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import {
-  formatAmount,
-  formatAmountParts,
-  formatTokenAmount,
-  parseAmount,
-  parseTokenAmount,
-} from "./amounts.ts";
+import { formatAmount, formatAmountParts, formatTokenAmount } from "./amounts.ts";
 import { testnet } from "./network/testnet.ts";
+import { parseAmount, parseTokenAmount } from "./parse-amount.ts";
 import { readTarget } from "./payments/payee.ts";
 import { ledgerOfStrangers, walletOf } from "./testing/people.ts";
 

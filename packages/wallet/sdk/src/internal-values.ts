@@ -1,5 +1,5 @@
 /** The helpers that the client package, the wallet service and the apps need. They import no cryptography, so that they load quickly. */
-export { findNamedToken, formatAmount, formatAmountParts, parseAmount } from "./amounts.ts";
+export { formatAmount, formatAmountParts } from "./amounts.ts";
 export { SdkError } from "./error.ts";
 export { describeError } from "./failures/describe-error.ts";
 export { findFailureReason, type SdkFailureReason } from "./failures/failure-reason.ts";
@@ -7,6 +7,7 @@ export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { isDevnet } from "./network/is-devnet.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
+export { findNamedToken, parseAmount } from "./parse-amount.ts";
 export { decideOutcome, readStoredOutcome, type UnknownReason } from "./payments/key-outcome.ts";
 export { isKeyError, readKeyRejection } from "./payments/model/key-errors.ts";
 export { createIdempotencyKey } from "./payments/model/random-key.ts";

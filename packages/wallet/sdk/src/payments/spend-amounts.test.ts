@@ -1,6 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test } from "vitest";
-import { parseAmount } from "../amounts.ts";
+import { parseAmount } from "../parse-amount.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import {
   FEE,

@@ -1,11 +1,12 @@
 export { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 export type { Amount } from "@mobilecoin-ts/transaction";
-export { formatAmount, formatTokenAmount, parseAmount, parseTokenAmount } from "../amounts.ts";
+export { formatAmount, formatTokenAmount } from "../amounts.ts";
 export { SdkError, type SdkErrorCode } from "../error.ts";
 export { LOCAL_NETWORK } from "../network/local-network-url.ts";
 export { mainnet } from "../network/mainnet.ts";
 export type { Network, Token } from "../network/network.ts";
 export { testnet } from "../network/testnet.ts";
+export { parseAmount, parseTokenAmount } from "../parse-amount.ts";
 export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/model/outcome.ts";
 export { createIdempotencyKey } from "../payments/model/random-key.ts";
 export { openWallet, updatedNetwork } from "./open-wallet.ts";

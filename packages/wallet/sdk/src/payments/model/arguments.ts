@@ -5,8 +5,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
-import { parseAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
+import { parseAmount } from "../../parse-amount.ts";
 import type { TokenSource } from "../../tokens.ts";
 
 /**
