@@ -121,6 +121,10 @@ async function watchTests(): Promise<void> {
 async function runTests(): Promise<void> {
   // Several runs may share a checkout, as the nightly tier's parts do.
   using directory = mkdtempDisposableSync(join(tmpdir(), "mobilecoin-test-run-"));
+  process.once("SIGINT", () => {
+    directory.remove();
+    process.kill(process.pid, "SIGINT");
+  });
   const path = join(directory.path, "report.jsonl");
   const logPath = join(directory.path, "output.log");
   const main = fileURLToPath(new URL("./test-run/main.ts", import.meta.url));

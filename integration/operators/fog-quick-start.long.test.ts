@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
+import { findFreeBasePort } from "../../testkit/network/base-port.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
@@ -26,8 +27,9 @@ async function openTerminal(resources: AsyncDisposableStack) {
   resources.defer(() => terminal.close());
   const [publicPort, adminPort, peerPort] = await freePorts(3);
   const addresses = `localhost:${publicPort} --admin 127.0.0.1:${adminPort} --peer-address 127.0.0.1:${peerPort}`;
+  const devnetFlags = `--nodes 1 --base-port ${await findFreeBasePort()}`;
   const adapt = (commands: string) =>
-    commands.replace("localhost:8600", addresses).replace("mobilecoin devnet", "$& --nodes 1");
+    commands.replace("localhost:8600", addresses).replace("mobilecoin devnet", `$& ${devnetFlags}`);
   const shell = (commands: string) => terminal.run({ isServer: false, commands });
   return {
     directory,

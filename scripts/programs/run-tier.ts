@@ -65,7 +65,7 @@ export async function runTier(catalog: Catalog, options: TierOptions, durationsF
 
   async function runPart({ name, entry, needs = [], runs }: NamedPart, deadline: number): Promise<void> {
     const fail = (count: number, subject: string, ...reasons: string[]): void => {
-      // A part that runs alone has no time left over from earlier parts.
+      // A repeated part has no time left over from earlier parts.
       const repeat = `${catalog.tierCommand} ${tier} ${name} --seed ${seed} --no-budget${isStrict ? " --strict" : ""}`;
       const text = `\nFAILED ${[subject, ...reasons, `to repeat it: ${repeat}`].join("\n  ")}\n`;
       total.failed += count;

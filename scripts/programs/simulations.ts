@@ -89,12 +89,6 @@ export const SIMULATIONS: Catalog = {
       needs: ["Chromium", "WebKit", "Xvfb"],
       tiers: { nightly: { minutes: 8, runs: [""] } },
     },
-    deployment: {
-      entry: "simulations/deployment-test.ts",
-      summary: "the Kubernetes manifests and systemd units, in Linux namespaces",
-      needs: ["PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
-      tiers: { nightly: { minutes: 5, runs: [""] } },
-    },
     network: {
       entry: "simulations/network-test.ts",
       summary: "node processes that are killed and partitioned under load",
@@ -177,6 +171,13 @@ export const SIMULATIONS: Catalog = {
         },
         weekly: { minutes: 220, runs: ["--seed SEED", "--seed SEED --forgeries 66", "--verifier"] },
       },
+    },
+    // Sharing the cores slows this part most, so it follows the others and may use the time that they left.
+    deployment: {
+      entry: "simulations/deployment-test.ts",
+      summary: "the Kubernetes manifests and systemd units, in Linux namespaces",
+      needs: ["PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
+      tiers: { nightly: { minutes: 5, runs: [""] } },
     },
   },
 };

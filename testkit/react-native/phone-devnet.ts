@@ -10,9 +10,8 @@ import {
   openWallet,
 } from "@mobilecoin-ts/sdk";
 import { authToken } from "@mobilecoin-ts/wire";
-import { listPorts } from "../../packages/devnet/src/plan/base-port.ts";
-import { freePorts, isFree } from "../../packages/devnet/src/ports.ts";
 import { mobilecoin, startMobilecoin } from "../cli/mobilecoin.ts";
+import { findFreeBasePort } from "../network/base-port.ts";
 
 /** An account that the test reads from Node.js, independently of the app. */
 export interface TestAccount {
@@ -34,21 +33,12 @@ export interface PhoneDevnet extends AsyncDisposable {
   countOutputs(blockIndex: bigint): Promise<number>;
 }
 
-/** Returns the first port of a free range for a devnet with one node. */
-async function findFreeBasePort(): Promise<number> {
-  for (;;) {
-    const [port = 0] = await freePorts(1);
-    if ((await Promise.all(listPorts(port, 1).map(isFree))).every(Boolean)) return port;
-  }
-}
-
 /** Runs `mobilecoin devnet --phone` in a temporary directory. With a secret (64 hex digits), Fog requires credentials. */
 export async function startPhoneDevnet(fogTokenSecret?: string): Promise<PhoneDevnet> {
   await using starting = new AsyncDisposableStack();
   const directory = mkdtempSync(join(tmpdir(), "phone-devnet-"));
   starting.defer(() => rmSync(directory, { recursive: true, force: true }));
   const options = ["--nodes", "1", "--no-wallet-service", "--phone", "--phone-port", "0"];
-  // The node releases its ports during `mine`. Any devnet that starts meanwhile would take the default ones.
   options.push("--base-port", String(await findFreeBasePort()));
   if (fogTokenSecret) options.push("--fog-token-secret", fogTokenSecret);
   const dataDir = ["--data-dir", join(directory, "net")];
