@@ -109,6 +109,26 @@ test("waits across restarts for the lowest open slot, and locks out older releas
   expect(readVersion()).toBe(1);
 });
 
+test("mentions the waiver only after a poll has found no quorum", async () => {
+  using votes = openDatabase();
+  using warn = vi.spyOn(silentLogger, "warn");
+  const clock = new VirtualClock();
+  const poll = Promise.withResolvers<PeerObservation[]>();
+  await using lostVotes = await start(votes, clock, () => poll.promise);
+  await endOfTurn();
+  const reasonBeforePoll = lostVotes.reason;
+  poll.resolve([]);
+  await endOfTurn();
+  await clock.advance(5_000);
+
+  expect(reasonBeforePoll).toBe("the node has lost its votes, and is polling its peers");
+  expect(lostVotes.reason).toContain("waive-lost-votes");
+  expect(warn.mock.calls.map(([fields]) => fields)).toEqual([
+    { reason: reasonBeforePoll },
+    { reason: lostVotes.reason },
+  ]);
+});
+
 test("waits for its own next block if its peers are behind it", async () => {
   ledger.store.appendBlock(chain[1]!);
   peers = [respond("b", 1n), respond("c", 1n)];

@@ -32,6 +32,7 @@ export class LostVotes implements AsyncDisposable {
   readonly #options: LostVotesOptions;
   readonly #stopping = new AbortController();
   #wait: StoredWait | undefined;
+  #hasPolled = false;
   #running: Promise<void> | undefined;
 
   private constructor(options: LostVotesOptions) {
@@ -50,9 +51,11 @@ export class LostVotes implements AsyncDisposable {
   get reason(): string | undefined {
     if (!this.#wait?.isPending) return undefined;
     const { until } = this.#wait;
-    return until === undefined
+    if (until !== undefined)
+      return `the node has lost its votes, so it waits until its peers have decided block ${until - 1n} and it has fetched that block; on an idle network, send a payment`;
+    return this.#hasPolled
       ? "the node has lost its votes, and the peers that respond do not form a quorum without it; if this persists, start the other validators, or if they need this node, see mobilecoin consensus-tool waive-lost-votes --help"
-      : `the node has lost its votes, so it waits until its peers have decided block ${until - 1n} and it has fetched that block; on an idle network, send a payment`;
+      : "the node has lost its votes, and is polling its peers";
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -95,6 +98,10 @@ export class LostVotes implements AsyncDisposable {
         if (until === undefined || needed < until) until = needed;
       }
       this.#waitUntil(until);
+      if (!this.#hasPolled && !signal.aborted) {
+        this.#hasPolled = true;
+        if (until === undefined) this.#logWait();
+      }
 
       if (waivedBlockId !== undefined) {
         const objection = this.#findObjection(waivedBlockId, polledIndex, peers);
@@ -158,7 +165,11 @@ export class LostVotes implements AsyncDisposable {
     if (before?.isPending === isPending && before.until === until) return;
     votes.writeWait({ until, isPending });
     this.#wait = { until, isPending };
-    if (isPending) log.warn({ reason: this.reason }, "the node has lost its votes, so it does not vote yet");
+    if (isPending) this.#logWait();
     else if (before !== undefined) log.info({ blockCount: until }, "the wait for lost votes has ended");
+  }
+
+  #logWait(): void {
+    this.#options.log.warn({ reason: this.reason }, "the node has lost its votes, so it does not vote yet");
   }
 }
