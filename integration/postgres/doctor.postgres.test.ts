@@ -1,9 +1,14 @@
 /** Runs doctor's database checks against a real server. */
+import { execFileSync } from "node:child_process";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
-import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
+import {
+  hasPostgres,
+  postgresProgram,
+  temporaryPostgres,
+} from "../../testkit/postgres/temporary-postgres.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;
 
@@ -25,4 +30,15 @@ test.skipIf(!hasPostgres())("doctor reports a database that ingest cannot use", 
   expect(await doctor(readOnly)).toMatch(/^problem: database .* does not accept writes/m);
   expect(await configured("fog-overseer", readOnly)).toMatch(/^problem: database .* does not accept writes/m);
   expect(await configured("fog-report-server", readOnly)).toMatch(/^warning: database .* accept writes/m);
+
+  const dump = execFileSync(postgresProgram("pg_dump"), [postgres.url], { encoding: "utf8" });
+  const clear = "SET client_min_messages = error; DROP SCHEMA public CASCADE; CREATE SCHEMA public;";
+  const load = (sql: string) =>
+    execFileSync(postgresProgram("psql"), ["--quiet", postgres.url], { input: `${clear}\n${sql}` });
+  for (const last of ["COPY ", " PRIMARY KEY "]) {
+    load(dump.slice(0, dump.lastIndexOf("\n--", dump.lastIndexOf(last))));
+    expect(await doctor(keywords), last).toMatch(/^problem: database .* loaded only in part/m);
+  }
+  load(dump);
+  expect(await doctor(keywords)).toMatch(/^No problem found\./);
 });

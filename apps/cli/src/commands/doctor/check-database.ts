@@ -11,7 +11,9 @@ const SELECTS_STANDBY = /target_session_attrs\s*=\s*'?(?:read-only|standby)/;
 
 const REPLICATION_POLL_MS = 100;
 
+// A dump adds the keys after all rows, and sorts them by table, so the key of `user_events` is the last one.
 const FIND_TABLES = `SELECT pg_catalog.to_regclass('ingress_keys') IS NOT NULL AS has_fog_tables,
+  EXISTS (SELECT FROM pg_catalog.pg_index WHERE indrelid = pg_catalog.to_regclass('user_events') AND indisprimary) AS has_last_key,
   EXISTS (SELECT FROM pg_catalog.pg_tables WHERE schemaname = ANY (pg_catalog.current_schemas(false))) AS has_tables`;
 
 /**
@@ -45,11 +47,18 @@ export async function checkDatabase(
       findings.problem(
         about,
         "the database has no Fog tables",
-        "check the database name, or run mobilecoin fog-sql-recovery-db-migrations; a wallet service creates its own tables when it starts",
+        "check the database name, load your backup, or for a new Fog, run mobilecoin fog-sql-recovery-db-migrations; a wallet service creates its own tables when it starts",
       );
     }
   }
   if (tables?.has_fog_tables === true) {
+    if (tables.has_last_key !== true) {
+      findings.problem(
+        about,
+        "Fog's tables lack their primary keys, so a dump was loaded only in part",
+        "wait if the dump is still loading; otherwise, load a complete dump into a new database (see docs/operators/fog-recovery.md)",
+      );
+    }
     await checkReplication(findings, about, server, timeoutMs).catch((error: unknown) => {
       findings.problem(
         about,
