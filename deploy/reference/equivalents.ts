@@ -3,6 +3,7 @@ export interface Answer {
   readonly names: readonly string[];
   /** The commands that accept the setting under the same name. */
   readonly same?: readonly string[];
+  /** The manual omits a setting that has no text. */
   readonly text?: string;
 }
 
@@ -56,11 +57,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
       names: ["MC_LEDGER_DB", "MC_WATCHER_DB", "MC_POLL_INTERVAL", "MC_MOBILECOIND_DB", "MC_LISTEN_URI"],
       same: ["mobilecoind"],
     },
-    {
-      names: ["MC_LEDGER_DB_MIGRATE"],
-      same: ["mobilecoind"],
-      text: "It has no effect, because this ledger format needs no migration",
-    },
+    same("MC_LEDGER_DB_MIGRATE", "mobilecoind"),
     { names: ["MC_FOG_INGEST_ENCLAVE_CSS"], same: ["mobilecoind"] },
     { names: ["MC_LISTEN_HOST", "MC_LISTEN_PORT"], same: ["mobilecoind-json", "admin-http-gateway"] },
     {

@@ -10,8 +10,7 @@ const TITLES = {
 
 const INTRODUCTION = `## Deployment settings
 
-If you run the reference implementation with its Helm charts, images or local network scripts, these tables list the mobilecoin-ts equivalent of
-each variable, flag, port and path that they set.
+These tables cover the settings in the reference's Helm charts, images and local network scripts. A variable or flag that is not listed works unchanged.
 `;
 
 /** Returns the manual section that maps the reference's settings to their equivalents. */
@@ -24,12 +23,9 @@ export function buildSettingsSection(): string {
 }
 
 function tableRows(answers: readonly Answer[]): string {
-  return answers.map((answer) => `| ${codes(answer.names)} | ${describe(answer)} |\n`).join("");
-}
-
-function describe({ same, text }: Answer): string {
-  const parts = same === undefined ? [] : [`Supported by ${codes(same)}`];
-  return `${[...parts, ...(text === undefined ? [] : [text])].join(". ")}.`;
+  return answers
+    .flatMap(({ names, text }) => (text === undefined ? [] : `| ${codes(names)} | ${text}. |\n`))
+    .join("");
 }
 
 function codes(names: readonly string[]): string {

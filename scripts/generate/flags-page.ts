@@ -16,13 +16,20 @@ export function buildFlagsPage(): string {
   const [introduction, tables] = readFileSync(FLAGS_PAGE, "utf8").split(MARKER);
   if (tables === undefined)
     throw new Error(`expected this line before the tables in ${FLAGS_PAGE}: ${MARKER}`);
+  const { unchanged = [], changed = [] } = Object.groupBy(
+    programs.map(({ program }) => program),
+    (program) =>
+      REFERENCE_PROGRAMS[program]?.command === program && !(program in DIFFERENCES) ? "unchanged" : "changed",
+  );
   return `${introduction}${MARKER}
 
 ## Programs
 
+These programs are \`mobilecoin\` commands with the same name and behavior: ${unchanged.map(code).join(", ")}.
+
 | Reference program | \`mobilecoin\` command | Difference |
 |---|---|---|
-${programs.map(({ program }) => formatProgram(program)).join("\n")}
+${changed.map(formatProgram).join("\n")}
 
 ## Options
 

@@ -9,7 +9,6 @@ export const ERROR_SOURCE = join(ROOT, "packages/fog/ingest/src/error.ts");
 
 interface DocumentedError {
   readonly code: string;
-  readonly cause: string;
   readonly messages: readonly string[];
   readonly remedy: string;
 }
@@ -18,7 +17,7 @@ interface DocumentedError {
 export function parseErrors(source: string): DocumentedError[] {
   const members = source.matchAll(/(?:\/\*\*((?:(?!\*\/).)*)\*\/\s*)?\| "(\w+)"/gs);
   return [...members].map(([, comment = "", code = ""]) => {
-    const [cause = "", ...tags] = comment
+    const [, ...tags] = comment
       .replace(/\n\s*\*/g, "")
       .trim()
       .split(" @");
@@ -26,7 +25,7 @@ export function parseErrors(source: string): DocumentedError[] {
       tags.filter((tag) => tag.startsWith(`${name} `)).map((tag) => tag.slice(name.length + 1));
     const [remedy] = readTags("remedy");
     if (remedy === undefined) throw new Error(`the error code ${code} needs a docstring with a @remedy tag`);
-    return { code, cause, messages: readTags("message"), remedy };
+    return { code, messages: readTags("message"), remedy };
   });
 }
 
@@ -36,8 +35,8 @@ export function buildMessagesPage(): string {
   if (table === undefined)
     throw new Error(`expected this line before the table in ${MESSAGES_PAGE}: ${MARKER}`);
   const rows = parseErrors(readFileSync(ERROR_SOURCE, "utf8")).map(
-    ({ code, cause, messages, remedy }) =>
-      `| \`${code}\` | ${messages.map((message) => `\`${message}\``).join(", ")} | ${cause} | ${remedy} |\n`,
+    ({ code, messages, remedy }) =>
+      `| \`${code}\` | ${messages.map((message) => `\`${message}\``).join(", ")} | ${remedy} |\n`,
   );
-  return `${handwritten}${MARKER}\n\n| Code | Message contains | Cause | Action |\n|---|---|---|---|\n${rows.join("")}`;
+  return `${handwritten}${MARKER}\n\n| Code | Message contains | Response |\n|---|---|---|\n${rows.join("")}`;
 }

@@ -79,14 +79,15 @@ export type IngestErrorCode =
   | "KeyInUse"
   /**
    * Only servers of older releases report this, for a key whose record comes from a restored dump.
-   * @remedy Keep the state file, and upgrade the server as `docs/upgrading.md` describes.
+   * @remedy An older release has found its key in a restored dump. Keep the state file, and
+   * [upgrade the server](../upgrading.md#fog).
    */
   | "DatabaseWasRestored"
   /**
    * The state file belongs to another chain, or records a key as lost that is in use.
    * @message the state file does not belong to this recovery database
-   * @remedy Keep the file, and check `DATABASE_URL` and the ledger. Use a new state file only if this one comes from
-   * a rehearsal or a test network.
+   * @remedy Keep [the file](fog.md#a-rejected-state-file), and check `DATABASE_URL` and the ledger. Use a new one only
+   * if this one comes from a rehearsal or a test network.
    */
   | "StateFileRejected"
   /**
