@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 const PROGRAM = `
   import { promptSecret } from ${JSON.stringify(new URL("./secret-input.ts", import.meta.url))};
   const secret = await promptSecret("Secret: ", { err: process.stderr });
-  console.log("length", secret.length);`;
+  console.log("length " + secret.length);`;
 
 // The pseudo-terminal comes from util-linux's `script`.
 test.runIf(process.platform === "linux")("a secret stays hidden after Ctrl-Z and fg", async () => {
