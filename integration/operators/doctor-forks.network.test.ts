@@ -140,7 +140,7 @@ test.for([
     /^problem: .* forked.* block 3 is aa .* bb on b:1/,
   ],
   [{ sync_status: "synced", block_conflicts: [conflict] }, 0, /^warning: .* block 3 is aa .* bb on b:1/],
-  [{ waiting_reason: "the ledger ends early" }, 3, /^problem: .* stored votes .*: the ledger ends early/],
+  [{ waiting_reason: "the ledger ends early" }, 3, /^problem: .* does not vote yet: the ledger ends early/],
 ] as const)("reports the admin status %j", async ([nodeStatus, status, out]) => {
   const { admin } = await startNode(chain, nodeStatus);
   expect(await doctor(admin)).toMatchObject({ status, out: expect.stringMatching(out) });

@@ -35,7 +35,7 @@ test.skipIf(!hasPostgres())("doctor reports a database that ingest cannot use", 
   const clear = "SET client_min_messages = error; DROP SCHEMA public CASCADE; CREATE SCHEMA public;";
   const load = (sql: string) =>
     execFileSync(postgresProgram("psql"), ["--quiet", postgres.url], { input: `${clear}\n${sql}` });
-  for (const last of ["COPY ", " PRIMARY KEY "]) {
+  for (const last of ["COPY ", " PRIMARY KEY ", " FOREIGN KEY "]) {
     load(dump.slice(0, dump.lastIndexOf("\n--", dump.lastIndexOf(last))));
     expect(await doctor(keywords), last).toMatch(/^problem: database .* loaded only in part/m);
   }

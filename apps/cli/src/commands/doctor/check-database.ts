@@ -11,9 +11,9 @@ const SELECTS_STANDBY = /target_session_attrs\s*=\s*'?(?:read-only|standby)/;
 
 const REPLICATION_POLL_MS = 100;
 
-// A dump adds the keys after all rows, and sorts them by table, so the key of `user_events` is the last one.
+// A dump ends with the foreign keys, sorted by table, so the two of `user_events` are its last statements.
 const FIND_TABLES = `SELECT pg_catalog.to_regclass('ingress_keys') IS NOT NULL AS has_fog_tables,
-  EXISTS (SELECT FROM pg_catalog.pg_index WHERE indrelid = pg_catalog.to_regclass('user_events') AND indisprimary) AS has_last_key,
+  (SELECT count(*) >= 2 FROM pg_catalog.pg_constraint WHERE conrelid = pg_catalog.to_regclass('user_events') AND contype = 'f') AS has_last_keys,
   EXISTS (SELECT FROM pg_catalog.pg_tables WHERE schemaname = ANY (pg_catalog.current_schemas(false))) AS has_tables`;
 
 /**
@@ -52,10 +52,10 @@ export async function checkDatabase(
     }
   }
   if (tables?.has_fog_tables === true) {
-    if (tables.has_last_key !== true) {
+    if (tables.has_last_keys !== true) {
       findings.problem(
         about,
-        "Fog's tables lack their primary keys, so a dump was loaded only in part",
+        "Fog's tables lack some of their keys, so a dump was loaded only in part",
         "wait if the dump is still loading; otherwise, load a complete dump into a new database (see docs/operators/fog-recovery.md)",
       );
     }
@@ -127,7 +127,7 @@ function reportConnectionFailure(findings: Findings, about: string, error: unkno
     about,
     `the database ${isRejected ? "rejected the connection" : "is not responding"}: ${reasonOf(error)}`,
     isRejected
-      ? "correct the user, password, database name or sslmode in the URL, or the server's pg_hba.conf"
+      ? "correct the user, password, database name or sslmode in the URL, or the server's pg_hba.conf; if the database is lost, restore it from a backup"
       : "check that PostgreSQL and any connection pooler are running, and that no firewall blocks them",
   );
 }

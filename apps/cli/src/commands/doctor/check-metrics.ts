@@ -21,7 +21,7 @@ import type { ServerCheck, ServerState } from "./server-check.ts";
 
 const RESTORE_PEERS = "restore those peers before another one fails";
 const STORED_VOTES_ADVICE =
-  "start every quorum set member, and see A node waits in docs/operators/restarts.md; do not delete the stored votes, because that can fork the chain";
+  "start any stopped quorum set member, send a payment if the network is idle, and see A node waits in docs/operators/restarts.md; do not delete any stored votes, because that can fork the chain";
 
 /** Looks up values in a server's metrics. */
 class Metrics {
@@ -180,14 +180,10 @@ function checkFork({ findings, about }: ServerCheck, metrics: Metrics, status?: 
   return false;
 }
 
-/** Reports a node that cannot honor its stored votes, and returns whether it is waiting for that reason. */
+/** Reports a node that has lost or cannot honor its votes, and returns whether it is waiting for that reason. */
 function checkStoredVotes({ findings, about }: ServerCheck, status?: NodeStatus): boolean {
   if (status?.waiting_reason === undefined) return false;
-  findings.problem(
-    about,
-    `the node cannot honor its stored votes yet, so it does not vote: ${status.waiting_reason}`,
-    STORED_VOTES_ADVICE,
-  );
+  findings.problem(about, `the node does not vote yet: ${status.waiting_reason}`, STORED_VOTES_ADVICE);
   return true;
 }
 
