@@ -15,7 +15,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
     {
       names: ["MC_CHAIN_ID"],
       same: ["consensus-node", "fog-report-server", "fog-view-router", "mobilecoind"],
-      text: "Ingest servers ignore it, as they do in the reference",
+      text: "Supported, except that ingest servers ignore it, as they do in the reference",
     },
     same("MC_ADMIN_LISTEN_URI", "consensus-node", "fog-ingest-server", "fog-view-router", "key-image-store"),
     same(

@@ -10,7 +10,8 @@ const TITLES = {
 
 const INTRODUCTION = `## Deployment settings
 
-These tables cover the settings in the reference's Helm charts, images and local network scripts. A variable or flag that is not listed works unchanged.
+These tables cover the settings in the reference's Helm charts, images and local network scripts. Their other variables and flags keep their
+names, but existing ledgers and sealed keys need [migration](migration.md#configuration).
 `;
 
 /** Returns the manual section that maps the reference's settings to their equivalents. */

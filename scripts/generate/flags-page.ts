@@ -16,20 +16,20 @@ export function buildFlagsPage(): string {
   const [introduction, tables] = readFileSync(FLAGS_PAGE, "utf8").split(MARKER);
   if (tables === undefined)
     throw new Error(`expected this line before the tables in ${FLAGS_PAGE}: ${MARKER}`);
-  const { unchanged = [], changed = [] } = Object.groupBy(
+  const { listed = [], tabulated = [] } = Object.groupBy(
     programs.map(({ program }) => program),
     (program) =>
-      REFERENCE_PROGRAMS[program]?.command === program && !(program in DIFFERENCES) ? "unchanged" : "changed",
+      REFERENCE_PROGRAMS[program]?.command === program && !(program in DIFFERENCES) ? "listed" : "tabulated",
   );
   return `${introduction}${MARKER}
 
 ## Programs
 
-These programs are \`mobilecoin\` commands with the same name and behavior: ${unchanged.map(code).join(", ")}.
+These programs are \`mobilecoin\` commands with the same name: ${listed.map(code).join(", ")}.
 
 | Reference program | \`mobilecoin\` command | Difference |
 |---|---|---|
-${changed.map(formatProgram).join("\n")}
+${tabulated.map(formatProgram).join("\n")}
 
 ## Options
 

@@ -79,8 +79,8 @@ export type IngestErrorCode =
   | "KeyInUse"
   /**
    * Only servers of older releases report this, for a key whose record comes from a restored dump.
-   * @remedy An older release has found its key in a restored dump. Keep the state file, and
-   * [upgrade the server](../upgrading.md#fog).
+   * @remedy Only older releases report that a key's record comes from a restored dump. Keep the state file, and
+   * [upgrade the server](../upgrading.md).
    */
   | "DatabaseWasRestored"
   /**
