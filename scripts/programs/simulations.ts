@@ -172,12 +172,12 @@ export const SIMULATIONS: Catalog = {
         weekly: { minutes: 220, runs: ["--seed SEED", "--seed SEED --forgeries 66", "--verifier"] },
       },
     },
-    // Sharing the cores slows this part most, so it follows the others and may use the time that they left.
     deployment: {
       entry: "simulations/deployment-test.ts",
       summary: "the Kubernetes manifests and systemd units, in Linux namespaces",
       needs: ["PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
-      tiers: { nightly: { minutes: 5, runs: [""] } },
+      // On a busy machine, a restarted server can time out on its first request to the object store, and exit.
+      tiers: { nightly: { minutes: 5, queue: "alone", runs: [""] } },
     },
   },
 };
