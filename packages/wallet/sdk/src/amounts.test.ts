@@ -180,6 +180,13 @@ describe("formatAmountParts", () => {
     ["1040.5 MOB", "en_US", "1,040.5", "MOB"],
     ["1040.5 MOB", "zh_CN_#Hans", "1,040.5", "MOB"],
     ["1040.5 MOB", "de_DE@calendar=buddhist", "1.040,5", "MOB"],
+    ["1040.5 MOB", "en_US.UTF-8", "1,040.5", "MOB"],
+    ["1040.5 MOB", "de_DE@euro", "1.040,5", "MOB"],
+    ["1040.5 MOB", "de_DE.ISO-8859-15@euro", "1.040,5", "MOB"],
+    ["1040.5 MOB", "de.utf8", "1.040,5", "MOB"],
+    ["1040.5 MOB", "C", "1 040.5", "MOB"],
+    ["1040.5 MOB", "C.UTF-8", "1 040.5", "MOB"],
+    ["1040.5 MOB", "POSIX", "1 040.5", "MOB"],
     ["40.5 MOB", "", "40.5", "MOB"],
   ])("formats %s for the locale %s", (text, locale, number, symbol) => {
     expect(formatAmountParts(parseAmount(text, testnet), { locale, network: testnet })).toEqual({
