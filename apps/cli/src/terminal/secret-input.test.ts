@@ -45,6 +45,17 @@ test.for([
   expect((await type(pieces)).text).toBe(`${FIRST}\n${SECOND}\n`);
 });
 
+test("a slow double Enter between the rows does not confirm the first row", async () => {
+  const terminal = createTerminal();
+  const reading = readPhraseOrKeyFile(terminal);
+  for (const piece of [`${FIRST}\r`, "\r", `${SECOND}\r`]) {
+    terminal.input.write(piece);
+    await vi.advanceTimersByTimeAsync(400);
+  }
+  await vi.runAllTimersAsync();
+  expect(await reading).toBe(`${FIRST}\n${SECOND}\n`);
+});
+
 test.for(["\r", "\x04"])("%j confirms a shorter phrase after its word count is shown", async (key) => {
   const { text, shown } = await type([`My phrase: ${FIRST}\r`, key]);
   expect(text).toContain(FIRST);
