@@ -6,7 +6,7 @@ import type { SpendIntent } from "../session/payments/spend-intents.ts";
 import { statusPath } from "../session/payments/status.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { messages } from "./messages.ts";
-import { listRecentlyPaid, listUnsynced } from "./recent-payments.ts";
+import { listRepeated } from "./recent-payments.ts";
 import { usePayee } from "./use-payee.ts";
 
 export interface InProgressNoticeProps {
@@ -21,11 +21,8 @@ export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) 
   const view = useAccount().view.value;
   const earlier = new Set([
     ...useUnjournaled().filter(({ id, isRunning }) => isRunning && id !== order?.id),
-    // Dismissing a payment does not stop it from being confirmed.
-    ...[...view.payments.values()].filter(({ id, outcome }) => outcome === "unknown" && id !== order?.id),
     ...view.outbox.filter((payment) => !isDismissible(payment)),
-    ...listUnsynced(view),
-    ...(order === undefined ? [] : listRecentlyPaid(view, order, Date.now())),
+    ...listRepeated(view, order, Date.now()),
   ]);
   return (
     <>

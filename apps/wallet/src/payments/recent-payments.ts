@@ -1,25 +1,23 @@
+import { isUnsynced, listPossibleRepeats } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { AccountView, PagePayment } from "../session/session.ts";
 
-/** The time during which an identical payment may be an accidental repeat, in milliseconds. */
-const REPEAT_MS = 10 * 60_000;
-
 /** Returns the confirmed payments that the view's balances and history do not include yet. */
-export function listUnsynced({ payments, blockIndex, syncStatus }: AccountView): PagePayment[] {
-  // A long scan can be behind every payment that the account has made.
-  if (blockIndex === undefined || "blocks" in syncStatus) return [];
-  return [...payments.values()].filter(
-    ({ status }) => status.state === "paid" && status.blockIndex > blockIndex,
-  );
+export function listUnsynced(view: AccountView): PagePayment[] {
+  return [...view.payments.values()].filter((payment) => isUnsynced(payment, findSyncedBlock(view)));
 }
 
-/** Returns the recent confirmed payments of an amount. */
-export function listRecentlyPaid({ payments }: AccountView, sought: Amount, now: number): PagePayment[] {
-  return [...payments.values()].filter(
-    ({ status, amount, tokenId, createdAt }) =>
-      status.state === "paid" &&
-      amount === sought.value &&
-      tokenId === sought.tokenId &&
-      now - createdAt.getTime() < REPEAT_MS,
-  );
+/** Returns the payments to any recipient that `order` may repeat, including dismissed ones, which can still be confirmed. */
+export function listRepeated(
+  view: AccountView,
+  order: (Amount & { readonly id?: string }) | undefined,
+  now: number,
+): PagePayment[] {
+  const { payments, history } = view;
+  return listPossibleRepeats(payments.values(), { order, history, syncedBlock: findSyncedBlock(view), now });
+}
+
+function findSyncedBlock({ blockIndex, syncStatus }: AccountView): bigint | undefined {
+  // A long scan can be behind every payment that the account has made.
+  return "blocks" in syncStatus ? undefined : blockIndex;
 }

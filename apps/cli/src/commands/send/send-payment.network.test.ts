@@ -101,6 +101,48 @@ describe("mobilecoin send", () => {
     expect(ledger.proposed.map(({ prefix }) => prefix.outputs.length)).toEqual([2, 2]);
   });
 
+  test("warns of an equal recent payment to the address, and still pays", async () => {
+    const other = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+    await run("send", "--from", "devnet-0", "--to", other, "--amount", "1");
+    expect((await send("1", ...KEY)).err).toEqual(ONLY_RESUME_NOTE);
+    expect((await send("2")).err).toEqual(ONLY_RESUME_NOTE);
+    const { out, err } = await send("1", "--yes", "--json");
+    expect(err).toMatch(/^warning: this account already paid 1 MOB .* in block 3;.*\nnote: if .*\n$/);
+    expect(JSON.parse(out)).toMatchObject({ outcome: "paid", alreadyPaid: false });
+    expect((await send("1", ...KEY)).err).toEqual(ONLY_RESUME_NOTE);
+
+    using _clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 600_000);
+    expect((await send("1")).err).toEqual(ONLY_RESUME_NOTE);
+  });
+
+  test("counts the ten minutes from the confirmation of a payment that was delayed", async () => {
+    const later = Date.now() + 3_600_000;
+    ledger.readTime = () => BigInt(Math.floor(later / 1000));
+    await send("1");
+    // These entries fill the first page of the history.
+    ledger.fund(payer, Array<bigint>(100).fill(MOB));
+    using _clock = vi.spyOn(Date, "now").mockReturnValue(later);
+    expect((await send("1")).err).toMatch(/^warning: this account already paid 1 MOB/);
+  });
+
+  test("warns of every payment to the address whose outcome is unknown, except its own", async () => {
+    ledger.fund(payer, [5n * MOB]);
+    ledger.fate = "forgotten";
+    await send("1", "--no-wait");
+    await send("2", "--no-wait");
+    for (const _attempt of ["first", "retry"]) {
+      const { err } = await send("3", ...KEY, "--no-wait");
+      const named = err.match(/(?<=^warning: an earlier payment of )\d MOB(?= .* unknown outcome)/gm);
+      expect(named?.sort()).toEqual(["1 MOB", "2 MOB"]);
+    }
+  });
+
+  test("warns if a sweep equals a recent payment", async () => {
+    await sweep();
+    ledger.fund(payer, [10n * MOB]);
+    expect((await sweep()).err).toMatch(/^warning: this account already paid 9.9996 MOB/);
+  });
+
   test("warns of a repeated request with the total, but not of a retry", async () => {
     const pay = (...flags: readonly string[]) => run("send", "--from", "devnet-0", "--to", invoice, ...flags);
     ledger.fates.push("forgotten");

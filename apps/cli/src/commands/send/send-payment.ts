@@ -21,6 +21,7 @@ import { formatCancelCommand, formatWalletFlags, idempotencyKeyFlag } from "../.
 import { parseAmountOption, resolveToken } from "../../wallet/token-option.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
+import { warnOfEarlierPayments } from "./earlier-payments.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
 import { warnOfRepeatedRequest } from "./repeated-request.ts";
 import { NOT_SENT, reviewPayment } from "./review-payment.ts";
@@ -105,6 +106,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       if (amount === "all") {
         payment = await sweepBalance(scope, session, order, { ...call, ...request, ...reserve }, fail);
       } else {
+        await warnOfEarlierPayments(terminal, session, order, amount);
         const maxFee = await reviewPayment(scope, session, order, amount);
         await session.approve();
         const limits = { ...call, ...(maxFee !== undefined && { maxFee }) };

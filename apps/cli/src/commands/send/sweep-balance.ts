@@ -12,6 +12,7 @@ import { formatFees } from "../../wallet/payment-messages.ts";
 import { idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
+import { warnOfEarlierPayments } from "./earlier-payments.ts";
 import { confirmCost, NOT_SENT, type PaymentOrder, sumFunds } from "./review-payment.ts";
 
 /**
@@ -46,6 +47,7 @@ export async function sweepBalance(
       const [change, size] = quote.fee < approved.fee ? ["dropped", "larger"] : ["risen", "smaller"];
       scope.terminal.err.write(`note: the fee has ${change}, so --all now sends a ${size} amount\n`);
     }
+    await warnOfEarlierPayments(scope.terminal, session, order, quote.amount);
     // `confirmCost` reports a fee above the limit with its own advice.
     if (!scope.isDevnet) await confirmCost(scope, session, order, quote);
     approved = quote;

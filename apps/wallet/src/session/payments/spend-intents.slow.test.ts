@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { afterEach, expect, test, vi } from "vitest";
-import { listRecentlyPaid, listUnsynced } from "../../payments/recent-payments.ts";
+import { listRepeated, listUnsynced } from "../../payments/recent-payments.ts";
 import { giftSpend } from "../../spend/link-spends.ts";
 import { paymentSpend } from "../../spend/payment-spend.ts";
 import { SpendReview } from "../../spend/spend-review.ts";
@@ -67,7 +67,7 @@ test("every tab lists a stalled payment, and a stopped one until it is sent agai
   expect(other.view.value.payments.has(id)).toBe(true);
 
   const listPaid = (value: bigint, now = Date.now()) =>
-    listRecentlyPaid(other.view.value, { value, tokenId: 0n }, now);
+    listRepeated(other.view.value, { value, tokenId: 0n }, now).filter(({ outcome }) => outcome === "paid");
   await expect.poll(() => other.refresh().then(() => listPaid(MOB))).toMatchObject([{ id }]);
   await other.refresh();
   expect([listPaid(1n), listPaid(MOB, Date.now() + 600_000), listUnsynced(other.view.value)]).toEqual([

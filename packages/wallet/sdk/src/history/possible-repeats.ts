@@ -1,0 +1,55 @@
+/** The rule by which every app selects the earlier payments that it names before the user confirms a new one. */
+import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { Payment } from "../payments/payment.ts";
+import type { HistoryEntry } from "./entry.ts";
+
+/** The time during which an equal payment may be an accidental repeat, in milliseconds. */
+const REPEAT_MS = 10 * 60_000;
+
+type EarlierPayment = Pick<Payment, "id" | "outcome" | "status" | "amount" | "tokenId" | "createdAt">;
+
+interface RepeatContext {
+  /** The payment under review, if its amount is known. */
+  readonly order: (Amount & { readonly id?: string }) | undefined;
+  /** The newest history entries, which show when payments were confirmed. */
+  readonly history: readonly Pick<HistoryEntry, "paymentId" | "time">[];
+  /** The last block that the balance and the history include, if known. */
+  readonly syncedBlock: BlockIndex | undefined;
+  /** The current time in Unix milliseconds. */
+  readonly now: number;
+}
+
+/**
+ * Returns the payments that a new payment may repeat by accident: those whose outcome is unknown, those that the balance
+ * does not show yet, and those of an equal amount that were created or confirmed in the last ten minutes. The caller
+ * selects the payments to the same recipient.
+ */
+export function listPossibleRepeats<Earlier extends EarlierPayment>(
+  payments: Iterable<Earlier>,
+  { order, history, syncedBlock, now }: RepeatContext,
+): Earlier[] {
+  const justConfirmed = new Set(
+    history.filter((entry) => isRecentEntry(entry, now)).map(({ paymentId }) => paymentId),
+  );
+  return [...payments].filter((payment) => {
+    const { id, outcome, amount, tokenId, createdAt } = payment;
+    if (outcome === "unknown") return id !== order?.id;
+    if (outcome === "unpaid") return false;
+    if (isUnsynced(payment, syncedBlock)) return true;
+    if (amount !== order?.value || tokenId !== order.tokenId) return false;
+    return justConfirmed.has(id) || now - createdAt.getTime() < REPEAT_MS;
+  });
+}
+
+/** Returns whether a history entry is recent enough to affect `listPossibleRepeats`. */
+export function isRecentEntry({ time }: Pick<HistoryEntry, "time">, now: number): boolean {
+  return time !== undefined && now - Number(time) * 1000 < REPEAT_MS;
+}
+
+/** Returns whether a payment was confirmed after the last synced block. */
+export function isUnsynced(
+  { status }: Pick<Payment, "status">,
+  syncedBlock: BlockIndex | undefined,
+): boolean {
+  return status.state === "paid" && syncedBlock !== undefined && status.blockIndex > syncedBlock;
+}
