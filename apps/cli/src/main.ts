@@ -3,6 +3,7 @@ import { describeFailure, exitCodeOf } from "./core/describe-failure.ts";
 import { applyMemorySettings } from "./startup/apply-memory-settings.ts";
 import { handleSignals } from "./startup/handle-signals.ts";
 import { isClosedPipe, tolerateClosedPipe } from "./terminal/closed-pipe.ts";
+import { escapeControls } from "./terminal/escape-controls.ts";
 
 const args = process.argv.slice(2);
 handleSignals(args);
@@ -18,7 +19,7 @@ try {
   });
 } catch (failure) {
   if (!isClosedPipe(failure)) {
-    process.stderr.write(`${describeFailure(failure)}\n`);
+    process.stderr.write(`${escapeControls(describeFailure(failure))}\n`);
     process.exitCode = exitCodeOf(failure);
   }
 }

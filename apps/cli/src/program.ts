@@ -12,6 +12,7 @@ import { reportIgnoredOptions } from "./options/ignored-option.ts";
 import { rejectStrayOptions } from "./options/option-guards.ts";
 import { applyProxyOption } from "./options/proxy-option.ts";
 import { resolveCommand } from "./reference/programs.ts";
+import { escapeStream } from "./terminal/escape-controls.ts";
 
 const HELP_FOOTER = `
 The reference programs also run by name, as in "mobilecoin keygen".
@@ -345,7 +346,9 @@ export async function buildProgram(args: readonly string[], context: CommandCont
 export async function runWords(args: readonly string[], context: CommandContext): Promise<void> {
   try {
     using resolved = resolveCommand(args);
-    const program = await buildProgram(resolved.words, context);
+    const { out, err } = context.terminal;
+    const terminal = { ...context.terminal, out: escapeStream(out), err: escapeStream(err) };
+    const program = await buildProgram(resolved.words, { ...context, terminal });
     await program.parseAsync([...resolved.words], { from: "user" });
   } catch (error) {
     if (error instanceof CommanderError) {

@@ -12,6 +12,7 @@ import {
   testnet,
 } from "@mobilecoin-ts/sdk";
 import { userPath } from "../core/user-path.ts";
+import { escapeStream } from "../terminal/escape-controls.ts";
 import { printLine, type Terminal } from "../terminal/terminal.ts";
 import { readSigningKey } from "./key-files.ts";
 import { requireFreeOutput, writeOutput } from "./output-file.ts";
@@ -39,7 +40,7 @@ export function showNetwork(terminal: Terminal, name: string): void {
 /** Reads a network description, along with its signers if it is signed. It warns on `err` about unknown keys. */
 export function readNetworkFile(
   path: string,
-  err: Terminal["err"] = process.stderr,
+  err: Terminal["err"] = escapeStream(process.stderr),
 ): Pick<SignedNetwork, "network"> & Partial<SignedNetwork> {
   const json = readTextFile(path);
   const document = parseJson(json, { name: path });

@@ -2,6 +2,7 @@ import { createInterface, type Interface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import { ReadStream } from "node:tty";
 import { CliError } from "../core/cli-error.ts";
+import { getRawStream } from "./escape-controls.ts";
 
 interface LineReaderOptions {
   readonly input: Readable & { readonly isTTY?: boolean };
@@ -29,7 +30,7 @@ export function openLineReader({ input, output, signal, onResume }: LineReaderOp
   const lines = createInterface(
     output === undefined
       ? { input, signal, terminal: input.isTTY === true, historySize: 0 }
-      : { input, signal, output },
+      : { input, signal, output: getRawStream(output) },
   );
   busyInputs.add(input);
   lines.once("close", () => busyInputs.delete(input));

@@ -1,5 +1,6 @@
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { describeProgress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
+import { escapeLine } from "./escape-controls.ts";
 
 /**
  * Shows the progress of a slow operation. On a terminal, a single line is redrawn in place. Otherwise, a new line is
@@ -41,10 +42,10 @@ export class Progress {
     if (!this.#isDue) return;
     this.#shownAt = performance.now();
     if (this.#stream.isTTY) {
-      this.#stream.write(`\r\x1b[K${line}`);
+      this.#stream.write(`\r\x1b[K${escapeLine(line)}`);
       this.#open = true;
     } else {
-      this.#stream.write(`${line}\n`);
+      this.#stream.write(`${escapeLine(line)}\n`);
     }
   }
 

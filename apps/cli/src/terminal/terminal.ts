@@ -1,6 +1,7 @@
 import type { Readable, Writable } from "node:stream";
+import { escapeLine } from "./escape-controls.ts";
 
-/** A command's streams: results go to `out`, and everything else to `err`. */
+/** A command's streams: results go to `out`, and everything else to `err`. `runWords` makes both escape control characters. */
 export interface Terminal {
   readonly out: Writable & { readonly isTTY?: boolean };
   readonly err: Writable & { readonly isTTY?: boolean };
@@ -29,7 +30,9 @@ export function printTable(terminal: Terminal, rows: readonly (readonly string[]
   for (const line of tableLines(rows)) printLine(terminal, line);
 }
 
-export function tableLines(rows: readonly (readonly string[])[]): string[] {
+/** Returns one line for each row, with aligned columns. */
+export function tableLines(cells: readonly (readonly string[])[]): string[] {
+  const rows = cells.map((row) => row.map(escapeLine));
   const widths: number[] = [];
   for (const row of rows) {
     for (const [i, cell] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, cell.length);

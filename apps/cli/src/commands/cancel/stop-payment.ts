@@ -101,6 +101,6 @@ function describePayment(
             payment.outcome === "unpaid" ? "failed, but its key can still pay" : "may still complete",
           ],
         ];
-  const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?");
+  const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`;
   return `${tableLines([["Network", network], ["From", from], ...details]).join("\n")}\n`;
 }

@@ -1,4 +1,5 @@
 import type { Writable } from "node:stream";
+import { escapeLine } from "../../terminal/escape-controls.ts";
 
 const ESCAPE = "\u001b[";
 
@@ -20,7 +21,7 @@ export class LivePage {
    */
   show(lines: readonly string[]): void {
     const { columns = 80, rows = 24 } = this.#screen;
-    const visibleLines = lines.slice(0, rows - 1).map((line) => line.slice(0, columns - 1));
+    const visibleLines = lines.slice(0, rows - 1).map((line) => escapeLine(line).slice(0, columns - 1));
     const up = this.#height === 0 ? "" : `${ESCAPE}${this.#height}A`;
     // Use a single write to avoid flicker.
     this.#screen.write(`${up}\r${ESCAPE}J${visibleLines.map((line) => `${line}\n`).join("")}`);

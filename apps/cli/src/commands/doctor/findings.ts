@@ -137,7 +137,7 @@ export class Findings {
       printJson(terminal, this.toReport());
       return;
     }
-    const print = (line: string) => printUntrusted(terminal, line);
+    const print = (line: string) => printLine(terminal, line);
     for (const finding of this.all) print(formatFinding(finding));
     const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
     const describe = (kind: Finding["kind"]) => `${count(kind)} ${kind}${count(kind) === 1 ? "" : "s"}`;
@@ -152,11 +152,6 @@ export class Findings {
 
 export function formatFinding({ kind, about, what, advice }: Finding): string {
   return `${kind}: ${about}: ${what}\n  ${advice}`;
-}
-
-/** Prints a line that can quote a server, whose text must not control the terminal. */
-export function printUntrusted(terminal: Terminal, line: string): void {
-  printLine(terminal, line.replace(/(?!\n)\p{Cc}/gu, " "));
 }
 
 function addDistinct<T>(list: T[], items: readonly T[]): void {

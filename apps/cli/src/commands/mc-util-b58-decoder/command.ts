@@ -9,6 +9,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
+import { escapeLine } from "../../terminal/escape-controls.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 /** Adds `mc-util-b58-decoder`, which decodes a b58 code (01 section 2.14). */
@@ -20,7 +21,7 @@ export function addB58DecoderCommand(program: Command, { terminal }: CommandCont
     .action((code: string) => {
       try {
         const content = decodePrintable(code);
-        for (const line of describe(content)) printLine(terminal, line);
+        for (const line of describe(content)) printLine(terminal, escapeLine(line));
         if (content.kind === "unknown") process.exitCode = 1;
       } catch (error) {
         if (!(error instanceof AccountError)) throw error;

@@ -46,7 +46,7 @@ export async function runPayout(
   await withWallet(scope, { ...options, account, ...(!dryRun && { sending }) }, async (session) => {
     const plan = await planPayout(session, run, list.rows);
     const totals = await sumTotals(session, plan);
-    const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?");
+    const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`;
     const heading = Object.entries({ Network: network, From: account, Run: run });
     terminal.err.write(describePlan(heading, plan, totals, list.idOption, scope.network));
     requireAffordable(totals, options, scope.network);

@@ -82,7 +82,7 @@ export async function confirmCost(
     );
   }
   const lines = tableLines([
-    ["Network", `${scope.network?.name} (chain id "${scope.chainId}")`.replace(/\p{C}/gu, "?")],
+    ["Network", `${scope.network?.name} (chain id "${scope.chainId}")`],
     ["From", account.name],
     ["To", encodePrintable({ kind: "publicAddress", address: order.to })],
     ["Amount", format(amount)],

@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import type { CommandContext } from "../../../context/command-context.ts";
 import { INTERRUPTED } from "../../../core/interruptible.ts";
 import { addJsonOption } from "../../../options/shared-options.ts";
+import { getRawStream } from "../../../terminal/escape-controls.ts";
 import { PROBLEMS_FOUND } from "../../doctor/findings.ts";
 import { type DirectoryOptions, directoryOption } from "../directory-option.ts";
 
@@ -27,7 +28,7 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} if any are, and ${INT
       const { showStatus } = await import("./show-status.ts");
       if (!(await showStatus(dir, terminal, json))) process.exitCode = PROBLEMS_FOUND;
       // A cancelled attempt to connect to a silent address keeps the process alive until the kernel's timeout.
-      if (terminal.out === process.stdout)
+      if (getRawStream(terminal.out) === process.stdout)
         process.stdout.write("", () => setTimeout(() => process.exit(), EXIT_GRACE_MS).unref());
     });
 }

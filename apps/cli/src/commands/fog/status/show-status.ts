@@ -3,8 +3,7 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { authToken } from "@mobilecoin-ts/wire";
 import { interruptible } from "../../../core/interruptible.ts";
 import { readNetworkFile } from "../../../files/network-files.ts";
-import { printJson, type Terminal } from "../../../terminal/terminal.ts";
-import { printUntrusted } from "../../doctor/findings.ts";
+import { printJson, printLine, type Terminal } from "../../../terminal/terminal.ts";
 import { Secrets } from "../../doctor/secrets.ts";
 import { DEFAULT_TIMEOUT_SECONDS } from "../../doctor/server-check.ts";
 import { readSiteSettings } from "../site/read-settings.ts";
@@ -28,7 +27,7 @@ export async function showStatus(directory: string, terminal: Terminal, asJson: 
     });
     signal.throwIfAborted();
     if (asJson) printJson(terminal, status);
-    else for (const line of formatStatus(status)) printUntrusted(terminal, line);
+    else for (const line of formatStatus(status)) printLine(terminal, line);
     return status.ok;
   });
 }
