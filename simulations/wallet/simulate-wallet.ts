@@ -1,6 +1,7 @@
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { Cast } from "./actors/cast.ts";
+import { payAndCloseTab, planTwoTabs } from "./actors/closed-tab.ts";
 import { payWithOldRelease } from "./actors/old-release.ts";
 import { runFinalPhase } from "./final-phase.ts";
 import { runMainPhase } from "./main-phase.ts";
@@ -23,18 +24,27 @@ export interface WalletSimulation {
   readonly counts: Readonly<Record<string, number>>;
 }
 
+interface RunOptions {
+  readonly hasRealProofs?: boolean;
+  /** Replaces the seed's operations with one payment, whose tab closes at this step while another tab stays open. */
+  readonly closesTabAt?: number;
+}
+
 /** Runs the simulation for `seed`. Runs must not overlap in one thread, because each run replaces the global clocks. */
 export async function simulateWallet(
   seed: number,
-  { hasRealProofs = false } = {},
+  { hasRealProofs = false, closesTabAt }: RunOptions = {},
 ): Promise<WalletSimulation> {
-  const plan = planOf(seed, hasRealProofs);
+  const seedPlan = planOf(seed, hasRealProofs);
+  const plan = closesTabAt === undefined ? seedPlan : planTwoTabs(seedPlan);
   const clock = new VirtualClock();
   using _globals = useDeterministicGlobals(clock, new FuzzRandom(seed, 4));
   const world = new World(seed, plan, clock);
   const { history, ledger } = world;
   try {
-    if (!(await clock.run(Promise.race([play(new Cast(world)), produceBlocks(world)]), TIME_LIMIT_MS))) {
+    const cast = new Cast(world);
+    const played = closesTabAt === undefined ? play(cast) : payAndCloseTab(cast, closesTabAt);
+    if (!(await clock.run(Promise.race([played, produceBlocks(world)]), TIME_LIMIT_MS))) {
       history.violations.push({
         property: "neverEnds",
         message: "a call is still pending long after faults stopped",

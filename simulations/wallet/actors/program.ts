@@ -79,8 +79,13 @@ export class Program {
     this.#current?.process.kill();
   }
 
+  /** See `MortalProcess.dieIn`. */
+  crashIn(steps: number): void {
+    this.#current?.process.dieIn(steps);
+  }
+
   cancelScheduledCrash(): void {
-    this.#current?.process.dieIn(Number.POSITIVE_INFINITY);
+    this.crashIn(Number.POSITIVE_INFINITY);
   }
 
   #start(): Incarnation {

@@ -53,6 +53,7 @@ import {
   requireSubmitted,
 } from "./submit/result.ts";
 import type { SubmissionState, SubmissionTask } from "./submit/submission-state.ts";
+import { Takeover } from "./submit/takeover.ts";
 import { Tracker } from "./submit/tracker.ts";
 import { type PaceOptions, TrackingPace } from "./submit/tracking-pace.ts";
 import { findSweep, findSweepTerms } from "./sweep-records.ts";
@@ -86,6 +87,7 @@ export class Pipeline {
   readonly settler: Settler;
   readonly tracker: Tracker;
   readonly #options: PipelineOptions;
+  readonly #takeover: Takeover | undefined;
 
   constructor(options: PipelineOptions) {
     const { account, network, sync, records, earmarks, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
@@ -99,6 +101,9 @@ export class Pipeline {
     const drafter = new Drafter({ ...options, journal, settler, seriesLocks, planner, earmarks });
     const tracksInBackground = records !== undefined;
     this.tracker = new Tracker({ ...options, journal, planner, drafter, settler, tracksInBackground });
+    this.#takeover =
+      records &&
+      new Takeover({ journal, tracker: this.tracker, clock: options.clock, reload: () => this.reload() });
     this.journal = journal;
     this.ledger = ledger;
     this.planner = planner;
@@ -113,7 +118,7 @@ export class Pipeline {
     await abortable(this.tracker.leases.expire(), options.signal);
   }
 
-  /** Loads the open payments that earlier or concurrent processes have stored. */
+  /** Loads the open payments that earlier or concurrent processes have stored, and resumes those that stay pending. */
   async reload(): Promise<void> {
     await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
     // Release 0.5 stored a cancellation without a cancel request.
@@ -125,12 +130,18 @@ export class Pipeline {
       // A full store must still open. Both transactions are then sent, and the ledger accepts only one.
       await this.stop(payment.id).catch(() => {});
     }
+    this.#takeover?.reviewAll();
   }
 
-  /** Loads the open payments like `reload`, and then starts tracking those that are pending. */
+  /** Loads the open payments like `reload`, and immediately starts tracking those that are pending. */
   async resume(): Promise<void> {
     await this.reload();
     this.tracker.resume();
+  }
+
+  /** Stops all background work. See `Tracker.close`. */
+  async close(): Promise<void> {
+    await Promise.all([this.tracker.close(), this.#takeover?.stopped()]);
   }
 
   /**

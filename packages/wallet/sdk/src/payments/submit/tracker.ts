@@ -105,10 +105,10 @@ export class Tracker {
     return submission;
   }
 
-  /** Starts tracking any pending payments in the journal that this process is not submitting yet. */
-  resume(): void {
-    for (const { id, state } of this.#options.journal.open.values()) {
-      if (state.kind === "pending" && this.find(id) === undefined)
+  /** Starts tracking the pending payments that this process is not submitting yet. By default, it checks the whole journal. */
+  resume(ids: Iterable<string> = this.#options.journal.open.keys()): void {
+    for (const id of ids) {
+      if (this.#options.journal.open.get(id)?.state.kind === "pending" && this.find(id) === undefined)
         this.#track(this.submission(id, { isResumed: true }));
     }
   }
