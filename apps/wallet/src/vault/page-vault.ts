@@ -39,6 +39,8 @@ interface Running {
   readonly ended: PromiseWithResolvers<never>;
 }
 
+type LockChange = Extract<VaultChange, { type: "locked" }>;
+
 const CHANNEL = "mobilecoin-vault";
 
 const KEYS_CHANGED: VaultChange = { type: "keys" };
@@ -79,7 +81,7 @@ export class PageVault implements Vault {
     this.#channel = new BroadcastChannel(channel);
     this.#running = run(start).then((running) => this.#handOver(running));
     this.#channel.addEventListener("message", ({ data }: MessageEvent<VaultChange>) => {
-      if (data.type === "locked") return void this.#restartWorker(data.erased);
+      if (data.type === "locked") return void this.#applyLock(data);
       // If this fails, the next change updates the in-memory copy.
       this.#call((calls) => calls.mirror())
         .then(() => this.checkStorage())
@@ -121,12 +123,12 @@ export class PageVault implements Vault {
   }
 
   async lock(): Promise<void> {
-    this.#channel.postMessage({ type: "locked" } satisfies VaultChange);
-    await this.#restartWorker();
+    await this.#lockAllTabs({ type: "locked" });
   }
 
   async erase(): Promise<void> {
-    await this.#announceErased(await this.#call((calls) => calls.erase()));
+    const erased = await this.#call((calls) => calls.erase());
+    await this.#lockAllTabs({ type: "locked", erased, removesStores: true });
   }
 
   identity(): Promise<VaultIdentity> {
@@ -143,12 +145,19 @@ export class PageVault implements Vault {
 
   async makeRoom(target: VaultIdentity, revision: string): Promise<void> {
     await this.#call((calls) => calls.makeRoom(target, revision));
-    await this.#announceErased(target);
+    await this.#lockAllTabs({ type: "locked", erased: target });
   }
 
-  async #announceErased(erased: VaultIdentity): Promise<void> {
-    this.#channel.postMessage({ type: "locked", erased } satisfies VaultChange);
-    await this.#restartWorker();
+  async #lockAllTabs(change: LockChange): Promise<void> {
+    this.#channel.postMessage(change);
+    await this.#applyLock(change);
+  }
+
+  async #applyLock({ erased, removesStores }: LockChange): Promise<void> {
+    await this.#restartWorker(erased);
+    // Every tab does this, because a wallet that saves its state while closing creates its database again. If a vault
+    // still exists, it has replaced the erased one, and the stores hold its payment journals.
+    if (removesStores && !(await this.exists())) await removeWalletStores();
   }
 
   passkey(): Promise<Passkey | undefined> {

@@ -164,6 +164,42 @@ test("removing an account deletes its wallet stores only from a tab whose vault 
 });
 
 describe("erasing", () => {
+  /** Simulates the browser's list of databases, and returns the names that remain in it. */
+  function stubDatabases(...initial: string[]): ReadonlySet<string> {
+    const names = new Set(initial);
+    vi.stubGlobal("indexedDB", {
+      databases: async () => [...names].map((name) => ({ name })),
+      deleteDatabase: (name: string) => names.delete(name),
+    });
+    return names;
+  }
+
+  test("deletes the wallet stores that a restore after a forgotten password kept", async () => {
+    const vault = await created(memoryStore(), "A");
+    const words = generateMnemonic();
+    const restored = await vault.addAccount({ name: "Restored", words });
+    const other = await vault.addAccount({ name: "Other" });
+    const stores = [walletStoreName(restored.id, mainnet), walletStoreName(other.id, "testnet", 1n)];
+    const names = stubDatabases(...stores, "mobilecoin-wallet of another app");
+    await vault.lock();
+    const flow = new StartFlow({ vault, accountName: () => "Restored", onOpen: () => {} });
+    await flow.begin();
+    flow.show({ step: "forgotPassword" });
+    await flow.restorePhrase(words, "B");
+    expect([...names]).toEqual(expect.arrayContaining(stores));
+
+    await vault.erase();
+    expect([...names]).toEqual(["mobilecoin-wallet of another app"]);
+  });
+
+  test("keeps the wallet stores if another vault has replaced the erased one", async () => {
+    const { a, b } = await twoWallets();
+    const name = walletStoreName((await b.addAccount({ name: "Stored" })).id, mainnet);
+    const names = stubDatabases(name);
+    await a.erase();
+    expect([...names]).toEqual([name]);
+  });
+
   test("the stored wallet keeps another wallet in memory", async () => {
     const { a, b } = await twoWallets();
     await b.erase();

@@ -93,8 +93,11 @@ export type VaultChange =
   | { readonly type: "data"; readonly kind?: string }
   /** The password or passkey changed. */
   | { readonly type: "keys" }
-  /** Locking the vault in one tab locks it in all tabs. Tabs discard their copies of the `erased` vault. */
-  | { readonly type: "locked"; readonly erased?: VaultIdentity }
+  /**
+   * Locking the vault in one tab locks it in all tabs. Tabs discard their copies of the `erased` vault, and the wallet
+   * stores too if `removesStores` is set.
+   */
+  | { readonly type: "locked"; readonly erased?: VaultIdentity; readonly removesStores?: true }
   /** `isStorageCleared` changed, or a vault that exists only in memory was unlocked. */
   | { readonly type: "storage" };
 
@@ -122,7 +125,10 @@ export interface Vault {
   confirm(password: string): Promise<void>;
   /** Clears the keys from memory and closes all wallets, in every tab of this browser. */
   lock(): Promise<void>;
-  /** Removes the unlocked vault's accounts and user data from storage and from every tab. Other generations are kept. */
+  /**
+   * Removes the unlocked vault's accounts and user data from storage and from every tab. Other generations are kept.
+   * Unless another vault has replaced this one, it also deletes all wallet stores, including those that `makeRoom` left.
+   */
   erase(): Promise<void>;
   /** Identifies the vault that `unlock` would open. Works while the vault is locked. */
   identity(): Promise<VaultIdentity>;

@@ -5,7 +5,6 @@ import { useTask } from "../../errors/use-task.ts";
 import { verifyPath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
 import { reloadPage } from "../../session/reload-guard.ts";
-import { removeWalletStores } from "../../vault/wallet-store.ts";
 import { messages } from "./messages.ts";
 
 /** Deletes all wallet data from this browser, after the user acknowledges any funds that could be lost. */
@@ -16,13 +15,9 @@ export function ErasePage() {
   const unverified = accounts.value.filter(({ provenAt }) => provenAt === undefined);
   const names = list(unverified.map(({ name }) => name));
   const erase = async () => {
-    const erased = accounts.value;
     await vault.erase();
     // If this wallet existed only in memory, the stored data belongs to the wallet that has replaced it.
-    if (!(await vault.exists())) {
-      for (const { id } of erased) await removeWalletStores(id);
-      clearLocalStorage();
-    }
+    if (!(await vault.exists())) clearLocalStorage();
     await reloadPage({ hash: "" });
   };
   return (
