@@ -44,7 +44,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
     token,
     tokens,
     error: shortfall,
-    onInput: (value: string) => onChange({ typed: value }),
+    onInput: (value: string) => onChange({ typed: value, isMax: false }),
     onToken: (id: bigint) => onChange({ tokenId: id }),
   };
   return (
@@ -79,7 +79,13 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
             }
           />
         ) : (
-          <SendAmountField {...field} max={max} isRequested={payee.asked?.amount !== undefined} />
+          <SendAmountField
+            {...field}
+            max={max}
+            isMax={draft.isMax}
+            onMax={(value) => onChange({ typed: value, isMax: true })}
+            isRequested={payee.asked?.amount !== undefined}
+          />
         )}
         {shortfall !== undefined && returnUrl && <ReturnLink url={returnUrl} />}
         {payee.isBurn && (

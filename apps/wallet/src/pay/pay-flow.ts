@@ -11,6 +11,8 @@ export interface Draft {
   readonly tokenId: bigint;
   /** The amount as it was typed. */
   readonly typed: string;
+  /** Whether the user chose Max, so that the amount follows the selected token's maximum. */
+  readonly isMax?: boolean;
   readonly note: string;
   readonly redemption: string;
   /** The page that the payment's link leads back to. */
@@ -18,7 +20,7 @@ export interface Draft {
 }
 
 /** A draft with a valid amount. */
-export interface Order extends Omit<Draft, "typed"> {
+export interface Order extends Omit<Draft, "typed" | "isMax"> {
   /** The payment's idempotency key. */
   readonly id: string;
   /** The amount in smallest units. */

@@ -19,6 +19,9 @@ export interface SendAmountFieldProps {
   readonly tokens: readonly Token[];
   readonly onToken: (id: bigint) => void;
   readonly max: bigint;
+  /** Whether the amount was last set through `onMax`. It then follows `max`, such as when the token changes. */
+  readonly isMax?: boolean | undefined;
+  readonly onMax: (typed: string) => void;
   readonly error: string | undefined;
   /** Whether the user is changing a requested amount. The field then takes the focus, and has no Max button. */
   readonly isRequested?: boolean;
@@ -40,6 +43,8 @@ export function SendAmountField({
   tokens,
   onToken,
   max,
+  isMax,
+  onMax,
   error,
   isRequested,
 }: SendAmountFieldProps) {
@@ -56,6 +61,10 @@ export function SendAmountField({
     if (fiat?.isEdited)
       onInput(rate === undefined ? "" : fiatToToken(fiat.text, rate, token, language.value));
   }, [fiat, rate]);
+  const typedMax = typedAmount(max, token, language.value);
+  useLayoutEffect(() => {
+    if (isMax && fiat === undefined && typed !== typedMax) onMax(typedMax);
+  }, [typedMax, fiat]);
 
   const parsed = readAmount(typed, token, language.value);
   const amount = "amount" in parsed ? parsed.amount : undefined;
@@ -77,7 +86,7 @@ export function SendAmountField({
         };
   const enterMax = () => {
     setFiat(undefined);
-    onInput(typedAmount(max, token, language.value));
+    onMax(typedMax);
   };
   const enterFiat =
     rate &&
