@@ -34,6 +34,35 @@ describe("restoring and protecting the web wallet", () => {
     await page.getByRole("heading", { name: "Security" }).waitFor();
   });
 
+  test("takes a phrase in parts without paste events, and erases the database of an account that was not restored", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const tab = await visitor.newPage();
+    const listStores = async () => {
+      const databases = await tab.evaluate(() => indexedDB.databases());
+      return databases.filter(({ name }) => name?.startsWith("mobilecoin-wallet "));
+    };
+    await (await WalletPage.open(chromiumDriver(tab), apps.wallet)).create();
+    await expect.poll(listStores).toHaveLength(1);
+    await tab.reload();
+    await button(tab, "Forgot password?").click();
+    await button(tab, "Restore wallet").click();
+    const numbered = generateMnemonic()
+      .split(" ")
+      .map((word, index) => `${index + 1}. ${word}`);
+    await tab.getByLabel("Word 1", { exact: true }).fill(numbered.slice(0, 12).join(" "));
+    await tab.getByLabel("Word 13", { exact: true }).fill(numbered.slice(12).join(" "));
+    await tab.getByText("This recovery phrase is valid").waitFor();
+    await button(tab, "Continue").click();
+    await createWallet(tab);
+    await expect.poll(listStores).toHaveLength(2);
+
+    await navigate(tab, "/settings/accounts/erase");
+    await tab.getByRole("button", { name: /^Hold to erase/ }).hover();
+    await tab.mouse.down();
+    await button(tab, "Create wallet").waitFor();
+    await expect.poll(listStores).toEqual([]);
+  });
+
   test("requires the password to weaken security settings", async () => {
     const toggle = page.getByLabel("Require password for large payments");
     const autoLock = page.getByLabel("Lock when inactive for");

@@ -1,19 +1,14 @@
 import { Button, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { readTextFile } from "../browser/read-text-file.ts";
+import { explainError } from "../errors/explain-error.ts";
 import { useTask } from "../errors/use-task.ts";
-import type { PhraseMistake, PhraseReading, Vault } from "../vault/vault.ts";
+import type { PhraseMistake, Vault } from "../vault/vault.ts";
 import { messages } from "./messages.ts";
 import { OtherWallets } from "./other-wallets.tsx";
 import { PhraseBox, PhraseWords } from "./phrase-box.tsx";
-import {
-  commitDraft,
-  EMPTY_ENTRY,
-  entryOf,
-  FULL_LENGTH,
-  mayBeIncomplete,
-  type PhraseEntry,
-} from "./phrase-entry.ts";
+import { FULL_LENGTH, mayBeIncomplete, type PhraseEntry } from "./phrase-entry.ts";
+import { PhraseInput } from "./phrase-input.ts";
 import { MistakeNotice } from "./phrase-mistake.tsx";
 import "./forms.css";
 
@@ -33,26 +28,16 @@ const MAX_FILE_LENGTH = 64 * 1024 * 1024;
 /** Accepts a typed or pasted recovery phrase, or a selected or dropped file. */
 export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseProps) {
   const [list, setList] = useState<readonly string[]>([]);
-  const [entry, setEntry] = useState<PhraseEntry>(initial === undefined ? EMPTY_ENTRY : entryOf(initial));
-  const [reading, setReading] = useState<PhraseReading | undefined>();
+  const [input] = useState(() => new PhraseInput(vault));
+  const { entry, reading, failure } = input.state.value;
   const [isTooLarge, setTooLarge] = useState(false);
-  const { isBusy, run, error } = useTask();
+  const { isBusy, run, error: taskError } = useTask();
+  const error = failure === undefined ? taskError : explainError(failure);
 
-  const read = async (text: string): Promise<PhraseReading> => {
-    const next = await vault.readPhrase(text);
-    setEntry(entryOf(next.words));
-    setReading(next);
-    return next;
-  };
-  const change = (next: PhraseEntry) => {
-    setEntry(next);
-    if (next.words === entry.words) return;
-    setReading(undefined);
-    if (next.words.length >= FULL_LENGTH && next.draft === "") void run(() => read(next.words.join(" ")));
-  };
+  const change = (next: PhraseEntry) => void input.change(next);
   const submit = async () => {
-    const next = await read(commitDraft(entry, list).words.join(" "));
-    if (next.isValid && !mayBeIncomplete(next)) await onPhrase(next.words.join(" "));
+    const next = await input.finish(list);
+    if (next?.isValid && !mayBeIncomplete(next)) await onPhrase(next.words.join(" "));
   };
   const readFile = async (file: File | undefined) => {
     if (file === undefined) return;
@@ -60,17 +45,17 @@ export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseP
     if (file.size > MAX_FILE_LENGTH) return;
     const isBackup = (await file.slice(0, BACKUP.length).text()) === BACKUP;
     if (isBackup) onBackup(file.name, new Uint8Array(await file.arrayBuffer()));
-    else await read(await readTextFile(file));
+    else await input.replace(await readTextFile(file));
   };
   useEffect(() => {
-    // The list only provides suggestions. Loading it through `run` would drop a phrase that is pasted in the meantime.
+    // The list only provides suggestions, so the form works without it.
     vault.wordList().then(setList, () => {});
-    if (initial !== undefined) void run(() => read(initial.join(" ")));
+    if (initial !== undefined) void input.replace(initial.join(" "));
   }, []);
 
   const mistake: PhraseMistake | undefined = reading?.isValid === false ? reading.mistake : undefined;
   const isShort = mayBeIncomplete(reading);
-  const isFull = entry.at >= FULL_LENGTH;
+  const isFull = entry.at === FULL_LENGTH && entry.words.length === FULL_LENGTH;
   const isEmpty = entry.words.length === 0 && entry.draft === "";
   return (
     <form
@@ -117,14 +102,19 @@ export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseP
           <MistakeNotice
             mistake={mistake}
             phrase={entry.words}
-            onCorrect={(phrase) => void run(() => read(phrase.join(" ")))}
+            onCorrect={(phrase) => void input.replace(phrase.join(" "))}
           />
         )}
         {isEmpty && isTooLarge && <Notice tone="failed" title={messages.fileTooLarge} />}
         {error !== undefined && <Notice tone="failed" title={error} />}
       </div>
       {!isFull && (isShort || !reading?.isValid) && (
-        <PhraseBox {...{ entry, list }} onChange={change} onPaste={(text) => void run(() => read(text))} />
+        <PhraseBox
+          entry={entry}
+          list={list}
+          onChange={change}
+          onWords={(text) => void input.insert(text, list)}
+        />
       )}
       <PhraseWords
         entry={entry}

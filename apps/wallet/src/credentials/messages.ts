@@ -18,7 +18,7 @@ export const messages = defineMessages("credentials", {
 
   downloadBackup: "Download backup",
   backupDownloaded: "Backup downloaded",
-  restoreText: "Enter your recovery phrase one word at a time, or paste the whole phrase.",
+  restoreText: "Enter your recovery phrase one word at a time, or paste it whole or in parts.",
   wordLabel: (position: number) => `Word ${position}`,
   editWord: "Edit word",
   suggestions: "Suggested words",
@@ -43,6 +43,8 @@ export const messages = defineMessages("credentials", {
   wrongChecksum: "This recovery phrase isn’t valid",
   wrongChecksumAdvice:
     "Each word is valid, but one may be wrong or two may be in the wrong order. Check them against your written copy.",
+  partialPhraseAdvice:
+    "Most recovery phrases have 24 words. If your copy has more words, enter the rest. Otherwise, check each word and their order.",
   corrections: "Choose a correction only if it matches your written copy:",
   useWord: (position: number, word: string) => `Change word ${position} to “${word}”`,
   swapWords: (position: number) => `Swap words ${position} and ${position + 1}`,

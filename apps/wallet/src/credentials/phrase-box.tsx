@@ -6,6 +6,7 @@ import {
   commitDraft,
   completions,
   editWord,
+  hasSeveralWords,
   isUnknown,
   type PhraseEntry,
   putWord,
@@ -16,17 +17,21 @@ import "./phrase.css";
 export interface PhraseBoxProps {
   readonly entry: PhraseEntry;
   readonly onChange: (entry: PhraseEntry) => void;
-  /** Called when a whole phrase is pasted, in any common format. */
-  readonly onPaste: (text: string) => void;
+  /** Called with input of several words, in any common format. */
+  readonly onWords: (text: string) => void;
   /** The mnemonic word list. Empty until it has loaded. */
   readonly list: readonly string[];
 }
 
 /** Renders the input for the next word, with suggestions. */
-export function PhraseBox({ entry, onChange, onPaste, list }: PhraseBoxProps) {
+export function PhraseBox({ entry, onChange, onWords, list }: PhraseBoxProps) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const suggested = completions(entry.draft, list);
+  const enterWords = (text: string, draft: string) => {
+    onChange({ ...entry, draft });
+    onWords(text);
+  };
   return (
     <div class="phrase-box">
       <div class="field">
@@ -44,12 +49,16 @@ export function PhraseBox({ entry, onChange, onPaste, list }: PhraseBoxProps) {
             autocorrect="off"
             spellcheck={false}
             enterkeyhint="next"
-            onInput={({ currentTarget }) => onChange(applyInput(entry, currentTarget.value, list))}
+            onInput={({ currentTarget: { value } }) =>
+              hasSeveralWords(value) ? enterWords(value, "") : onChange(applyInput(entry, value, list))
+            }
+            // The input would remove the line breaks that separate a phrase from its title and labels.
             onPaste={(event) => {
               const text = event.clipboardData?.getData("text") ?? "";
-              if (!/\S\s+\S|\S{20}/.test(text)) return;
+              if (!hasSeveralWords(text)) return;
               event.preventDefault();
-              onPaste(text);
+              const { selectionStart, selectionEnd } = event.currentTarget;
+              enterWords(text, selectionStart === selectionEnd ? entry.draft : "");
             }}
             onKeyDown={(event) => {
               if (event.key === "Backspace" && entry.draft === "" && entry.words.length > 0) {

@@ -14,7 +14,12 @@ export const EMPTY_ENTRY: PhraseEntry = { words: [], draft: "", at: 0 };
 /** The maximum number of words in a phrase, which is also the usual length. */
 export const FULL_LENGTH = 24;
 
-const SEPARATORS = /[\s,;]+/;
+/** The number of hex digits in root entropy. */
+const ROOT_ENTROPY_LENGTH = 64;
+
+const SEPARATORS = /[^\p{L}\d]+/u;
+const SEVERAL_WORDS = /[\p{L}\d][^\p{L}\d]+[\p{L}\d]|[0-9a-f]{64}/iu;
+const WORD_NUMBER = /^\d{1,2}$/;
 const HEX = /^[0-9a-f]+$/;
 
 /** The minimum prefix length for autocompletion. A shorter prefix may still become another word. */
@@ -24,16 +29,52 @@ export function entryOf(words: readonly string[]): PhraseEntry {
   return { words, draft: "", at: words.length };
 }
 
-/** Applies a change to the input. A word is complete when a space follows it. */
+/** Returns whether text is more than one word, however it was entered. The vault reads such text, for `insertWords`. */
+export function hasSeveralWords(text: string): boolean {
+  return SEVERAL_WORDS.test(text);
+}
+
+/** Applies a change to an input that has at most one word. The word is complete when a separator follows it. */
 export function applyInput(entry: PhraseEntry, text: string, list: readonly string[]): PhraseEntry {
   const parts = text.toLowerCase().split(SEPARATORS);
   const draft = parts.pop() ?? "";
-  return parts
-    .filter((part) => part !== "")
-    .reduce((next, part) => putWord(next, part, list), {
-      ...entry,
-      draft,
-    });
+  const word = parts.find((part) => part !== "");
+  return word === undefined ? { ...entry, draft } : putWord({ ...entry, draft }, word, list);
+}
+
+/** Adds the words of a reading at the current position. A whole phrase replaces the entry instead. */
+export function insertWords(
+  entry: PhraseEntry,
+  reading: PhraseReading,
+  list: readonly string[],
+): PhraseEntry {
+  const added = reading.words;
+  if (added.length === 0) return entry;
+  if (isWhole(reading, entry)) return entryOf(added);
+
+  if (entry.at < entry.words.length) {
+    // The words replace the one being edited, and those after it if there is no room for them.
+    const hasRoom = entry.words.length - 1 + added.length <= FULL_LENGTH;
+    return entryOf(entry.words.toSpliced(entry.at, hasRoom ? 1 : added.length, ...added));
+  }
+  const isDraftRepeated = added[0]!.startsWith(entry.draft);
+  const { words } = isDraftRepeated ? entry : commitDraft(entry, list);
+  return entryOf([...words, ...added]);
+}
+
+/** Returns whether a reading is a whole secret. A valid checksum alone does not show that: see `mayBeIncomplete`. */
+function isWhole(reading: PhraseReading, { words, at }: PhraseEntry): boolean {
+  if (reading.words.length >= FULL_LENGTH) return true;
+  if (!reading.isValid) return reading.mistake.type === "rootEntropy" && !isUnfinished(reading);
+  if (reading.isRootEntropy || at + reading.words.length > FULL_LENGTH) return true;
+  return words.slice(0, at).every((word, index) => word === reading.words[index]);
+}
+
+/** Returns whether a reading is invalid only because the rest may still be missing. */
+export function isUnfinished(reading: PhraseReading): boolean {
+  if (reading.isValid || reading.mistake.type === "unknownWord") return false;
+  if (reading.mistake.type === "rootEntropy") return reading.mistake.count < ROOT_ENTROPY_LENGTH;
+  return reading.words.length > 0 && reading.words.length < FULL_LENGTH;
 }
 
 /** Commits the input as a word. If the input is empty, removes the word being edited. */
@@ -45,10 +86,16 @@ export function commitDraft(entry: PhraseEntry, list: readonly string[]): Phrase
 
 /** Stores a word at the current position, and completes unambiguous prefixes unless they may be root entropy. */
 export function putWord(entry: PhraseEntry, word: string, list: readonly string[]): PhraseEntry {
-  const typed = entry.words.toSpliced(entry.at, 1, word);
+  const typed = withoutNumbers(entry.words.toSpliced(entry.at, 1, word));
   const isAmbiguous = mayBeRootEntropy(typed);
   const words = typed.map((part) => (isAmbiguous && HEX.test(part) ? part : complete(part, list)));
   return { ...entry, words, at: words.length };
+}
+
+/** Removes the numbers of a numbered list, once a word shows that they are not root entropy. */
+function withoutNumbers(parts: readonly string[]): readonly string[] {
+  const hasWord = parts.some((part) => /^\p{L}{3,}$/u.test(part) && !HEX.test(part));
+  return hasWord ? parts.filter((part) => !WORD_NUMBER.test(part)) : parts;
 }
 
 function complete(word: string, list: readonly string[]): string {

@@ -1,6 +1,7 @@
 import { Button, Notice, Verbatim } from "@mobilecoin-ts/ui";
 import type { PhraseMistake } from "../vault/vault.ts";
 import { messages } from "./messages.ts";
+import { FULL_LENGTH } from "./phrase-entry.ts";
 
 export interface MistakeNoticeProps {
   readonly mistake: PhraseMistake;
@@ -27,6 +28,13 @@ export function MistakeNotice({ mistake, phrase, onCorrect }: MistakeNoticeProps
     return (
       <Notice tone="failed" title={messages.invalidRootEntropy}>
         {messages.invalidRootEntropyAdvice(mistake.count)}
+      </Notice>
+    );
+  }
+  if (mistake.type === "checksum" && phrase.length < FULL_LENGTH) {
+    return (
+      <Notice tone="failed" title={messages.wrongChecksum}>
+        {messages.partialPhraseAdvice}
       </Notice>
     );
   }

@@ -43,9 +43,20 @@ export function readPhrase(text: string): Phrase {
     const entropy = entropyOf(words);
     if (entropy !== undefined) return { text: words.join(" "), entropy };
   }
-  // The interpretation with the fewest unknown words is the most likely one.
-  const [likeliest = []] = readings.toSorted((a, b) => countUnknown(a) - countUnknown(b));
-  throw explain(likeliest);
+  throw explain(findLikeliest(readings));
+}
+
+/** Returns the words of an incomplete or mistyped phrase, in any format that `readPhrase` accepts. */
+export function readWords(text: string): readonly string[] {
+  return findLikeliest(readingsOf(text.slice(0, MAX_PHRASE_LENGTH)).map(expanded));
+}
+
+/** Returns the reading with the fewest unknown words. The shorter one wins a tie, because "word" is in the list too. */
+function findLikeliest(readings: readonly (readonly string[])[]): readonly string[] {
+  const [likeliest = []] = readings
+    .filter((words) => words.length > 0)
+    .sort((a, b) => countUnknown(a) - countUnknown(b) || a.length - b.length);
+  return likeliest;
 }
 
 /** Returns whether `readPhrase` rejected the input as unrelated text, as opposed to a phrase with mistakes. */

@@ -23,7 +23,8 @@ export const start: Pick<
 
     downloadBackup: "Backup herunterladen",
     backupDownloaded: "Backup heruntergeladen",
-    restoreText: "Gib deine Wiederherstellungsphrase Wort für Wort ein oder füge sie komplett ein.",
+    restoreText:
+      "Gib deine Wiederherstellungsphrase Wort für Wort ein oder füge sie komplett oder in Teilen ein.",
     wordLabel: (position) => `Wort ${position}`,
     editWord: "Wort bearbeiten",
     suggestions: "Wortvorschläge",
@@ -49,6 +50,8 @@ export const start: Pick<
     wrongChecksum: "Die Wiederherstellungsphrase ist ungültig",
     wrongChecksumAdvice:
       "Alle Wörter sind gültig, aber vielleicht ist eines falsch oder zwei sind vertauscht. Vergleiche sie mit deiner Abschrift.",
+    partialPhraseAdvice:
+      "Die meisten Wiederherstellungsphrasen haben 24 Wörter. Wenn deine Kopie mehr Wörter hat, gib die restlichen ein. Prüfe andernfalls jedes Wort und die Reihenfolge.",
     corrections: "Wähle eine Korrektur nur, wenn sie zu deiner Abschrift passt:",
     useWord: (position, word) => `Wort ${position} in „${word}“ ändern`,
     swapWords: (position) => `Wörter ${position} und ${position + 1} tauschen`,

@@ -24,7 +24,7 @@ export const start: Pick<
 
     downloadBackup: "Descargar copia",
     backupDownloaded: "Copia de seguridad descargada",
-    restoreText: "Escribe tu frase de recuperación palabra por palabra o pégala completa.",
+    restoreText: "Escribe tu frase de recuperación palabra por palabra o pégala completa o por partes.",
     wordLabel: (position) => `Palabra ${position}`,
     editWord: "Editar palabra",
     suggestions: "Palabras sugeridas",
@@ -50,6 +50,8 @@ export const start: Pick<
     wrongChecksum: "Esta frase de recuperación no es válida",
     wrongChecksumAdvice:
       "Todas las palabras son válidas, pero puede haber una equivocada o dos en el orden incorrecto. Compáralas con tu copia en papel.",
+    partialPhraseAdvice:
+      "La mayoría de las frases de recuperación tienen 24 palabras. Si tu copia tiene más palabras, escribe las que faltan. Si no, revisa cada palabra y su orden.",
     corrections: "Elige una corrección solo si coincide con tu copia en papel:",
     useWord: (position, word) => `Cambiar la palabra ${position} por “${word}”`,
     swapWords: (position) => `Intercambiar las palabras ${position} y ${position + 1}`,

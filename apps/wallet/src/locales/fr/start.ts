@@ -23,7 +23,7 @@ export const start: Pick<
 
     downloadBackup: "Télécharger la sauvegarde",
     backupDownloaded: "Sauvegarde téléchargée",
-    restoreText: "Saisissez votre phrase de récupération mot par mot, ou collez-la en entier.",
+    restoreText: "Saisissez votre phrase de récupération mot par mot, ou collez-la en une ou plusieurs fois.",
     wordLabel: (position) => `Mot ${position}`,
     editWord: "Modifier le mot",
     suggestions: "Mots suggérés",
@@ -49,6 +49,8 @@ export const start: Pick<
     wrongChecksum: "Cette phrase de récupération n’est pas valide",
     wrongChecksumAdvice:
       "Chaque mot est valide, mais il se peut que l’un d’eux soit erroné ou que deux soient inversés. Comparez-les à votre copie papier.",
+    partialPhraseAdvice:
+      "La plupart des phrases de récupération comptent 24 mots. Si votre copie comporte d’autres mots, saisissez-les. Sinon, vérifiez chaque mot et leur ordre.",
     corrections: "Ne choisissez une correction que si elle correspond à votre copie papier :",
     useWord: (position, word) => `Remplacer le mot ${position} par « ${word} »`,
     swapWords: (position) => `Inverser les mots ${position} et ${position + 1}`,

@@ -22,7 +22,8 @@ export const start: Pick<
     enterPassword: "Digite sua senha",
     downloadBackup: "Baixar backup",
     backupDownloaded: "Backup baixado",
-    restoreText: "Digite sua frase de recuperação, uma palavra por vez, ou cole a frase inteira.",
+    restoreText:
+      "Digite sua frase de recuperação, uma palavra por vez, ou cole a frase inteira ou em partes.",
     wordLabel: (position) => `Palavra ${position}`,
     editWord: "Editar palavra",
     suggestions: "Palavras sugeridas",
@@ -48,6 +49,8 @@ export const start: Pick<
     wrongChecksum: "Esta frase de recuperação não é válida",
     wrongChecksumAdvice:
       "Todas as palavras são válidas, mas pode haver uma errada ou duas fora de ordem. Compare com o que você anotou.",
+    partialPhraseAdvice:
+      "A maioria das frases de recuperação tem 24 palavras. Se a sua cópia tiver mais palavras, digite as restantes. Caso contrário, confira cada palavra e a ordem.",
     corrections: "Só escolha uma correção se ela corresponder ao que você anotou:",
     useWord: (position, word) => `Trocar a palavra ${position} por “${word}”`,
     swapWords: (position) => `Inverter as palavras ${position} e ${position + 1}`,

@@ -1,4 +1,5 @@
 import { MNEMONIC_ENTROPY_LENGTHS, mnemonicFromEntropy, mnemonicWords } from "@mobilecoin-ts/account";
+import { readWords } from "@mobilecoin-ts/account/internal/phrase";
 import { nearestNames } from "@mobilecoin-ts/documents";
 import { VaultError } from "../error.ts";
 import type { PhraseMistake, PhraseReading } from "../vault.ts";
@@ -7,9 +8,10 @@ import { readSecret, wordsOf } from "./account-secret.ts";
 /** The number of similar words tried for each word when the checksum does not match. */
 const NEAR_WORDS = 8;
 const MAX_SUGGESTIONS = 3;
+const FULL_LENGTH = 24;
 
 /**
- * Parses a typed or pasted recovery phrase, and looks for likely mistakes if it is invalid.
+ * Parses a recovery phrase or a part of one, and looks for likely mistakes if it is invalid.
  *
  * @throws VaultError `UnsupportedAccountIndex`
  */
@@ -26,11 +28,11 @@ export function readPhrase(text: string): PhraseReading {
     if (!(error instanceof VaultError && error.code === "InvalidPhrase")) throw error;
     const normalized = text.normalize("NFKC").toLowerCase();
     const characters = normalized.replace(/^\s*0x|[^\p{L}\d]/gu, "");
-    if (resemblesRootEntropy(characters)) {
+    if (resemblesRootEntropy(characters) || isHexGroups(normalized)) {
       const mistake = { type: "rootEntropy", count: characters.length } as const;
       return { words: characters.match(/.{1,4}/g) ?? [], isValid: false, mistake };
     }
-    const words = normalized.match(/\p{L}+/gu) ?? [];
+    const words = readWords(text);
     return { words, isValid: false, mistake: findMistake(words) };
   }
 }
@@ -41,12 +43,20 @@ function resemblesRootEntropy(characters: string): boolean {
   return /\d/.test(characters) && digits >= 16 && digits >= 0.9 * characters.length;
 }
 
+/** Returns whether the text is groups of four hex digits, however few. */
+function isHexGroups(text: string): boolean {
+  const groups = text.match(/[\p{L}\d]+/gu) ?? [];
+  return /\d/.test(text) && groups.every((group) => /^[0-9a-f]{4}$/.test(group));
+}
+
 function findMistake(words: readonly string[]): PhraseMistake {
+  // Fewer words may be part of a phrase. A change that makes their checksum match would lead to another account.
+  const isComplete = words.length === FULL_LENGTH;
   const list = mnemonicWords();
   const unknown = words.findIndex((word) => !list.includes(word));
   if (unknown >= 0) {
     const near = nearestNames(words[unknown]!, list, NEAR_WORDS);
-    const valid = near.filter((word) => isPhrase(words.with(unknown, word)));
+    const valid = near.filter((word) => isComplete && isPhrase(words.with(unknown, word)));
     return {
       type: "unknownWord",
       position: unknown + 1,
@@ -55,7 +65,7 @@ function findMistake(words: readonly string[]): PhraseMistake {
   }
   const lengths = MNEMONIC_ENTROPY_LENGTHS.map((length) => (length * 3) / 4);
   if (!lengths.includes(words.length)) return { type: "length", count: words.length };
-  return { type: "checksum", ...likelyMistakes(words) };
+  return { type: "checksum", ...(isComplete ? likelyMistakes(words) : { swapped: [], mistaken: [] }) };
 }
 
 /** Finds adjacent swaps and single-word substitutions that would make the checksum match. */
