@@ -37,6 +37,37 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
   });
   afterAll(() => apps?.[Symbol.asyncDispose]());
 
+  test("enters each token's maximum after Max, and promises no privacy from simulated enclaves", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const amount = page.getByRole("textbox", { name: "Amount", exact: true });
+    const token = page.getByRole("combobox", { name: "Token" });
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    const to = await wallet.address();
+    await commandDevnet(apps.dataDir, { command: "pay", to, amount: 7_000_000n, tokenId: 1n });
+    await wallet.getTestFunds();
+    await wallet.enterPayment(to, "1");
+    await page.getByRole("button", { name: "Max", exact: true }).click();
+    await expect.poll(() => amount.inputValue()).toBe("99.9996");
+    await token.selectOption("eUSD");
+    await expect.poll(() => amount.inputValue()).toMatch(/^6\.99\d+$/);
+
+    await page.getByRole("button", { name: "Continue", exact: true }).click();
+    await page.getByText("Who can see this payment").click();
+    const servers = page.getByRole("heading", { name: "Servers" }).locator("..");
+    expect(await servers.textContent()).toMatch(/which coins you spend.*no secure enclaves/s);
+    expect(await servers.textContent()).not.toContain("Can’t see");
+
+    await page.goBack();
+    await token.selectOption("MOB");
+    await expect.poll(() => amount.inputValue()).toBe("99.9996");
+    await amount.fill("5");
+    await token.selectOption("eUSD");
+    await page.getByText(/7\seUSD/).waitFor();
+    expect(await amount.inputValue()).toBe("5");
+  });
+
   test("sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment", async () => {
     using proxy = await startBlockingProxy();
     await using visitor = await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } });

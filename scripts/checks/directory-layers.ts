@@ -23,7 +23,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["errors/"],
     ["device-access/"],
     ["session/"],
-    ["credentials/", "masking/", "prices/", "recipients/", "sharing/", "sync/"],
+    ["credentials/", "masking/", "prices/", "privacy/", "recipients/", "sharing/", "sync/"],
     ["activity/", "gateway/", "ledger-device/", "notifications/"],
     ["spend/"],
     ["payments/"],

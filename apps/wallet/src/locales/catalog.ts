@@ -18,6 +18,7 @@ import type { messages as payScan } from "../pay/scan/messages.ts";
 import type { messages as paySwaps } from "../pay/swaps/messages.ts";
 import type { messages as payments } from "../payments/messages.ts";
 import type { messages as prices } from "../prices/messages.ts";
+import type { messages as privacy } from "../privacy/messages.ts";
 import type { messages as receive } from "../receive/messages.ts";
 import type { messages as settingsAbout } from "../settings/about/messages.ts";
 import type { messages as settingsAccounts } from "../settings/accounts/messages.ts";
@@ -59,6 +60,7 @@ export interface Catalog {
   readonly "pay/swaps": typeof paySwaps;
   readonly payments: typeof payments;
   readonly prices: typeof prices;
+  readonly privacy: typeof privacy;
   readonly receive: typeof receive;
   readonly settings: typeof settings;
   readonly "settings/about": typeof settingsAbout;

@@ -91,15 +91,8 @@ export const messages = defineMessages("pay", {
   parties: {
     recipient: "Recipient",
     servers: "Servers",
+    recipientServer: (host: string) => `Recipient’s Fog (${host})`,
     public: "Public",
-  },
-  visible: {
-    recipient: "The amount, and that it came from you.",
-    servers:
-      "Your IP address and when you sent it, but not the recipient, the amount or which funds you spent.",
-    recipientServer: "Your IP address, and that you’re about to pay one of its users.",
-    public: "That a payment was made, but not the sender, the recipient or the amount.",
-    burnPublic: "The amount and the memo, but not who burned it.",
   },
 
   mergeTitle: "Merge funds first",

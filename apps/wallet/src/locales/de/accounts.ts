@@ -106,7 +106,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       view: "Suche anzeigen",
       intro:
         "Zahlungen an die Adresse dieser Wallet erscheinen automatisch. Die Guthabensuche prüft die Blockchain auf Beträge, die du mit derselben Wiederherstellungsphrase in anderen Wallets erhalten hast. Sie kann auch ein falsches Guthaben korrigieren.",
-      cost: "Die Suche kann lange dauern und viel Datenvolumen verbrauchen. Nutze am besten WLAN. Die Suche läuft auf diesem Gerät und verrät nicht, welche Zahlungen dir gehören.",
+      cost: "Die Suche kann lange dauern und viel Datenvolumen verbrauchen. Nutze am besten WLAN.",
+      privacy: "Wer diese Suche sehen kann",
+      server: "Server",
       pausing:
         "Du kannst die Wallet währenddessen nutzen. Wenn du sie sperrst, stoppt die Suche und geht beim nächsten Mal an derselben Stelle weiter.",
       start: "Suche starten",

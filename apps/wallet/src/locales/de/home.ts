@@ -8,6 +8,7 @@ export const home: Pick<
   | "home/history"
   | "masking"
   | "notifications"
+  | "privacy"
   | "receive"
   | "settings/devices"
   | "settings/privacy"
@@ -363,6 +364,39 @@ export const home: Pick<
     unsupportedAdvice:
       "Füge die Wallet auf iPhone und iPad zuerst zum Home-Bildschirm hinzu. In der Wallet siehst du Zahlungseingänge trotzdem.",
   },
+  privacy: {
+    learned: "Sichtbar",
+    notLearned: "Nicht sichtbar",
+    facts: {
+      internetAddress: "Deine IP-Adresse und dein ungefährer Standort",
+      connectionTimes: "Wann und wie oft du dich verbindest",
+      rateTimes: "Wann und wie oft du Kurse abrufst",
+      paymentCount:
+        "Wie viele Zahlungen du seit der letzten Synchronisierung ungefähr erhalten hast und wie viele Coins du ungefähr besitzt",
+      thatYouPay: "Dass jemand mit deiner IP-Adresse eine Zahlung sendet und in welchem Block sie steht",
+      someonePays: "Dass jemand mit deiner IP-Adresse gleich an einen Nutzer dieses Servers zahlt",
+      amount: "Betrag und Zeitpunkt der Zahlung",
+      sender: "Deine Adresse, die dich als Absender ausweist",
+      transaction: "Dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
+      giftClaimed: "Dass und wann das Geschenk eingelöst wurde",
+      site: "Die Website, über die du deine Wallet nutzt",
+      allRequests:
+        "Alles in deinen Anfragen, auch an wen du zahlst und welche Zahlungen und Coins dir gehören, da dieses Netzwerk keine sicheren Enklaven hat",
+      balance: "Dein Guthaben",
+      ownPayments: "Welche eingehenden Zahlungen dir gehören",
+      payer: "Der Absender",
+      payee: "Die Adresse des Empfängers",
+      amounts: "Sämtliche Beträge",
+      otherPayments: "Deine anderen Zahlungen",
+      accounts: "Sämtliche Angaben zu deinen Konten",
+      spentCoins: "Oft, welche Coins du ausgibst und wann du sie ungefähr erhalten hast",
+      linkedPayments: "Dass deine Zahlungen aus derselben Wallet stammen",
+      scanStart: "Dass du suchst und ab welchem Datum, was auf das Alter deines Kontos schließen lässt",
+      gift: "Welches Geschenk du geprüft hast",
+      burn: "Betrag und Memo der Verbrennung",
+      paymentAmount: "Der Betrag, sofern er nicht verbrannt wird",
+    },
+  },
   receive: {
     title: "Empfangen",
     yourAddress: "Deine Adresse",
@@ -473,32 +507,6 @@ export const home: Pick<
     },
     visibleTo: (names) => `Sichtbar für: ${names}`,
     times: (times) => `${times}-mal`,
-    learned: "Sichtbar",
-    notLearned: "Nicht sichtbar",
-    facts: {
-      internetAddress: "Deine IP-Adresse und dein ungefährer Standort",
-      connectionTimes: "Wann und wie oft du dich verbindest",
-      rateTimes: "Wann und wie oft du Kurse abrufst",
-      paymentCount:
-        "Wie viele Zahlungen du seit der letzten Synchronisierung ungefähr erhalten hast (bis auf den Faktor 2 genau)",
-      thatYouPay: "Dass jemand mit deiner IP-Adresse eine Zahlung sendet",
-      ringMembers: "11 mögliche Coins für jeden Coin, den du ausgibst",
-      someonePays: "Dass jemand mit deiner IP-Adresse gleich an einen Nutzer dieses Servers zahlt",
-      amount: "Betrag und Zeitpunkt der Zahlung",
-      sender: "Deine Adresse, die dich als Absender ausweist",
-      transaction: "Dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
-      giftClaimed: "Dass und wann das Geschenk eingelöst wurde",
-      site: "Die Website, über die du deine Wallet nutzt",
-      allRequests: "Welche Zahlungen dir gehören, da dieses Netzwerk keine sicheren Enklaven hat",
-      balance: "Dein Guthaben",
-      ownPayments: "Welche Zahlungen dir gehören",
-      payer: "Der Absender",
-      payee: "Der Empfänger",
-      amounts: "Sämtliche Beträge",
-      whichIsReal: "Welcher der 11 Coins dir gehört",
-      otherPayments: "Deine anderen Zahlungen",
-      accounts: "Sämtliche Angaben zu deinen Konten",
-    },
   },
   sharing: {
     otherWallets: "Formate für andere Wallets",

@@ -173,14 +173,11 @@ export const pay: Pick<
     changeAmount: "Betrag ändern",
 
     privacy: "Wer diese Zahlung sehen kann",
-    parties: { recipient: "Empfänger", servers: "Server", public: "Öffentlichkeit" },
-    visible: {
-      recipient: "Den Betrag und dass er von dir kommt.",
-      servers:
-        "Deine IP-Adresse und den Zeitpunkt, aber nicht den Empfänger, den Betrag oder welche Coins du ausgegeben hast.",
-      recipientServer: "Deine IP-Adresse und dass du gleich an einen seiner Nutzer zahlst.",
-      public: "Dass es eine Zahlung gab, aber nicht den Absender, den Empfänger oder den Betrag.",
-      burnPublic: "Den Betrag und das Memo, aber nicht, wer die Token verbrannt hat.",
+    parties: {
+      recipient: "Empfänger",
+      servers: "Server",
+      recipientServer: (host) => `Fog des Empfängers (${host})`,
+      public: "Öffentlichkeit",
     },
 
     mergeTitle: "Zuerst Guthaben bündeln",
@@ -284,7 +281,7 @@ export const pay: Pick<
       failed: "Das Geschenk wurde nicht storniert",
     },
     outcomes: {
-      claimed: "Dieses Geschenk wurde eingelöst. Das Netzwerk verrät nicht, von wem.",
+      claimed: "Dieses Geschenk wurde eingelöst. Die öffentliche Blockchain zeigt nicht, von wem.",
       cancelled:
         "Du hast dieses Geschenk storniert. Der Betrag wurde dir abzüglich der Netzwerkgebühr wieder gutgeschrieben.",
     },

@@ -277,7 +277,7 @@ export const settings: Pick<
     title: "Serverprüfung",
     howItWorks: "So funktioniert die Prüfung",
     intro:
-      "MobileCoin-Server verarbeiten deine Anfragen in sicheren Enklaven. Diese sind darauf ausgelegt, Daten selbst vor dem Betreiber des Servers zu verbergen. Die Wallet prüft jede Enklave, bevor sie ihr Daten sendet.",
+      "MobileCoin-Server verarbeiten einen Teil deiner Anfragen in sicheren Enklaven. Diese sind darauf ausgelegt, Daten selbst vor dem Betreiber des Servers zu verbergen. Die Wallet prüft jede Enklave, bevor sie ihr Daten sendet. Das Datenschutzprotokoll zeigt, was Betreiber trotzdem sehen können.",
     verdict: {
       verified: "Server verifiziert",
       rejected: "Ein Server hat die Prüfung nicht bestanden",

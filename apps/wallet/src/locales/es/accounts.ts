@@ -104,7 +104,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       view: "Ver búsqueda",
       intro:
         "Los pagos a la dirección de esta billetera aparecen automáticamente. La búsqueda de fondos revisa la cadena de bloques para encontrar lo que recibiste en otras billeteras con la misma frase de recuperación. También puede corregir un saldo incorrecto.",
-      cost: "La búsqueda puede tardar mucho y consumir muchos datos, así que es mejor usar wifi. Se realiza en este dispositivo y no revela qué pagos son tuyos.",
+      cost: "La búsqueda puede tardar mucho y consumir muchos datos, así que es mejor usar wifi.",
+      privacy: "Quién puede ver esta búsqueda",
+      server: "Servidor",
       pausing:
         "Puedes usar la billetera durante la búsqueda. Si la bloqueas, la búsqueda se detiene y la siguiente continúa desde ese punto.",
       start: "Iniciar búsqueda",

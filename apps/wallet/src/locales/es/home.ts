@@ -8,6 +8,7 @@ export const home: Pick<
   | "home/history"
   | "masking"
   | "notifications"
+  | "privacy"
   | "receive"
   | "settings/devices"
   | "settings/privacy"
@@ -351,6 +352,39 @@ export const home: Pick<
     unsupportedAdvice:
       "En iPhone y iPad, agrega primero la billetera a la pantalla de inicio. De todos modos, verás los pagos recibidos en la billetera.",
   },
+  privacy: {
+    learned: "Puede ver",
+    notLearned: "No puede ver",
+    facts: {
+      internetAddress: "Tu dirección IP y tu ubicación aproximada",
+      connectionTimes: "Cuándo y con qué frecuencia te conectas",
+      rateTimes: "Cuándo y con qué frecuencia consultas precios",
+      paymentCount:
+        "Aproximadamente cuántos pagos recibiste desde la última sincronización y cuántas monedas tienes",
+      thatYouPay: "Que alguien con tu dirección IP está enviando un pago, y qué bloque lo contiene",
+      someonePays: "Que alguien con tu dirección IP va a pagar a uno de sus usuarios",
+      amount: "El importe y la hora del pago",
+      sender: "Tu dirección, que te identifica como remitente",
+      transaction: "Que se hizo un pago, su bloque y su comisión",
+      giftClaimed: "Que el regalo se canjeó y cuándo",
+      site: "El sitio web que aloja tu billetera",
+      allRequests:
+        "Todo el contenido de tus solicitudes, incluido a quién pagas y qué pagos y monedas son tuyos, porque esta red no tiene enclaves seguros",
+      balance: "Tu saldo",
+      ownPayments: "Qué pagos entrantes son tuyos",
+      payer: "El remitente",
+      payee: "La dirección del destinatario",
+      amounts: "Ningún importe",
+      otherPayments: "Tus otros pagos",
+      accounts: "Ningún dato de tus cuentas",
+      spentCoins: "A menudo, qué monedas gastas y aproximadamente cuándo las recibiste",
+      linkedPayments: "Que tus pagos proceden de la misma billetera",
+      scanStart: "Que estás buscando y desde qué fecha, lo que sugiere la antigüedad de tu cuenta",
+      gift: "Qué regalo comprobaste",
+      burn: "El importe y el memo de la quema",
+      paymentAmount: "El importe, salvo que se queme",
+    },
+  },
   receive: {
     title: "Recibir",
     yourAddress: "Tu dirección",
@@ -458,32 +492,6 @@ export const home: Pick<
     },
     visibleTo: (names) => `Visible para ${names}`,
     times: (times) => `${times} veces`,
-    learned: "Puede ver",
-    notLearned: "No puede ver",
-    facts: {
-      internetAddress: "Tu dirección IP y tu ubicación aproximada",
-      connectionTimes: "Cuándo y con qué frecuencia te conectas",
-      rateTimes: "Cuándo y con qué frecuencia consultas precios",
-      paymentCount:
-        "Aproximadamente cuántos pagos recibiste desde la última sincronización (entre la mitad y el doble de la cifra real)",
-      thatYouPay: "Que alguien con tu dirección IP está enviando un pago",
-      ringMembers: "Un conjunto de 11 monedas posibles por cada moneda que gastas",
-      someonePays: "Que alguien con tu dirección IP va a pagar a uno de sus usuarios",
-      amount: "El importe y la hora del pago",
-      sender: "Tu dirección, que te identifica como remitente",
-      transaction: "Que se hizo un pago, su bloque y su comisión",
-      giftClaimed: "Que el regalo se canjeó y cuándo",
-      site: "El sitio web que aloja tu billetera",
-      allRequests: "Qué pagos son tuyos, porque esta red no tiene enclaves seguros",
-      balance: "Tu saldo",
-      ownPayments: "Qué pagos son tuyos",
-      payer: "El remitente",
-      payee: "El destinatario",
-      amounts: "Ningún importe",
-      whichIsReal: "Cuál de las 11 monedas es la tuya",
-      otherPayments: "Tus otros pagos",
-      accounts: "Ningún dato de tus cuentas",
-    },
   },
   sharing: {
     otherWallets: "Formatos para otras billeteras",

@@ -172,14 +172,11 @@ export const pay: Pick<
     changeAmount: "Cambiar importe",
 
     privacy: "Quién puede ver este pago",
-    parties: { recipient: "Destinatario", servers: "Servidores", public: "Público" },
-    visible: {
-      recipient: "El importe y que lo enviaste tú.",
-      servers:
-        "Tu dirección IP y cuándo lo enviaste, pero no el destinatario, el importe ni qué fondos gastaste.",
-      recipientServer: "Tu dirección IP y que vas a pagar a uno de sus usuarios.",
-      public: "Que se hizo un pago, pero no el remitente, el destinatario ni el importe.",
-      burnPublic: "El importe y el memo, pero no quién hizo la quema.",
+    parties: {
+      recipient: "Destinatario",
+      servers: "Servidores",
+      recipientServer: (host) => `Fog del destinatario (${host})`,
+      public: "Público",
     },
 
     mergeTitle: "Primero consolida tus fondos",
@@ -285,7 +282,7 @@ export const pay: Pick<
       failed: "El regalo no se canceló",
     },
     outcomes: {
-      claimed: "Este regalo fue canjeado. La red no revela quién lo canjeó.",
+      claimed: "Este regalo fue canjeado. La cadena de bloques pública no muestra quién lo canjeó.",
       cancelled: "Cancelaste este regalo. Los fondos se devolvieron a tu saldo, menos la comisión de red.",
     },
     notFound: "Este regalo no está en esta cuenta.",

@@ -279,7 +279,7 @@ export const settings: Pick<
     title: "Verificación de servidores",
     howItWorks: "Cómo funciona la verificación",
     intro:
-      "Los servidores de MobileCoin procesan tus solicitudes dentro de enclaves seguros, diseñados para ocultar los datos incluso al operador del servidor. La billetera verifica cada enclave antes de enviarle cualquier dato.",
+      "Los servidores de MobileCoin procesan parte de tus solicitudes dentro de enclaves seguros, diseñados para ocultar los datos incluso al operador del servidor. La billetera verifica cada enclave antes de enviarle cualquier dato. El registro de privacidad muestra lo que los operadores aún pueden ver.",
     verdict: {
       verified: "Servidores verificados",
       rejected: "Un servidor no superó la verificación",

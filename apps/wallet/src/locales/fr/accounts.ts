@@ -105,7 +105,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       view: "Voir la recherche",
       intro:
         "Les paiements envoyés à l’adresse de ce portefeuille apparaissent automatiquement. La recherche de fonds parcourt le registre pour retrouver les fonds reçus dans d’autres portefeuilles avec la même phrase de récupération. Elle peut aussi corriger un solde erroné.",
-      cost: "La recherche peut être longue et consommer beaucoup de données : privilégiez le Wi-Fi. Elle s’effectue sur cet appareil et ne révèle pas quels paiements sont les vôtres.",
+      cost: "La recherche peut être longue et consommer beaucoup de données : privilégiez le Wi-Fi.",
+      privacy: "Qui peut voir cette recherche",
+      server: "Serveur",
       pausing:
         "Vous pouvez utiliser le portefeuille pendant la recherche. Si vous le verrouillez, elle s’arrête, et la suivante reprendra au même point.",
       start: "Lancer la recherche",

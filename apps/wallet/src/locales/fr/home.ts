@@ -15,6 +15,7 @@ export const home: Pick<
   | "home/history"
   | "masking"
   | "notifications"
+  | "privacy"
   | "receive"
   | "settings/devices"
   | "settings/privacy"
@@ -373,6 +374,39 @@ export const home: Pick<
       "Sur iPhone et iPad, ajoutez d’abord le portefeuille à votre écran d’accueil. Les paiements reçus restent visibles dans le portefeuille.",
   },
 
+  privacy: {
+    learned: "Peut voir",
+    notLearned: "Ne peut pas voir",
+    facts: {
+      internetAddress: "Votre adresse IP et votre position approximative",
+      connectionTimes: "Quand et à quelle fréquence vous vous connectez",
+      rateTimes: "Quand et à quelle fréquence vous demandez les cours",
+      paymentCount:
+        "Le nombre approximatif de paiements reçus depuis la dernière synchronisation, et de pièces que vous détenez",
+      thatYouPay: "Qu’une personne envoie un paiement depuis votre adresse IP, et le bloc qui le contient",
+      someonePays: "Qu’une personne s’apprête à payer l’un de ses utilisateurs depuis votre adresse IP",
+      amount: "Le montant et l’heure du paiement",
+      sender: "Votre adresse, qui vous identifie comme expéditeur",
+      transaction: "L’existence d’un paiement, son bloc et ses frais",
+      giftClaimed: "Que le cadeau a été récupéré, et à quel moment",
+      site: "Le site web qui héberge votre portefeuille",
+      allRequests:
+        "Tout le contenu de vos requêtes, y compris qui vous payez et quels paiements et pièces sont les vôtres, car ce réseau n’a pas d’enclaves sécurisées",
+      balance: "Votre solde",
+      ownPayments: "Quels paiements entrants sont les vôtres",
+      payer: "L’expéditeur",
+      payee: "L’adresse du destinataire",
+      amounts: "Les montants",
+      otherPayments: "Vos autres paiements",
+      accounts: "La moindre information sur vos comptes",
+      spentCoins: "Souvent, les pièces que vous dépensez et leur date de réception approximative",
+      linkedPayments: "Que vos paiements proviennent du même portefeuille",
+      scanStart: "Que vous lancez une recherche, et sa date de début, qui suggère l’âge de votre compte",
+      gift: "Le cadeau que vous avez vérifié",
+      burn: "Le montant et le mémo de la destruction",
+      paymentAmount: "Le montant, sauf s’il est détruit",
+    },
+  },
   receive: {
     title: "Recevoir",
     yourAddress: "Votre adresse",
@@ -484,32 +518,6 @@ export const home: Pick<
     },
     visibleTo: (names) => `Visible par ${names}`,
     times: (times) => `${times} fois`,
-    learned: "Peut voir",
-    notLearned: "Ne peut pas voir",
-    facts: {
-      internetAddress: "Votre adresse IP et votre position approximative",
-      connectionTimes: "Quand et à quelle fréquence vous vous connectez",
-      rateTimes: "Quand et à quelle fréquence vous demandez les cours",
-      paymentCount:
-        "Le nombre approximatif de paiements reçus depuis la dernière synchronisation, à un facteur deux près",
-      thatYouPay: "Qu’une personne envoie un paiement depuis votre adresse IP",
-      ringMembers: "Un ensemble de 11 pièces possibles pour chaque pièce que vous dépensez",
-      someonePays: "Qu’une personne s’apprête à payer l’un de ses utilisateurs depuis votre adresse IP",
-      amount: "Le montant et l’heure du paiement",
-      sender: "Votre adresse, qui vous identifie comme expéditeur",
-      transaction: "L’existence d’un paiement, son bloc et ses frais",
-      giftClaimed: "Que le cadeau a été récupéré, et à quel moment",
-      site: "Le site web qui héberge votre portefeuille",
-      allRequests: "Quels paiements sont les vôtres, car ce réseau n’a pas d’enclaves sécurisées",
-      balance: "Votre solde",
-      ownPayments: "Quels paiements sont les vôtres",
-      payer: "L’expéditeur",
-      payee: "Le destinataire",
-      amounts: "Les montants",
-      whichIsReal: "Laquelle des 11 pièces est la vôtre",
-      otherPayments: "Vos autres paiements",
-      accounts: "La moindre information sur vos comptes",
-    },
   },
   sharing: {
     otherWallets: "Formats pour d’autres portefeuilles",

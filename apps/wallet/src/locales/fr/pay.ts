@@ -178,14 +178,11 @@ export const pay: Pick<
     changeAmount: "Modifier le montant",
 
     privacy: "Qui peut voir ce paiement",
-    parties: { recipient: "Destinataire", servers: "Serveurs", public: "Public" },
-    visible: {
-      recipient: "Le montant et le fait qu’il vient de vous.",
-      servers:
-        "Votre adresse IP et le moment de l’envoi, mais ni le destinataire, ni le montant, ni les fonds utilisés.",
-      recipientServer: "Votre adresse IP et le fait que vous allez payer l’un de ses utilisateurs.",
-      public: "L’existence d’un paiement, mais ni l’expéditeur, ni le destinataire, ni le montant.",
-      burnPublic: "Le montant et le mémo, mais pas l’auteur de la destruction.",
+    parties: {
+      recipient: "Destinataire",
+      servers: "Serveurs",
+      recipientServer: (host) => `Fog du destinataire (${host})`,
+      public: "Public",
     },
 
     mergeTitle: "Regroupez d’abord vos fonds",
@@ -289,7 +286,7 @@ export const pay: Pick<
       failed: "Le cadeau n’a pas été annulé",
     },
     outcomes: {
-      claimed: "Ce cadeau a été récupéré. Le réseau n’indique pas par qui.",
+      claimed: "Ce cadeau a été récupéré. Le registre public n’indique pas par qui.",
       cancelled:
         "Vous avez annulé ce cadeau. Les fonds ont été recrédités sur votre solde, déduction faite des frais de réseau.",
     },

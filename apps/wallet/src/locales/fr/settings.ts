@@ -289,7 +289,7 @@ export const settings: Pick<
     title: "Vérification des serveurs",
     howItWorks: "Fonctionnement de la vérification",
     intro:
-      "Les serveurs MobileCoin traitent vos requêtes dans des enclaves sécurisées, conçues pour que même l’opérateur du serveur ne puisse pas voir les données. Le portefeuille vérifie chaque enclave avant de lui envoyer la moindre donnée.",
+      "Les serveurs MobileCoin traitent une partie de vos requêtes dans des enclaves sécurisées, conçues pour que même l’opérateur du serveur ne puisse pas voir les données. Le portefeuille vérifie chaque enclave avant de lui envoyer la moindre donnée. Le journal de confidentialité indique ce que les opérateurs peuvent tout de même voir.",
     verdict: {
       verified: "Serveurs vérifiés",
       rejected: "La vérification d’un serveur a échoué",

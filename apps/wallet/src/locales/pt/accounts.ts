@@ -98,7 +98,9 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       view: "Ver busca",
       intro:
         "Os pagamentos para o endereço desta carteira aparecem automaticamente. A busca de saldo analisa a blockchain para encontrar valores recebidos em outras carteiras com a mesma frase de recuperação. Ela também pode corrigir um saldo incorreto.",
-      cost: "A busca pode demorar bastante e consumir muitos dados, então prefira usar o Wi-Fi. Ela é feita neste dispositivo e não revela quais pagamentos são seus.",
+      cost: "A busca pode demorar bastante e consumir muitos dados, então prefira usar o Wi-Fi.",
+      privacy: "Quem pode ver esta busca",
+      server: "Servidor",
       pausing:
         "Você pode usar a carteira durante a busca. Se bloquear a carteira, a busca é interrompida, e a próxima continua de onde parou.",
       start: "Iniciar busca",

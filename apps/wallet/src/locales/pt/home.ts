@@ -8,6 +8,7 @@ export const home: Pick<
   | "home/history"
   | "masking"
   | "notifications"
+  | "privacy"
   | "receive"
   | "settings/devices"
   | "settings/privacy"
@@ -346,6 +347,39 @@ export const home: Pick<
     unsupportedAdvice:
       "No iPhone e no iPad, primeiro adicione a carteira à Tela de Início. Os pagamentos recebidos continuam aparecendo na carteira.",
   },
+  privacy: {
+    learned: "Pode ver",
+    notLearned: "Não pode ver",
+    facts: {
+      internetAddress: "Seu endereço IP e sua localização aproximada",
+      connectionTimes: "Quando e com que frequência você se conecta",
+      rateTimes: "Quando e com que frequência você consulta cotações",
+      paymentCount:
+        "Aproximadamente quantos pagamentos você recebeu desde a última sincronização e quantas moedas você tem",
+      thatYouPay: "Que alguém no seu endereço IP está enviando um pagamento, e qual bloco o contém",
+      someonePays: "Que alguém no seu endereço IP está prestes a pagar um usuário desse servidor",
+      amount: "O valor e o horário do pagamento",
+      sender: "Seu endereço, que identifica você como remetente",
+      transaction: "Que houve um pagamento, em qual bloco e com qual taxa",
+      giftClaimed: "Que o presente foi resgatado e quando",
+      site: "O site que hospeda sua carteira",
+      allRequests:
+        "Tudo nas suas solicitações, inclusive quem você paga e quais pagamentos e moedas são seus, porque esta rede não tem enclaves seguros",
+      balance: "Seu saldo",
+      ownPayments: "Quais pagamentos recebidos são seus",
+      payer: "O remetente",
+      payee: "O endereço do destinatário",
+      amounts: "Nenhum valor",
+      otherPayments: "Seus outros pagamentos",
+      accounts: "Nada sobre suas contas",
+      spentCoins: "Muitas vezes, quais moedas você gasta e aproximadamente quando as recebeu",
+      linkedPayments: "Que seus pagamentos vêm da mesma carteira",
+      scanStart: "Que você está fazendo uma busca e a data inicial, que sugere a idade da sua conta",
+      gift: "Qual presente você consultou",
+      burn: "O valor e o memo da queima",
+      paymentAmount: "O valor, a menos que seja queimado",
+    },
+  },
   receive: {
     title: "Receber",
     yourAddress: "Seu endereço",
@@ -451,32 +485,6 @@ export const home: Pick<
     },
     visibleTo: (names) => `Visível para ${names}`,
     times: (times) => `${times} vezes`,
-    learned: "Pode ver",
-    notLearned: "Não pode ver",
-    facts: {
-      internetAddress: "Seu endereço IP e sua localização aproximada",
-      connectionTimes: "Quando e com que frequência você se conecta",
-      rateTimes: "Quando e com que frequência você consulta cotações",
-      paymentCount:
-        "Aproximadamente quantos pagamentos você recebeu desde a última sincronização (entre a metade e o dobro do número real)",
-      thatYouPay: "Que alguém no seu endereço IP está enviando um pagamento",
-      ringMembers: "Um conjunto de 11 moedas possíveis para cada moeda que você gasta",
-      someonePays: "Que alguém no seu endereço IP está prestes a pagar um usuário desse servidor",
-      amount: "O valor e o horário do pagamento",
-      sender: "Seu endereço, que identifica você como remetente",
-      transaction: "Que houve um pagamento, em qual bloco e com qual taxa",
-      giftClaimed: "Que o presente foi resgatado e quando",
-      site: "O site que hospeda sua carteira",
-      allRequests: "Quais pagamentos são seus, porque esta rede não tem enclaves seguros",
-      balance: "Seu saldo",
-      ownPayments: "Quais pagamentos são seus",
-      payer: "O remetente",
-      payee: "O destinatário",
-      amounts: "Nenhum valor",
-      whichIsReal: "Qual das 11 moedas é a sua",
-      otherPayments: "Seus outros pagamentos",
-      accounts: "Nada sobre suas contas",
-    },
   },
   sharing: {
     otherWallets: "Formatos para outras carteiras",

@@ -163,14 +163,11 @@ export const pay: Pick<
     actionFailed: "Algo deu errado",
     changeAmount: "Alterar valor",
     privacy: "Quem pode ver este pagamento",
-    parties: { recipient: "Destinatário", servers: "Servidores", public: "Público" },
-    visible: {
-      recipient: "O valor e que o pagamento veio de você.",
-      servers:
-        "Seu endereço IP e quando você enviou, mas não o destinatário, o valor nem quais moedas você gastou.",
-      recipientServer: "Seu endereço IP e que você está prestes a pagar um usuário desse servidor.",
-      public: "Que houve um pagamento, mas não o remetente, o destinatário nem o valor.",
-      burnPublic: "O valor e a mensagem, mas não quem fez a queima.",
+    parties: {
+      recipient: "Destinatário",
+      servers: "Servidores",
+      recipientServer: (host) => `Fog do destinatário (${host})`,
+      public: "Público",
     },
     mergeTitle: "Agrupe seu saldo primeiro",
     mergeReason: (amount) =>
@@ -268,7 +265,7 @@ export const pay: Pick<
       failed: "O presente não foi cancelado",
     },
     outcomes: {
-      claimed: "Este presente foi resgatado. A rede não revela quem fez o resgate.",
+      claimed: "Este presente foi resgatado. A blockchain pública não mostra quem fez o resgate.",
       cancelled:
         "Você cancelou este presente. O dinheiro voltou para o seu saldo, descontada a taxa de rede.",
     },

@@ -272,7 +272,7 @@ export const settings: Pick<
     title: "Verificação de servidores",
     howItWorks: "Como funciona a verificação",
     intro:
-      "Os servidores da MobileCoin processam suas solicitações dentro de enclaves seguros, projetados para ocultar os dados até do operador do servidor. A carteira verifica cada enclave antes de enviar qualquer dado a ele.",
+      "Os servidores da MobileCoin processam parte das suas solicitações dentro de enclaves seguros, projetados para ocultar os dados até do operador do servidor. A carteira verifica cada enclave antes de enviar qualquer dado a ele. O registro de privacidade mostra o que os operadores ainda podem ver.",
     verdict: {
       verified: "Servidores verificados",
       rejected: "Um servidor não passou na verificação",

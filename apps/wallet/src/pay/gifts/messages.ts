@@ -54,7 +54,7 @@ export const messages = defineMessages("pay/gifts", {
     failed: "The gift wasn’t canceled",
   },
   outcomes: {
-    claimed: "This gift was claimed. The network doesn’t reveal who claimed it.",
+    claimed: "This gift was claimed. The public ledger doesn’t show who claimed it.",
     cancelled: "You canceled this gift. The funds were returned to your balance, minus the network fee.",
   },
   notFound: "This gift isn’t in this account.",

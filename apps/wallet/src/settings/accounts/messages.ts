@@ -101,7 +101,9 @@ export const messages = defineMessages("settings/accounts", {
     view: "View scan",
     intro:
       "Payments to this wallet’s address appear automatically. A recovery scan checks the ledger for funds that the same recovery phrase received in other wallets. It can also correct a wrong balance.",
-    cost: "The scan can take a long time and use a lot of data, so Wi-Fi is best. It runs on this device and doesn’t reveal which payments are yours.",
+    cost: "The scan can take a long time and use a lot of data, so Wi-Fi is best.",
+    privacy: "Who can see this scan",
+    server: "Server",
     pausing:
       "You can use the wallet during the scan. Locking the wallet stops it, and the next scan continues from there.",
     start: "Start scan",

@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { OtherWallets } from "../../credentials/other-wallets.tsx";
 import { useTask } from "../../errors/use-task.ts";
 import { accountPath } from "../../navigation/account-paths.ts";
+import { PartyKnowledge } from "../../privacy/party-knowledge.tsx";
 import { useAccount, useSession } from "../../session/index.ts";
 import { messages as syncMessages } from "../../sync/messages.ts";
 import { ScanStartForm } from "../../sync/scan-start.tsx";
@@ -143,6 +144,9 @@ function Recovery() {
         <li>{text.cost}</li>
         <li>{text.pausing}</li>
       </ul>
+      <Fold title={text.privacy}>
+        <PartyKnowledge name={text.server} action="scan" party="fog" />
+      </Fold>
       {chosen !== undefined && !isRunning && coverage.kind === "fogOnly" && (
         <Fold title={syncMessages.scanStart.change}>
           <StartForm onStored={start} />

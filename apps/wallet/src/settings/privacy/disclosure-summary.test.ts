@@ -1,7 +1,7 @@
 import { mainnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import type { Disclosure } from "../../session/session.ts";
-import { daysOf, knowledgeOf, roleOf } from "./disclosure-summary.ts";
+import { daysOf, roleOf } from "./disclosure-summary.ts";
 
 const network = {
   ...mainnet,
@@ -9,7 +9,6 @@ const network = {
   fogView: ["fog-view://fog.example:443/"],
   fogLedger: ["fog-ledger://fog.example:443/"],
 };
-const realEnclaves = { isSimulated: false };
 
 const disclosure = (action: Disclosure["action"], who: string, hour = 12, day = 5): Disclosure => ({
   ...{ action, who, times: 1 },
@@ -45,17 +44,4 @@ test("identifies servers from the network description", () => {
   );
   expect(roles).toEqual(["fog", "node", "server", "recipient", "ledger"]);
   expect(roleOf(disclosure("rates", "rates.example"), network)).toBe("rates");
-});
-
-test("reveals amounts only to the recipient when enclaves are real", () => {
-  for (const role of ["fog", "node", "reports", "ledger", "server"] as const) {
-    const { learned, notLearned } = knowledgeOf("pay", role, realEnclaves);
-    expect(learned).not.toContain("amount");
-    expect(notLearned).toContain("amounts");
-  }
-  expect(knowledgeOf("pay", "recipient", realEnclaves).learned).toContain("amount");
-  expect(knowledgeOf("sync", "fog", { isSimulated: true })).toMatchObject({
-    learned: expect.arrayContaining(["allRequests"]),
-    notLearned: [],
-  });
 });

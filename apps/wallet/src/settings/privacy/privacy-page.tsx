@@ -12,17 +12,17 @@ import {
   time,
 } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { hasSimulatedEnclaves, type Role } from "../../privacy/knowledge.ts";
+import { PartyKnowledge } from "../../privacy/party-knowledge.tsx";
 import { type Disclosure, useSession } from "../../session/index.ts";
-import { daysOf, type Event, type Fact, knowledgeOf, type Role, roleOf } from "./disclosure-summary.ts";
+import { daysOf, type Event, roleOf } from "./disclosure-summary.ts";
 import { messages } from "./messages.ts";
-import "./disclosure-summary.css";
 
 /** Shows the disclosure log, grouped by day. */
 export function PrivacyPage() {
   const { disclosures, network } = useSession();
   const [isConfirming, setConfirming] = useState(false);
   const days = daysOf(disclosures.all.value);
-  const isSimulated = network.developmentRoot !== undefined;
   const clear = async () => {
     await disclosures.clear();
     setConfirming(false);
@@ -30,7 +30,7 @@ export function PrivacyPage() {
   return (
     <Page title={messages.title} back="/settings">
       <p>{messages.intro}</p>
-      {isSimulated && (
+      {hasSimulatedEnclaves(network) && (
         <Notice tone="lagging" title={messages.simulated}>
           {messages.simulatedDetail}
         </Notice>
@@ -93,35 +93,10 @@ function EventFold({ event }: { readonly event: Event }) {
 }
 
 function Party(disclosure: Disclosure) {
-  const { network } = useSession();
-  const role = roleOf(disclosure, network);
-  const isSimulated = network.developmentRoot !== undefined;
-  const { learned, notLearned } = knowledgeOf(disclosure.action, role, { isSimulated });
-  return (
-    <section>
-      <h3 class="disclosure-party">{nameOf(disclosure, role)}</h3>
-      <div class="disclosure-facts">
-        <Facts title={messages.learned} facts={learned} />
-        <Facts title={messages.notLearned} facts={notLearned} />
-      </div>
-    </section>
-  );
+  const role = roleOf(disclosure, useSession().network);
+  return <PartyKnowledge name={nameOf(disclosure, role)} action={disclosure.action} party={role} />;
 }
 
 function nameOf({ who, action }: Disclosure, role: Role): string {
   return role === "recipient" && action === "claimGift" ? messages.giftSender : messages.roles[role](who);
-}
-
-function Facts({ title, facts }: { readonly title: string; readonly facts: readonly Fact[] }) {
-  if (facts.length === 0) return null;
-  return (
-    <div>
-      <p class="quiet small">{title}</p>
-      <ul class="disclosure-list">
-        {facts.map((fact) => (
-          <li key={fact}>{messages.facts[fact]}</li>
-        ))}
-      </ul>
-    </div>
-  );
 }

@@ -4,7 +4,7 @@ export const messages = defineMessages("settings/verification", {
   title: "Server verification",
   howItWorks: "How verification works",
   intro:
-    "MobileCoin servers handle your requests inside secure enclaves, which are designed to keep data hidden even from the server’s operator. The wallet verifies each enclave before sending it any data.",
+    "MobileCoin servers handle some of your requests inside secure enclaves, which are designed to keep data hidden even from the server’s operator. The wallet verifies each enclave before sending it any data. The Privacy log shows what operators can still see.",
   verdict: {
     verified: "Servers verified",
     rejected: "A server failed verification",

@@ -1,0 +1,55 @@
+import { mainnet } from "@mobilecoin-ts/sdk";
+import { expect, test } from "vitest";
+import { describeKnowledge } from "./knowledge.ts";
+
+const SERVERS = ["fog", "node", "reports", "server"] as const;
+const SPENDS = [
+  "pay",
+  "burn",
+  "createGift",
+  "claimGift",
+  "cancelGift",
+  "takeOffer",
+  "cancelOffer",
+  "merge",
+] as const;
+const simulated = { ...mainnet, developmentRoot: new Uint8Array(1) };
+
+test("reveals a payment's amount only to the recipient when enclaves are real", () => {
+  for (const role of [...SERVERS, "ledger"] as const) {
+    const { learned, notLearned } = describeKnowledge("pay", role, mainnet);
+    expect(learned).not.toContain("amount");
+    expect(notLearned).toContain("paymentAmount");
+  }
+  expect(describeKnowledge("pay", "recipient", mainnet).learned).toContain("amount");
+});
+
+test.each(SPENDS)("assumes that Fog sees the rings of the action %s", (action) => {
+  const ringFacts = expect.arrayContaining(["spentCoins", "linkedPayments"]);
+  expect(describeKnowledge(action, "fog", mainnet).learned).toEqual(ringFacts);
+  expect(describeKnowledge(action, "server", mainnet).learned).toEqual(ringFacts);
+  expect(describeKnowledge(action, "node", mainnet).learned).not.toContain("spentCoins");
+});
+
+test.each([...SPENDS, "sync", "scan", "inspectGift"] as const)(
+  "promises nothing about servers for the action %s when enclaves are simulated",
+  (action) => {
+    for (const role of SERVERS) {
+      expect(describeKnowledge(action, role, simulated)).toEqual({
+        learned: expect.arrayContaining(["allRequests"]),
+        notLearned: [],
+      });
+    }
+    expect(describeKnowledge(action, "ledger", simulated)).toEqual(
+      describeKnowledge(action, "ledger", mainnet),
+    );
+  },
+);
+
+test("shows a burn to everyone, but not its sender to the public", () => {
+  expect(describeKnowledge("burn", "ledger", mainnet)).toEqual({
+    learned: ["transaction", "burn"],
+    notLearned: ["payer"],
+  });
+  expect(describeKnowledge("burn", "fog", mainnet).notLearned).toEqual(["balance"]);
+});
