@@ -125,3 +125,11 @@ test.each([
   hear(prepare(ballot(2, 2), { p: ballot(1, 2), hn: 1 }), prepare(ballot(2, 1))).timeout();
   expect(ballots.state.b).toEqual(ballot(3, next));
 });
+
+test("a node that has confirmed a ballot keeps its values, although a needed peer claims a higher one", () => {
+  const x = ballot(1, 1);
+  const { ballots, hear } = started({ phase: "prepare", b: ballot(2, 1), p: x, h: x, c: x });
+  const claim = prepare(ballot(2, 2), { p: ballot(2, 2), hn: 2 });
+  hear(claim, prepare(ballot(2, 1))).timeout();
+  expect(ballots.state).toMatchObject({ b: ballot(3, 1), h: x, c: x });
+});

@@ -10,6 +10,7 @@ import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker, type TestWorkerOptions } from "../testing/test-worker.ts";
 import { txContext } from "../testing/tx-context.ts";
 import { until } from "../testing/until.ts";
+import { ReplayBuffer } from "./replay-buffer.ts";
 
 const b = testNode("b");
 const LAST = 5;
@@ -126,6 +127,29 @@ describe("a node that is behind", () => {
     node.receive(externalize(2, c), "c");
     await reaches(2);
     expect(node.fetchTxs.mock.calls.map(([from]) => from)).toEqual([b.responderId, c.responderId]);
+  });
+
+  test("replays no slot until its interrupted download has stopped appending blocks", async () => {
+    begin();
+    using replayStart = vi.spyOn(ReplayBuffer.prototype, "validate");
+    const lastWrite = Promise.withResolvers<void>();
+    node.catchUp.mockImplementationOnce(async (_limit, signal) => {
+      // The worker also validates a slot when its transactions arrive, which is before the interruption.
+      signal?.addEventListener("abort", () => replayStart.mockClear());
+      await lastWrite.promise;
+      node.ledger.store.appendBlock(chain[1]!);
+      throw signal?.reason;
+    });
+    node.receive(externalize(2));
+    await inTime(() => expect(node.catchUp).toHaveBeenCalled());
+    node.receive(externalize(1));
+    await inTime(() => expect(node.catchUp.mock.calls[0]?.[1]?.aborted).toBe(true));
+    const earlyReplays = [...replayStart.mock.calls];
+
+    lastWrite.resolve();
+    expect(earlyReplays).toEqual([]);
+    await reaches(2);
+    expect(listVotedSlots()).toEqual([2]);
   });
 
   test("replays nothing that too few peers agree on", async () => {
