@@ -8,7 +8,7 @@ import { Explorer } from "@mobilecoin-ts/explorer-api";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { staticFiles } from "@mobilecoin-ts/service";
 import { type BrowserContext, chromium, type Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { sampleBlock } from "../../apps/explorer/src/verify/sample-block.ts";
 import { SampleNode } from "../../packages/node/explorer-api/src/testing/sample-chain.ts";
 import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
@@ -152,5 +152,78 @@ describe("the explorer in a browser", () => {
     await visitor.getByText(`${base}api/v1/status`).waitFor();
     const links = await visitor.evaluate(() => [...document.links].map(({ href }) => href));
     expect([...requests, ...links].filter((one) => !one.startsWith(base))).toEqual([]);
+  });
+
+  test.for(["blocks", "blocks/1", "tokens", "tokens/1", "network", "verify", "about", "search", "nowhere"])(
+    "the search on #/%s sends nothing that the API cannot look up",
+    async (path) => {
+      await using visitor = await context.newPage();
+      const urls: string[] = [];
+      visitor.on("request", (request) => urls.push(request.url()));
+      visitor.on("framenavigated", (frame) => urls.push(frame.url()));
+      await visitor.goto(`${url}#/${path}`);
+      const search = visitor.getByRole("searchbox");
+      await search.fill("abandon ".repeat(24));
+      await search.press("Enter");
+      await visitor.locator("search").getByText("Addresses aren’t in the ledger").waitFor();
+      await search.fill("#2");
+      await search.press("Enter");
+      await visitor.getByRole("heading", { name: "Block 2", level: 1 }).waitFor();
+      expect(urls.filter((one) => one.includes("abandon"))).toEqual([]);
+    },
+  );
+
+  test.for(["search?q=", "blocks/", "outputs/", "key-images/"])(
+    "removes other text from #/%s without sending it",
+    async (path) => {
+      await using visitor = await context.newPage();
+      const requests: string[] = [];
+      visitor.on("request", (request) => requests.push(request.url()));
+      await visitor.goto(`${url}#/${path}abandon%20ability`);
+      await visitor.getByText("Addresses aren’t in the ledger").waitFor();
+      expect(visitor.url()).toBe(`${url}#/search`);
+      expect(requests.filter((one) => one.includes("/search?"))).toEqual([]);
+    },
+  );
+
+  test("says that the network's enclaves are simulated", async () => {
+    await page.goto(`${url}#/network`);
+    await page.getByText("This network uses simulated enclaves").waitFor();
+  });
+
+  describe("Back", () => {
+    beforeAll(async () => {
+      for (let i = 0; i < 60; i++) node.mint(1n);
+      const latest = new URL(`/api/v1/blocks/${ledger.blockCount() - 1n}`, url);
+      await vi.waitUntil(async () => (await fetch(latest)).ok, { timeout: 200_000 });
+    });
+
+    test.for(["blocks", "network", "tokens/1"])("returns to the same row of #/%s", async (path) => {
+      await using visitor = await context.newPage();
+      await visitor.goto(`${url}#/${path}`);
+      await visitor.getByRole("button", { name: /older/ }).click();
+      const row = visitor.getByRole("link", { name: "10", exact: true });
+      await row.scrollIntoViewIfNeeded();
+      const top = (await row.boundingBox())?.y;
+      await row.click();
+      await visitor.getByRole("heading", { name: "Block 10" }).waitFor();
+
+      node.mint(1n);
+      await visitor.goBack();
+      if (path === "blocks") await visitor.getByRole("button", { name: "Show 1 new block" }).waitFor();
+      await expect.poll(async () => (await row.boundingBox())?.y, { timeout: 200_000 }).toBe(top);
+    });
+
+    test("reopens the parts of a block that were expanded", async () => {
+      await page.goto(`${url}#/blocks/3`);
+      await page.getByText("Verified in your browser").click();
+      await page.locator(".expandable-line").first().click();
+      await page.locator(".expandable-content").waitFor();
+      await page.getByRole("link", { name: "About" }).click();
+      await page.getByRole("heading", { name: "About" }).waitFor();
+      await page.goBack();
+      await page.getByRole("heading", { name: "Block 3" }).waitFor();
+      expect(await page.locator("details[open]").count()).toBe(2);
+    });
   });
 });

@@ -89,9 +89,7 @@ export const stories = {
   }),
   "explorer/block-missing": story(<BlockPage index="9999999" field={[]} />),
   "explorer/search-several": story(<SearchPage text="1276883" />, { answers: { "/search": sample.search } }),
-  "explorer/search-nothing": story(<SearchPage text="0x12ab" />, {
-    answers: { "/search": { understood: null, results: [] } },
-  }),
+  "explorer/search-nothing": story(<SearchPage text="" />),
   "explorer/search-transaction-hash": story(<SearchPage text={UNKNOWN_HASH} />, {
     answers: { "/search": { understood: UNKNOWN_HASH, results: [] } },
   }),

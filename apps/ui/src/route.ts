@@ -1,5 +1,5 @@
 /** Hash-based routing, which works on any static host. */
-import { type ReadonlySignal, signal } from "@preact/signals";
+import { batch, type ReadonlySignal, signal } from "@preact/signals";
 
 /** A parsed route. */
 export interface Route {
@@ -86,6 +86,11 @@ const overlays: { readonly close: () => void }[] = [];
 /** The navigations that are waiting for `go` to leave the overlay entries. */
 let queued: (() => void)[] | undefined;
 
+const shownVisit = signal({ id: "", isReturn: false });
+
+/** Identifies the visit to the current page. `isReturn` is true if the user came back to it with Back or Forward. */
+export const currentVisit: ReadonlySignal<{ readonly id: string; readonly isReturn: boolean }> = shownVisit;
+
 /**
  * Returns the latest navigation and clears it. The new page uses the result to focus its heading and restore its scroll
  * position.
@@ -146,10 +151,14 @@ function onHashChange(): void {
   isReplacing = false;
   entry = readEntry();
   handledHash = location.hash;
+  const isReturn = visits.has(entry.visitId);
   visit = visits.get(entry.visitId) ?? { scrolled: 0, before };
   visits.set(entry.visitId, visit);
   arrival = visit;
-  current.value = readRoute(location.hash);
+  batch(() => {
+    shownVisit.value = { id: entry.visitId, isReturn };
+    current.value = readRoute(location.hash);
+  });
 }
 
 /** Handles a move between history entries that have the same URL. */
@@ -170,6 +179,7 @@ if (globalThis.document !== undefined) {
   history.scrollRestoration = "manual";
   entry = readEntry();
   visits.set(entry.visitId, visit);
+  shownVisit.value = { id: entry.visitId, isReturn: false };
   addEventListener("hashchange", onHashChange);
   addEventListener("popstate", () => {
     if (isSettled()) onSamePageTraversal();

@@ -6,12 +6,12 @@ import {
   Field,
   LanguageSelect,
   Link,
-  Page,
   Section,
   theme,
   toast,
 } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { readAddress } from "../source/api-address.ts";
 import { useExplorer } from "../source/explorer.ts";
 import { Hidden } from "./hidden.tsx";
@@ -27,14 +27,14 @@ export interface AboutPageProps {
 /** Explains which data is private and how to query the API directly. */
 export function AboutPage(props: AboutPageProps) {
   return (
-    <Page title={messages.title} wide>
+    <ExplorerPage title={messages.title}>
       <Hidden />
       <ApiPart {...props} />
       <LookPart />
       <p class="small quiet">
         <Link to="licences.txt">{messages.licenses}</Link>
       </p>
-    </Page>
+    </ExplorerPage>
   );
 }
 

@@ -21,6 +21,7 @@ export function Hidden() {
         ))}
       </ul>
       <p>{messages.exceptions}</p>
+      <p>{messages.servers}</p>
     </Section>
   );
 }

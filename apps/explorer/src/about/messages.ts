@@ -3,20 +3,22 @@ import { defineMessages } from "@mobilecoin-ts/ui";
 export const messages = defineMessages("about", {
   title: "About",
   privacyTitle: "What stays private",
-  privacyIntro: "The following is hidden from every explorer and from the nodes that create blocks:",
+  privacyIntro: "The ledger hides the following from everyone who reads it, including this explorer:",
   amounts: "Amounts.",
   amountsDetail:
     "Each output stores its amount as a commitment. Nodes verify that each transaction balances without learning its amounts.",
   senders: "Senders.",
   sendersDetail:
-    "Spending an output reveals only a key image, which only the owner can link to that output. Transactions are decrypted only inside the nodes’ enclaves.",
+    "Spending an output adds only a key image to the ledger, which doesn’t show which output was spent.",
   recipients: "Recipients.",
   recipientsDetail: "Each output has a one-time key that only the recipient can link to their address.",
   transactions: "Transactions.",
   transactionsDetail:
-    "A block mixes the outputs and key images of all its transactions and stores no transaction hashes, so individual transactions can’t be identified.",
+    "A block mixes the outputs and key images of all its transactions and stores no transaction hashes. If a block has only one transaction, they all belong to it.",
   exceptions: "Mints, burns and minting rules are public.",
-  privacySummary: "Amounts, senders and recipients are private. Only the parties to a payment know them.",
+  servers:
+    "Servers learn more than the ledger shows. A node sees the IP address that submits a transaction. A Fog service sees which blocks contain a wallet’s payments, and can often tell which output was spent. A simulated enclave hides nothing from its operator.",
+  privacySummary: "The ledger doesn’t show the amounts, senders or recipients of payments.",
   learnMore: "Learn more",
   api: "HTTP API",
   apiDetail:

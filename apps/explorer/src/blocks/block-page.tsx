@@ -1,7 +1,8 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
-import { LinkButton, number, Page } from "@mobilecoin-ts/ui";
+import { LinkButton, number } from "@mobilecoin-ts/ui";
 import { Answered } from "../components/answered.tsx";
 import { fieldAddress } from "../components/field-place.ts";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { BlockView } from "./block-view.tsx";
 import { markedField } from "./marked-field.ts";
@@ -14,9 +15,8 @@ export function BlockPage({ index, field }: { readonly index: string; readonly f
   const verification = useVerification(answer.state === "here" ? answer.value : undefined);
   const position = BigInt(index);
   return (
-    <Page
+    <ExplorerPage
       title={messages.block(number(position))}
-      wide
       actions={
         <>
           {position > 0n && (
@@ -41,6 +41,6 @@ export function BlockPage({ index, field }: { readonly index: string; readonly f
           <BlockView block={block} verification={verification} marked={markedField(block, field)} isOnChain />
         )}
       </Answered>
-    </Page>
+    </ExplorerPage>
   );
 }

@@ -126,6 +126,7 @@ function OutputsPart({ outputs, marked }: Pick<Api.Block, "outputs"> & Pick<Bloc
     <Section title={`${messages.outputs} (${number(outputs.length)})`}>
       <p class="quiet">{outputs.length === 0 ? messages.noOutputs : messages.outputsDetail}</p>
       <FirstOnes
+        name="outputs"
         items={outputs}
         count={INITIAL_VISIBLE_COUNT}
         atLeast={reaching(marked, "outputs")}
@@ -142,6 +143,7 @@ function KeyImagesPart({ keyImages, marked }: Pick<Api.Block, "keyImages"> & Pic
     <Section title={`${messages.keyImages} (${number(keyImages.length)})`}>
       <p class="quiet">{keyImages.length === 0 ? messages.noKeyImages : messages.keyImagesDetail}</p>
       <FirstOnes
+        name="keyImages"
         items={keyImages}
         count={INITIAL_VISIBLE_COUNT}
         atLeast={reaching(marked, "keyImages")}

@@ -1,13 +1,15 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { Button, Empty, Link, Notice, number, Page, Section } from "@mobilecoin-ts/ui";
+import { Button, currentVisit, Empty, Link, Notice, number, Section } from "@mobilecoin-ts/ui";
 import { useSignalEffect } from "@preact/signals";
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { HiddenInShort } from "../about/hidden.tsx";
 import { Answered } from "../components/answered.tsx";
 import { fieldAddress } from "../components/field-place.ts";
 import { MoreButton } from "../components/more-button.tsx";
 import { useReading } from "../components/use-reading.ts";
+import { defineVisitState } from "../components/visit-state.ts";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer, useExplorer } from "../source/explorer.ts";
 import { INITIAL_ROW_COUNT, NewestBlocks } from "../source/newest-blocks.ts";
 import { BlockTable } from "./block-table.tsx";
@@ -16,14 +18,14 @@ import { SearchBox } from "./search-box.tsx";
 import "./home-page.css";
 
 const NEWEST = `/blocks?limit=${INITIAL_ROW_COUNT}`;
+const useNewestBlocks = defineVisitState<NewestBlocks>();
 
 /** Shows the chain status and a live list of the latest blocks. */
 export function HomePage() {
   const status = useAnswer("/status", responses.status);
   const newest = useAnswer(NEWEST, responses.blockPage);
   return (
-    <Page title={messages.explorer} wide>
-      <SearchBox />
+    <ExplorerPage title={messages.explorer} search={<SearchBox isProminent />}>
       <Answered answer={status} path="/status" shape="balance">
         {(value) => <ChainStats status={value} />}
       </Answered>
@@ -33,7 +35,7 @@ export function HomePage() {
           {(page) => <LiveBlocks page={page} />}
         </Answered>
       )}
-    </Page>
+    </ExplorerPage>
   );
 }
 
@@ -92,12 +94,17 @@ function chainName(chainId: string): string {
 
 function LiveBlocks({ page }: { readonly page: Api.BlockPage }) {
   const { api, answers } = useExplorer();
-  const newest = useMemo(() => new NewestBlocks(api, page), [api, page]);
-  useEffect(() => () => newest[Symbol.dispose](), [newest]);
+  const newest = useNewestBlocks("blocks", () => new NewestBlocks(api, page));
+  useEffect(() => {
+    // The rows must not move while a return restores the scroll position.
+    newest.isRead = currentVisit.peek().isReturn;
+    return newest.listen();
+  }, [newest]);
+  useEffect(() => newest.add(page.blocks), [newest, page]);
   useSignalEffect(() => {
     if (newest.newestIndex.value !== page.blocks[0]?.index) answers.renew("/status");
   });
-  const { rows, waiting, isLive, hasMore } = newest;
+  const { rows, waitingCount, isLive, hasMore } = newest;
   const reading = useReading((isRead) => {
     newest.isRead = isRead;
   });
@@ -106,9 +113,9 @@ function LiveBlocks({ page }: { readonly page: Api.BlockPage }) {
     <Section
       title={messages.newest}
       action={
-        waiting.value.length > 0 ? (
+        waitingCount.value > 0 ? (
           <Button kind="quiet" onClick={() => newest.showWaiting()}>
-            {messages.newBlocks(waiting.value.length)}
+            {messages.newBlocks(waitingCount.value)}
           </Button>
         ) : (
           isLive.value !== undefined && (

@@ -6,7 +6,8 @@ export const messages = defineMessages("blocks", {
   // Latest blocks
   explorer: "MobileCoin explorer",
   search: "Search by block, output or key image",
-  searchHint: "IDs and keys can be hex or base64. Transaction hashes can’t be searched.",
+  searchHint:
+    "IDs and keys can be hex or base64. Addresses and transaction hashes aren’t in the ledger. The explorer’s server sees what you look up.",
   find: "Search",
   lastBlock: "Latest block",
   blockColumn: "Block",
@@ -36,8 +37,8 @@ export const messages = defineMessages("blocks", {
   // Search
   results: "Search",
   noResults: (text: string) => `No results for “${text}”.`,
-  invalidQuery: (text: string) =>
-    `“${text}” isn’t a valid search. Enter a block number, or a 32-byte ID or key in hex or base64.`,
+  invalidQuery:
+    "Enter a block number, or a 32-byte ID or key in hex or base64. Addresses aren’t in the ledger, so they can’t be searched. Never enter a recovery phrase or private key here.",
   backToBlocks: "View latest blocks",
   hashNotFound: "No block, output or key image matches this value.",
   transactionHash: {
@@ -74,7 +75,7 @@ export const messages = defineMessages("blocks", {
   root: "Merkle root of earlier outputs",
   rootRange: (from: string, to: string) => `Positions ${from} to ${to}`,
   outputsDetail:
-    "An output holds funds that can be spent once. Only the sender and recipient know its amount, token and owner.",
+    "An output holds funds that can be spent once. Except for mints and burns, the ledger hides its amount, token and owner.",
   keyImagesDetail:
     "Each key image marks an earlier output as spent. It prevents double spending without revealing which output was spent.",
   noOutputs: "This block has no outputs.",

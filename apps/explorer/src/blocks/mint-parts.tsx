@@ -23,6 +23,7 @@ export function MintsPart({ mints }: Pick<Api.Block, "mints">) {
           return (
             <Unfolding
               key={mint.nonce}
+              name={`mint ${mint.nonce}`}
               title={<TokenAmount amount={mint.amount} />}
               isOpen={isWithin(marked, place)}
             >
@@ -82,6 +83,7 @@ export function BurnsPart({ burns }: Pick<Api.Block, "burns">) {
         {burns.map(({ publicKey, outputIndex, amount, memo }) => (
           <Unfolding
             key={publicKey}
+            name={`burn ${publicKey}`}
             title={<TokenAmount amount={amount} />}
             trailing={memo?.text ?? undefined}
             isOpen={false}
@@ -131,6 +133,7 @@ function MintConfigFold({ config, place, marked }: MintConfigFoldProps) {
   const { fields } = messages;
   return (
     <Unfolding
+      name={place}
       title={tokenTitle(tokenId, token)}
       trailing={<TokenAmount amount={{ tokenId, value: totalMintLimit }} />}
       isOpen={isWithin(marked, place)}

@@ -20,6 +20,7 @@ export function OutputFold({ output, position }: OutputFoldProps) {
   const { fields, explain } = messages;
   return (
     <Unfolding
+      name={output.publicKey}
       title={<ShortCode value={output.publicKey} />}
       leading={number(BigInt(output.index))}
       trailing={purpose === null ? undefined : messages.purposes[purpose]}

@@ -1,29 +1,42 @@
 import { Button, Field, go } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { messages } from "./messages.ts";
+import { toSearchQuery } from "./search-query.ts";
 import "./search-box.css";
 
-/** Renders a search box that accepts a block number, key or hash. */
-export function SearchBox({ text = "" }: { readonly text?: string }) {
-  const query = useSignal(text);
+export interface SearchBoxProps {
+  readonly text?: string;
+  /** Whether to show the label and the hint, for pages whose main task is searching. */
+  readonly isProminent?: boolean;
+}
+
+/** Renders a search box that accepts a block number, key or hash. Other text never leaves the field. */
+export function SearchBox({ text = "", isProminent = false }: SearchBoxProps) {
+  const input = useSignal(text);
+  const isRejected = useSignal(false);
   return (
     <search>
       <form
         class="search-box"
         onSubmit={(event) => {
           event.preventDefault();
-          const wanted = query.value.trim();
-          if (wanted !== "") go(`/search?q=${encodeURIComponent(wanted)}`);
+          const query = toSearchQuery(input.value);
+          if (query !== undefined) go(`/search?q=${query}`);
+          else isRejected.value = input.value.trim() !== "";
         }}
       >
         <Field
           label={messages.search}
           type="search"
-          value={query.value}
+          value={input.value}
           onInput={(value) => {
-            query.value = value;
+            input.value = value;
+            isRejected.value = false;
           }}
-          hint={messages.searchHint}
+          hideLabel={!isProminent}
+          placeholder={isProminent ? undefined : messages.search}
+          hint={isProminent ? messages.searchHint : undefined}
+          error={isRejected.value ? messages.invalidQuery : undefined}
           spellcheck={false}
           autocomplete="off"
           suffix={<Button type="submit" kind="quiet" icon="search" label={messages.find} />}

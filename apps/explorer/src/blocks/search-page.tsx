@@ -1,12 +1,14 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { Empty, go, Icon, LinkButton, List, number, Page, Row, Verbatim, Waiting } from "@mobilecoin-ts/ui";
+import { Empty, go, Icon, LinkButton, List, number, Row, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
 import { Answered } from "../components/answered.tsx";
 import { fieldAddress } from "../components/field-place.ts";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
 import { SearchBox } from "./search-box.tsx";
+import { toSearchQuery } from "./search-query.ts";
 import { TransactionHashHelp } from "./transaction-hash-help.tsx";
 
 export interface SearchPageProps {
@@ -17,53 +19,53 @@ export interface SearchPageProps {
 
 /** Redirects to the search result, or lists the results if there are several. */
 export function SearchPage({ text, kind }: SearchPageProps) {
-  const path = `/search?q=${encodeURIComponent(text)}`;
-  const answer = useAnswer(path, responses.search);
+  const query = toSearchQuery(text);
   return (
-    <Page title={messages.results} wide>
-      <SearchBox key={text} text={text} />
-      <Answered answer={answer} path={path}>
-        {({ understood, results }) => {
-          const found = results.filter((result) => kind === undefined || result.kind === kind);
-          const [only, ...others] = found;
-          if (only !== undefined && others.length === 0)
-            return <Redirect to={urlOf(only, understood ?? "")} />;
-          if (only === undefined) {
-            return (
-              <Empty action={<LinkButton to="/blocks">{messages.backToBlocks}</LinkButton>}>
-                {emptyText(text, understood)}
-              </Empty>
-            );
-          }
-          return (
-            <List label={messages.results}>
-              {found.map((result) => (
-                <Row
-                  key={`${result.kind} ${result.by} ${result.blockIndex}`}
-                  title={titleOf(result)}
-                  detail={
-                    result.kind === "block" ? undefined : messages.inBlock(number(BigInt(result.blockIndex)))
-                  }
-                  to={urlOf(result, understood ?? "")}
-                  trailing={<Icon name="forward" size={16} />}
-                />
-              ))}
-            </List>
-          );
-        }}
-      </Answered>
+    <ExplorerPage title={messages.results} search={<SearchBox key={query} text={query ?? ""} isProminent />}>
+      {query === undefined ? <NoQuery hasText={text !== ""} /> : <Results query={query} kind={kind} />}
       <TransactionHashHelp />
-    </Page>
+    </ExplorerPage>
   );
 }
 
-/** Returns the text for a search without results. `understood` is a block number, 32 bytes in hex, or null. */
-function emptyText(text: string, understood: string | null) {
-  if (understood === null) return <Verbatim within={messages.invalidQuery}>{text}</Verbatim>;
-  return understood.length === 64 ? (
-    messages.hashNotFound
-  ) : (
-    <Verbatim within={messages.noResults}>{text}</Verbatim>
+/** Explains what can be searched, and removes any other text from the address bar and the history entry. */
+function NoQuery({ hasText }: { readonly hasText: boolean }) {
+  return hasText ? <Redirect to="/search" /> : <p>{messages.invalidQuery}</p>;
+}
+
+function Results({ query, kind }: { readonly query: string } & Pick<SearchPageProps, "kind">) {
+  const path = `/search?q=${query}`;
+  const answer = useAnswer(path, responses.search);
+  return (
+    <Answered answer={answer} path={path}>
+      {({ results }) => {
+        const found = results.filter((result) => kind === undefined || result.kind === kind);
+        const [only, ...others] = found;
+        if (only !== undefined && others.length === 0) return <Redirect to={urlOf(only, query)} />;
+        if (only === undefined) {
+          return (
+            <Empty action={<LinkButton to="/blocks">{messages.backToBlocks}</LinkButton>}>
+              {query.length === 64 ? messages.hashNotFound : messages.noResults(query)}
+            </Empty>
+          );
+        }
+        return (
+          <List label={messages.results}>
+            {found.map((result) => (
+              <Row
+                key={`${result.kind} ${result.by} ${result.blockIndex}`}
+                title={titleOf(result)}
+                detail={
+                  result.kind === "block" ? undefined : messages.inBlock(number(BigInt(result.blockIndex)))
+                }
+                to={urlOf(result, query)}
+                trailing={<Icon name="forward" size={16} />}
+              />
+            ))}
+          </List>
+        );
+      }}
+    </Answered>
   );
 }
 

@@ -1,18 +1,23 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
+import { type Signal, signal, useSignal } from "@preact/signals";
+import { useEffect, useMemo } from "preact/hooks";
+import { defineVisitState } from "../components/visit-state.ts";
 import { type Explorer, useExplorer } from "../source/explorer.ts";
 import type { Verification } from "../verification/verification.tsx";
 import type { BlockReport } from "../verify/report.ts";
 
+const useResult = defineVisitState<Signal<Verification>>();
+
 /** Verifies a block in the browser from its archive file, without trusting the server's description of it. */
 export function useVerification(block: Api.Block | undefined): Verification {
   const explorer = useExplorer();
-  const verification = useSignal<Verification>({ state: "checking" });
+  // A result applies only to the exact data that it was compared with.
+  const description = useMemo(() => JSON.stringify(block ?? null), [block]);
+  const verification = useResult(description, () => signal<Verification>({ state: "checking" }));
   const attempts = useSignal(0);
   const attempt = attempts.value;
   useEffect(() => {
-    if (block === undefined) return;
+    if (block === undefined || verification.peek().state === "done") return;
     let isWanted = true;
     const settle = (value: Verification) => {
       if (isWanted) verification.value = value;
@@ -28,7 +33,7 @@ export function useVerification(block: Api.Block | undefined): Verification {
     return () => {
       isWanted = false;
     };
-  }, [explorer, block, attempt]);
+  }, [explorer, block, attempt, verification]);
   return verification.value;
 }
 

@@ -1,10 +1,12 @@
-import { Icon } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
+import { currentVisit, Icon } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
+import { bindDetails, useExpanded } from "./visit-state.ts";
 import "./expandable-row.css";
 
 export interface UnfoldingProps {
+  /** Distinguishes the row from the others on its page. */
+  readonly name: string;
   readonly title: ComponentChildren;
   /** A number shown before the title, in the secondary text color. */
   readonly leading?: string | undefined;
@@ -18,21 +20,22 @@ export interface UnfoldingProps {
 /**
  * Renders an expandable row. The contents are rendered only when expanded, because a block can have hundreds of rows.
  */
-export function Unfolding({ title, leading, trailing, isOpen, isWrong = false, children }: UnfoldingProps) {
-  const isWanted = useSignal(isOpen || isWrong);
+export function Unfolding({
+  name,
+  title,
+  leading,
+  trailing,
+  isOpen,
+  isWrong = false,
+  children,
+}: UnfoldingProps) {
+  const isWanted = useExpanded(name, isOpen || isWrong);
   useEffect(() => {
-    if (isOpen) isWanted.value = true;
+    if (isOpen && !currentVisit.peek().isReturn) isWanted.value = true;
   }, [isOpen, isWanted]);
   return (
     <li>
-      <details
-        class="expandable"
-        data-wrong={isWrong || undefined}
-        open={isWanted.value}
-        onToggle={({ currentTarget }) => {
-          isWanted.value = currentTarget.open;
-        }}
-      >
+      <details class="expandable" data-wrong={isWrong || undefined} {...bindDetails(isWanted)}>
         <summary class="expandable-line">
           <Icon name="forward" size={16} />
           {leading !== undefined && <span class="expandable-leading">{leading}</span>}

@@ -1,4 +1,4 @@
-import { Link } from "@mobilecoin-ts/ui";
+import { currentVisit, Link } from "@mobilecoin-ts/ui";
 import { type ComponentChildren, createContext } from "preact";
 import { useContext, useEffect, useRef } from "preact/hooks";
 import { fieldAddress } from "./field-place.ts";
@@ -40,7 +40,8 @@ export function Fact({ name, field, detail, children }: FactProps) {
   const isMarked = field !== undefined && field === marked;
   const isWrong = field !== undefined && wrong.includes(field);
   useEffect(() => {
-    if (isMarked) row.current?.scrollIntoView({ block: "center" });
+    // A return restores the scroll position instead.
+    if (isMarked && !currentVisit.peek().isReturn) row.current?.scrollIntoView({ block: "center" });
   }, [isMarked]);
   return (
     <div ref={row} class="datum" data-marked={isMarked || undefined} data-wrong={isWrong || undefined}>

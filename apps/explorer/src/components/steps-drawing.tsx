@@ -3,6 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { messages } from "./messages.ts";
 import { extentOf, type Step, stepAt, stepsPath } from "./steps-path.ts";
+import { bindDetails, useExpanded } from "./visit-state.ts";
 import "./steps-drawing.css";
 
 export interface StepsDrawingProps {
@@ -29,6 +30,7 @@ const HEIGHT = 200;
 export function StepsDrawing(props: StepsDrawingProps) {
   const { label, steps, to, valueText, placeText, spanText = placeText, hasHeight = false, table } = props;
   const pointed = useSignal<number | undefined>(undefined);
+  const isTableOpen = useExpanded(label);
   const extent = extentOf(steps, to);
   const part = pointed.value;
   const step = part === undefined ? steps.at(-1) : stepAt(steps, extent, part);
@@ -64,7 +66,9 @@ export function StepsDrawing(props: StepsDrawingProps) {
         <span>{placeText(extent.from)}</span>
         <span>{placeText(extent.to)}</span>
       </div>
-      <Fold title={messages.asTable}>{table}</Fold>
+      <Fold title={messages.asTable} {...bindDetails(isTableOpen)}>
+        {table}
+      </Fold>
     </figure>
   );
 }

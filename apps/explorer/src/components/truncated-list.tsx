@@ -1,8 +1,10 @@
 import { Button } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { useExpanded } from "./visit-state.ts";
 
 export interface FirstOnesProps<Item> {
+  /** Distinguishes the list from the others on its page. */
+  readonly name: string;
   readonly items: readonly Item[];
   /** The number of items shown initially. */
   readonly count: number;
@@ -13,8 +15,8 @@ export interface FirstOnesProps<Item> {
 }
 
 /** Renders the first items of a list, with a button that reveals the rest. */
-export function FirstOnes<Item>({ items, count, atLeast = 0, more, children }: FirstOnesProps<Item>) {
-  const isWhole = useSignal(false);
+export function FirstOnes<Item>({ name, items, count, atLeast = 0, more, children }: FirstOnesProps<Item>) {
+  const isWhole = useExpanded(name);
   const shown = isWhole.value ? items.length : Math.max(count, atLeast);
   const left = items.length - shown;
   return (

@@ -8,16 +8,17 @@ import { useEffect, useRef } from "preact/hooks";
  */
 export function useReading(onChange: (isRead: boolean) => void) {
   const element = useRef<HTMLDivElement>(null);
-  const reasons = useRef(new Set<"scrolled" | "pointed" | "focused">());
-  const set = (reason: "scrolled" | "pointed" | "focused", holds: boolean) => {
+  const reasons = useRef(new Set<"pointed" | "focused">());
+  const report = () =>
+    onChange(reasons.current.size > 0 || (element.current?.getBoundingClientRect().top ?? 0) < 0);
+  const set = (reason: "pointed" | "focused", holds: boolean) => {
     if (holds) reasons.current.add(reason);
     else reasons.current.delete(reason);
-    onChange(reasons.current.size > 0);
+    report();
   };
   useEffect(() => {
-    const look = () => set("scrolled", (element.current?.getBoundingClientRect().top ?? 0) < 0);
-    addEventListener("scroll", look, { passive: true });
-    return () => removeEventListener("scroll", look);
+    addEventListener("scroll", report, { passive: true });
+    return () => removeEventListener("scroll", report);
   });
   return {
     ref: element,

@@ -1,7 +1,9 @@
-import { Button, Notice, number, Page, Table, Waiting } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
+import { Button, Notice, number, Table, Waiting } from "@mobilecoin-ts/ui";
+import { type Signal, signal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { BlockView } from "../blocks/block-view.tsx";
+import { defineVisitState } from "../components/visit-state.ts";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import type { FileRow } from "../verify/check-file.ts";
 import type { BlockReport } from "../verify/report.ts";
 import { messages } from "./messages.ts";
@@ -19,10 +21,10 @@ export interface FilePageProps {
 /** Verifies archive files locally, without a server. */
 export function FilePage({ archive, onFile, onSample }: FilePageProps) {
   return (
-    <Page title={messages.title} wide>
+    <ExplorerPage title={messages.title}>
       <FileChoice isAnother={archive !== undefined} onFile={onFile} onSample={onSample} />
       {archive !== undefined && <Archive key={archive.name} archive={archive} />}
-    </Page>
+    </ExplorerPage>
   );
 }
 
@@ -117,6 +119,7 @@ function NoBlock({ report }: { readonly report: BlockReport }) {
 }
 
 const INITIAL_VISIBLE_COUNT = 100;
+const useRowCount = defineVisitState<Signal<number>>();
 
 interface FileRowsProps {
   readonly rows: readonly FileRow[];
@@ -126,7 +129,7 @@ interface FileRowsProps {
 
 /** Lists the blocks in a file. Invalid blocks come first because they matter most. */
 function FileRows({ rows, current, onChoose }: FileRowsProps) {
-  const shown = useSignal(INITIAL_VISIBLE_COUNT);
+  const shown = useRowCount("file", () => signal(INITIAL_VISIBLE_COUNT));
   const places = rows.map((row, position) => ({ ...row, position }));
   const ordered = [
     ...places.filter(({ verdict }) => verdict === "false"),

@@ -10,23 +10,23 @@ export const catalog = {
   about: {
     title: "Info",
     privacyTitle: "Was privat bleibt",
-    privacyIntro:
-      "Diese Angaben bleiben vor jedem Explorer und auch vor den Nodes verborgen, die Blöcke erzeugen:",
+    privacyIntro: "Das Ledger verbirgt diese Angaben vor allen, die es lesen, auch vor diesem Explorer:",
     amounts: "Beträge.",
     amountsDetail:
       "Jeder Output speichert seinen Betrag als Commitment. Die Nodes prüfen, ob jede Transaktion ausgeglichen ist, ohne die Beträge zu erfahren.",
     senders: "Absender.",
     sendersDetail:
-      "Beim Ausgeben eines Outputs wird nur ein Key-Image sichtbar, das allein der Inhaber diesem Output zuordnen kann. Transaktionen werden nur in den Enklaven der Nodes entschlüsselt.",
+      "Beim Ausgeben eines Outputs gelangt nur ein Key-Image ins Ledger. Es zeigt nicht, welcher Output ausgegeben wurde.",
     recipients: "Empfänger.",
     recipientsDetail:
       "Jeder Output hat einen Einmalschlüssel, den nur der Empfänger seiner Adresse zuordnen kann.",
     transactions: "Transaktionen.",
     transactionsDetail:
-      "Ein Block mischt die Outputs und Key-Images all seiner Transaktionen und speichert keine Transaktions-Hashes. Einzelne Transaktionen lassen sich daher nicht erkennen.",
+      "Ein Block mischt die Outputs und Key-Images all seiner Transaktionen und speichert keine Transaktions-Hashes. Enthält ein Block nur eine Transaktion, gehören sie alle zu ihr.",
     exceptions: "Prägungen, Verbrennungen und Prägeregeln sind öffentlich.",
-    privacySummary:
-      "Beträge, Absender und Empfänger sind privat. Nur die Beteiligten einer Zahlung kennen sie.",
+    servers:
+      "Server erfahren mehr, als das Ledger zeigt. Ein Node sieht die IP-Adresse, die eine Transaktion einreicht. Ein Fog-Dienst sieht, welche Blöcke die Zahlungen einer Wallet enthalten, und kann oft erkennen, welcher Output ausgegeben wurde. Eine simulierte Enklave verbirgt nichts vor ihrem Betreiber.",
+    privacySummary: "Das Ledger zeigt weder Beträge noch Absender oder Empfänger von Zahlungen.",
     learnMore: "Mehr erfahren",
     api: "HTTP-API",
     apiDetail:
@@ -54,7 +54,7 @@ export const catalog = {
     explorer: "MobileCoin-Explorer",
     search: "Block, Output oder Key-Image suchen",
     searchHint:
-      "Gib IDs und Schlüssel in Hex oder Base64 ein. Nach Transaktions-Hashes kannst du nicht suchen.",
+      "Gib IDs und Schlüssel in Hex oder Base64 ein. Adressen und Transaktions-Hashes stehen nicht im Ledger. Der Server des Explorers sieht, wonach du suchst.",
     find: "Suchen",
     lastBlock: "Neuester Block",
     blockColumn: "Block",
@@ -84,8 +84,8 @@ export const catalog = {
 
     results: "Suche",
     noResults: (text) => `Keine Ergebnisse für „${text}“.`,
-    invalidQuery: (text) =>
-      `„${text}“ ist kein gültiger Suchbegriff. Gib eine Blocknummer, eine ID oder einen Schlüssel ein (ID und Schlüssel: 32 Byte in Hex oder Base64).`,
+    invalidQuery:
+      "Gib eine Blocknummer, eine ID oder einen Schlüssel ein (32 Byte in Hex oder Base64). Adressen stehen nicht im Ledger, daher kannst du nicht nach ihnen suchen. Gib hier nie eine Wiederherstellungsphrase oder einen privaten Schlüssel ein.",
     backToBlocks: "Neueste Blöcke anzeigen",
     hashNotFound: "Zu diesem Wert gibt es keinen Block, keinen Output und kein Key-Image.",
     transactionHash: {
@@ -122,7 +122,7 @@ export const catalog = {
     root: "Merkle-Root früherer Outputs",
     rootRange: (from, to) => `Positionen ${from} bis ${to}`,
     outputsDetail:
-      "Ein Output enthält Guthaben, das einmal ausgegeben werden kann. Nur Absender und Empfänger kennen Betrag, Token und Inhaber.",
+      "Ein Output enthält Guthaben, das einmal ausgegeben werden kann. Außer bei Prägungen und Verbrennungen verbirgt das Ledger Betrag, Token und Inhaber.",
     keyImagesDetail:
       "Jedes Key-Image markiert einen früheren Output als ausgegeben. Es verhindert doppeltes Ausgeben, ohne zu verraten, um welchen Output es geht.",
     noOutputs: "Dieser Block enthält keine Outputs.",
@@ -289,6 +289,9 @@ export const catalog = {
     manyEnclaves: (count) =>
       `${number(count)} verschiedene Enklaven sind im Einsatz. Möglicherweise wird das Netzwerk gerade aktualisiert.`,
     noEnclaves: "Für keinen Node liegt ein Attestierungsnachweis vor.",
+    simulated: "Dieses Netzwerk verwendet simulierte Enklaven",
+    simulatedDetail:
+      "Eine simulierte Enklave verbirgt nichts vor ihrem Betreiber, und ihr Attestierungsnachweis beweist nichts. Verwende dieses Netzwerk nur zum Testen.",
     measurement: "Messwert",
     runBy: (nodes) => `Von ${plural(nodes, "Node", "Nodes")} verwendet`,
     evidenceDetail:

@@ -9,23 +9,24 @@ export const catalog = {
   about: {
     title: "Acerca de",
     privacyTitle: "Qué se mantiene privado",
-    privacyIntro:
-      "Estos datos están ocultos para todos los exploradores y para los nodos que crean los bloques:",
+    privacyIntro: "El libro mayor oculta estos datos a todo el que lo lee, incluido este explorador:",
     amounts: "Importes.",
     amountsDetail:
       "Cada salida guarda su importe como un compromiso criptográfico. Los nodos verifican que cada transacción cuadre sin conocer sus importes.",
     senders: "Remitentes.",
     sendersDetail:
-      "Al gastar una salida solo se revela una imagen de clave, que únicamente su titular puede vincular a esa salida. Las transacciones solo se descifran dentro de los enclaves de los nodos.",
+      "Al gastar una salida solo se añade al libro mayor una imagen de clave, que no indica qué salida se gastó.",
     recipients: "Destinatarios.",
     recipientsDetail:
       "Cada salida tiene una clave de un solo uso que únicamente el destinatario puede vincular a su dirección.",
     transactions: "Transacciones.",
     transactionsDetail:
-      "Un bloque mezcla las salidas y las imágenes de clave de todas sus transacciones y no guarda hashes de transacción, así que no es posible identificar cada una por separado.",
+      "Un bloque mezcla las salidas y las imágenes de clave de todas sus transacciones y no guarda hashes de transacción. Si un bloque tiene una sola transacción, todas pertenecen a ella.",
     exceptions: "Las emisiones, las quemas y las reglas de emisión son públicas.",
+    servers:
+      "Los servidores saben más de lo que muestra el libro mayor. Un nodo ve la dirección IP que envía una transacción. Un servicio Fog ve qué bloques contienen los pagos de una billetera y a menudo puede saber qué salida se gastó. Un enclave simulado no oculta nada a su operador.",
     privacySummary:
-      "Los importes, los remitentes y los destinatarios son privados. Solo los conocen quienes participan en el pago.",
+      "El libro mayor no muestra los importes, los remitentes ni los destinatarios de los pagos.",
     learnMore: "Más información",
     api: "API HTTP",
     apiDetail:
@@ -52,7 +53,7 @@ export const catalog = {
     explorer: "Explorador de MobileCoin",
     search: "Buscar bloque, salida o imagen de clave",
     searchHint:
-      "Los ID y las claves pueden estar en hexadecimal o base64. No se puede buscar por hash de transacción.",
+      "Los ID y las claves pueden estar en hexadecimal o base64. Las direcciones y los hashes de transacción no figuran en el libro mayor. El servidor del explorador ve lo que buscas.",
     find: "Buscar",
     lastBlock: "Último bloque",
     blockColumn: "Bloque",
@@ -82,8 +83,8 @@ export const catalog = {
 
     results: "Búsqueda",
     noResults: (text) => `No hay resultados para “${text}”.`,
-    invalidQuery: (text) =>
-      `“${text}” no es una búsqueda válida. Escribe un número de bloque, o bien un ID o una clave de 32 bytes en hexadecimal o base64.`,
+    invalidQuery:
+      "Escribe un número de bloque, o bien un ID o una clave de 32 bytes en hexadecimal o base64. Las direcciones no figuran en el libro mayor, así que no se pueden buscar. Nunca escribas aquí una frase de recuperación ni una clave privada.",
     backToBlocks: "Ver últimos bloques",
     hashNotFound: "Ningún bloque, salida ni imagen de clave coincide con este valor.",
     transactionHash: {
@@ -120,7 +121,7 @@ export const catalog = {
     root: "Raíz de Merkle de las salidas anteriores",
     rootRange: (from, to) => `Posiciones ${from} a ${to}`,
     outputsDetail:
-      "Una salida contiene fondos que se pueden gastar una sola vez. Solo el remitente y el destinatario conocen su importe, su token y su titular.",
+      "Una salida contiene fondos que se pueden gastar una sola vez. Salvo en emisiones y quemas, el libro mayor oculta su importe, su token y su titular.",
     keyImagesDetail:
       "Cada imagen de clave marca una salida anterior como gastada. Impide el doble gasto sin revelar qué salida se gastó.",
     noOutputs: "Este bloque no tiene salidas.",
@@ -290,6 +291,9 @@ export const catalog = {
     manyEnclaves: (count) =>
       `Hay ${number(count)} enclaves distintos en uso. Puede que la red se esté actualizando.`,
     noEnclaves: "No hay evidencia de atestación de ningún nodo.",
+    simulated: "Esta red usa enclaves simulados",
+    simulatedDetail:
+      "Un enclave simulado no oculta nada a su operador, y su evidencia de atestación no demuestra nada. Usa esta red solo para pruebas.",
     measurement: "Medición",
     runBy: (nodes) => `En uso en ${plural(nodes, "nodo", "nodos")}`,
     evidenceDetail:

@@ -12,22 +12,24 @@ export const catalog = {
     title: "À propos",
     privacyTitle: "Ce qui reste confidentiel",
     privacyIntro:
-      "Aucun explorateur ni aucun des nœuds qui créent les blocs ne peut voir les informations suivantes :",
+      "Le registre cache les informations suivantes à tous ceux qui le lisent, y compris à cet explorateur :",
     amounts: "Montants.",
     amountsDetail:
       "Chaque sortie stocke son montant sous la forme d’un engagement cryptographique. Les nœuds vérifient que chaque transaction est équilibrée sans en connaître les montants.",
     senders: "Expéditeurs.",
     sendersDetail:
-      "La dépense d’une sortie ne révèle qu’une image de clé, que seul le propriétaire peut relier à cette sortie. Les transactions ne sont déchiffrées qu’à l’intérieur des enclaves des nœuds.",
+      "La dépense d’une sortie n’ajoute au registre qu’une image de clé, qui n’indique pas quelle sortie a été dépensée.",
     recipients: "Destinataires.",
     recipientsDetail:
       "Chaque sortie possède une clé à usage unique que seul le destinataire peut relier à son adresse.",
     transactions: "Transactions.",
     transactionsDetail:
-      "Un bloc mélange les sorties et les images de clé de toutes ses transactions et ne stocke aucun hash de transaction. Il est donc impossible de distinguer les transactions les unes des autres.",
+      "Un bloc mélange les sorties et les images de clé de toutes ses transactions et ne stocke aucun hash de transaction. Si un bloc ne contient qu’une transaction, elles lui appartiennent toutes.",
     exceptions: "Les émissions, les destructions et les règles d’émission sont publiques.",
+    servers:
+      "Les serveurs en apprennent plus que ce que montre le registre. Un nœud voit l’adresse IP qui soumet une transaction. Un service Fog voit quels blocs contiennent les paiements d’un portefeuille et peut souvent déterminer quelle sortie a été dépensée. Une enclave simulée ne cache rien à son opérateur.",
     privacySummary:
-      "Les montants, les expéditeurs et les destinataires sont confidentiels. Seules les parties à un paiement les connaissent.",
+      "Le registre ne montre ni les montants, ni les expéditeurs, ni les destinataires des paiements.",
     learnMore: "En savoir plus",
     api: "API HTTP",
     apiDetail:
@@ -56,7 +58,7 @@ export const catalog = {
     explorer: "Explorateur MobileCoin",
     search: "Bloc, sortie ou image de clé",
     searchHint:
-      "Les ID et les clés peuvent être en hexadécimal ou en base64. La recherche par hash de transaction n’est pas possible.",
+      "Les ID et les clés peuvent être en hexadécimal ou en base64. Les adresses et les hashs de transaction ne figurent pas dans le registre. Le serveur de l’explorateur voit ce que vous recherchez.",
     find: "Rechercher",
     lastBlock: "Dernier bloc",
     blockColumn: "Bloc",
@@ -87,8 +89,8 @@ export const catalog = {
 
     results: "Recherche",
     noResults: (text) => `Aucun résultat pour « ${text} ».`,
-    invalidQuery: (text) =>
-      `« ${text} » n’est pas une recherche valide. Saisissez un numéro de bloc, ou bien un ID ou une clé de 32 octets en hexadécimal ou en base64.`,
+    invalidQuery:
+      "Saisissez un numéro de bloc, ou bien un ID ou une clé de 32 octets en hexadécimal ou en base64. Les adresses ne figurent pas dans le registre et ne peuvent donc pas être recherchées. Ne saisissez jamais ici une phrase de récupération ou une clé privée.",
     backToBlocks: "Voir les derniers blocs",
     hashNotFound: "Cette valeur ne correspond à aucun bloc, à aucune sortie ni à aucune image de clé.",
     transactionHash: {
@@ -125,7 +127,7 @@ export const catalog = {
     root: "Racine de Merkle des sorties antérieures",
     rootRange: (from, to) => `Positions ${from} à ${to}`,
     outputsDetail:
-      "Une sortie contient des fonds qui ne peuvent être dépensés qu’une fois. Seuls l’expéditeur et le destinataire en connaissent le montant, le jeton et le propriétaire.",
+      "Une sortie contient des fonds qui ne peuvent être dépensés qu’une fois. Sauf pour les émissions et les destructions, le registre en cache le montant, le jeton et le propriétaire.",
     keyImagesDetail:
       "Chaque image de clé marque une sortie antérieure comme dépensée. Elle empêche la double dépense sans révéler de quelle sortie il s’agit.",
     noOutputs: "Ce bloc ne contient aucune sortie.",
@@ -296,6 +298,9 @@ export const catalog = {
     manyEnclaves: (count) =>
       `${number(count)} enclaves différentes sont utilisées. Le réseau est peut-être en cours de mise à niveau.`,
     noEnclaves: "Aucune preuve d’attestation n’est disponible pour ces nœuds.",
+    simulated: "Ce réseau utilise des enclaves simulées",
+    simulatedDetail:
+      "Une enclave simulée ne cache rien à son opérateur, et sa preuve d’attestation ne prouve rien. N’utilisez ce réseau que pour des tests.",
     measurement: "Mesure",
     runBy: (nodes) => `Utilisée par ${plural(nodes, "nœud", "nœuds")}`,
     evidenceDetail:

@@ -9,22 +9,23 @@ export const catalog = {
   about: {
     title: "Sobre",
     privacyTitle: "O que é privado",
-    privacyIntro: "Estas informações ficam ocultas de todos os exploradores e dos nós que criam os blocos:",
+    privacyIntro: "O livro-razão oculta estas informações de todos que o leem, inclusive deste explorador:",
     amounts: "Valores.",
     amountsDetail:
       "Cada saída armazena o valor como um compromisso criptográfico. Os nós verificam se as contas de cada transação fecham, sem conhecer os valores.",
     senders: "Remetentes.",
     sendersDetail:
-      "O gasto de uma saída revela apenas uma imagem de chave, que só o dono consegue associar a essa saída. As transações só são descriptografadas dentro dos enclaves dos nós.",
+      "O gasto de uma saída adiciona ao livro-razão apenas uma imagem de chave, que não indica qual saída foi gasta.",
     recipients: "Destinatários.",
     recipientsDetail:
       "Cada saída tem uma chave de uso único que só o destinatário consegue associar ao próprio endereço.",
     transactions: "Transações.",
     transactionsDetail:
-      "Um bloco mistura as saídas e as imagens de chave de todas as suas transações e não armazena os hashes delas, então não é possível identificar cada transação.",
+      "Um bloco mistura as saídas e as imagens de chave de todas as suas transações e não armazena os hashes delas. Se um bloco tem só uma transação, todas pertencem a ela.",
     exceptions: "Emissões, queimas e regras de emissão são públicas.",
-    privacySummary:
-      "Valores, remetentes e destinatários são privados. Só quem participa do pagamento os conhece.",
+    servers:
+      "Os servidores sabem mais do que o livro-razão mostra. Um nó vê o endereço IP que envia uma transação. Um serviço Fog vê quais blocos contêm os pagamentos de uma carteira e muitas vezes consegue saber qual saída foi gasta. Um enclave simulado não oculta nada do seu operador.",
+    privacySummary: "O livro-razão não mostra os valores, os remetentes nem os destinatários dos pagamentos.",
     learnMore: "Saiba mais",
     api: "API HTTP",
     apiDetail:
@@ -51,7 +52,7 @@ export const catalog = {
     explorer: "Explorador MobileCoin",
     search: "Busque por bloco, saída ou imagem de chave",
     searchHint:
-      "IDs e chaves podem estar em hexadecimal ou base64. Não é possível buscar por hash de transação.",
+      "IDs e chaves podem estar em hexadecimal ou base64. Endereços e hashes de transação não constam no livro-razão. O servidor do explorador vê o que você busca.",
     find: "Buscar",
     lastBlock: "Último bloco",
     blockColumn: "Bloco",
@@ -79,8 +80,8 @@ export const catalog = {
     id: "ID",
     results: "Busca",
     noResults: (text) => `Nenhum resultado para “${text}”.`,
-    invalidQuery: (text) =>
-      `“${text}” não é uma busca válida. Digite o número de um bloco, ou um ID ou uma chave de 32 bytes em hexadecimal ou base64.`,
+    invalidQuery:
+      "Digite o número de um bloco, ou um ID ou uma chave de 32 bytes em hexadecimal ou base64. Os endereços não constam no livro-razão, então não é possível buscá-los. Nunca digite aqui uma frase de recuperação ou uma chave privada.",
     backToBlocks: "Ver últimos blocos",
     hashNotFound: "Nenhum bloco, saída ou imagem de chave corresponde a este valor.",
     transactionHash: {
@@ -116,7 +117,7 @@ export const catalog = {
     root: "Raiz de Merkle das saídas anteriores",
     rootRange: (from, to) => `Posições ${from} a ${to}`,
     outputsDetail:
-      "Uma saída contém um valor que pode ser gasto uma única vez. Só o remetente e o destinatário sabem qual é o valor, o token e o dono.",
+      "Uma saída contém um valor que pode ser gasto uma única vez. Exceto em emissões e queimas, o livro-razão oculta o valor, o token e o dono.",
     keyImagesDetail:
       "Cada imagem de chave marca uma saída anterior como gasta. Ela impede o gasto duplo sem revelar qual saída foi gasta.",
     noOutputs: "Este bloco não tem saídas.",
@@ -287,6 +288,9 @@ export const catalog = {
     manyEnclaves: (count) =>
       `Há ${number(count)} enclaves diferentes em uso. A rede pode estar em atualização.`,
     noEnclaves: "Não há evidência de atestação disponível para nenhum nó.",
+    simulated: "Esta rede usa enclaves simulados",
+    simulatedDetail:
+      "Um enclave simulado não oculta nada do seu operador, e sua evidência de atestação não prova nada. Use esta rede apenas para testes.",
     measurement: "Medição",
     runBy: (nodes) => `Usado por ${plural(nodes, "nó", "nós")}`,
     evidenceDetail:

@@ -40,6 +40,9 @@ export const messages = defineMessages("network", {
   manyEnclaves: (count: number) =>
     `${number(count)} different enclaves are in use. The network may be upgrading.`,
   noEnclaves: "No attestation evidence is available for any node.",
+  simulated: "This network uses simulated enclaves",
+  simulatedDetail:
+    "A simulated enclave hides nothing from its operator, and its attestation evidence proves nothing. Use this network only for testing.",
   measurement: "Measurement",
   runBy: (nodes: number) => (nodes === 1 ? "Used by 1 node" : `Used by ${number(nodes)} nodes`),
   evidenceDetail:

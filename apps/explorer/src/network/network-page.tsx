@@ -1,10 +1,11 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { Code, Empty, Link, number, Page, Section, ShortCode, Table } from "@mobilecoin-ts/ui";
+import { Code, Empty, Link, Notice, number, Section, ShortCode, Table } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { Answered } from "../components/answered.tsx";
 import { Fact, Facts } from "../components/facts.tsx";
 import { fieldAddress } from "../components/field-place.ts";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
 import { NodeTable } from "./node-table.tsx";
@@ -22,21 +23,21 @@ export function NetworkPage() {
   const network = useAnswer("/network", responses.network);
   const signed = useAnswer(SIGNED, responses.signedBlockPage);
   return (
-    <Page title={messages.title} wide>
+    <ExplorerPage title={messages.title}>
       <Answered answer={network} path="/network">
         {({ nodes, signers }) => (
           <>
             {nodes.length === 0 ? <Empty>{messages.none}</Empty> : <NodesPart nodes={nodes} />}
             <Section title={messages.signed}>
               <Answered answer={signed} path={SIGNED}>
-                {(page) => <SignedBlocks nodes={nodes} first={page} key={page.blocks[0]?.index} />}
+                {(page) => <SignedBlocks nodes={nodes} first={page} />}
               </Answered>
             </Section>
             {signers.length > 0 && <SignersPart signers={signers} />}
           </>
         )}
       </Answered>
-    </Page>
+    </ExplorerPage>
   );
 }
 
@@ -44,6 +45,11 @@ function NodesPart({ nodes }: { readonly nodes: readonly Api.NetworkNode[] }) {
   const selected = useSignal<string | undefined>(undefined);
   return (
     <>
+      {nodes.some(({ evidence }) => evidence?.isSimulated) && (
+        <Notice tone="lagging" title={messages.simulated}>
+          {messages.simulatedDetail}
+        </Notice>
+      )}
       <p>{messages.detail(countNodes(nodes))}</p>
       <div class="network-nodes">
         {nodes.length >= MIN_GRAPH_NODES && <QuorumGraph nodes={nodes} selected={selected} />}

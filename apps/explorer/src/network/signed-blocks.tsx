@@ -1,9 +1,9 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Link, number } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
 import { fieldAddress } from "../components/field-place.ts";
 import { MoreButton } from "../components/more-button.tsx";
+import { definePagedList } from "../components/paged-list.ts";
 import { useExplorer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
 import { nodeNumbers } from "./quorum.ts";
@@ -16,21 +16,19 @@ export interface SignedBlocksProps {
 
 type Signature = Api.SignedBlock["signatures"][number];
 
+const useSignedBlocks = definePagedList<Api.SignedBlockPage>();
+
 /** Renders a grid with a row for each block, a column for each signer, and a dot for each signature. */
 export function SignedBlocks({ nodes, first }: SignedBlocksProps) {
   const { api } = useExplorer();
-  const blocks = useSignal(first.blocks);
-  const next = useSignal(first.next);
+  const pages = useSignedBlocks("signatures", first);
+  const { blocks, next } = pages.value;
   const numbers = nodeNumbers(nodes);
-  const signers = signersOf(blocks.value, numbers);
+  const signers = signersOf(blocks, numbers);
   if (signers.length === 0) return <p class="quiet">{messages.noSignatures}</p>;
   const more = async () => {
-    const page = await api.get(
-      `/network/signatures?limit=50&before=${next.value}`,
-      responses.signedBlockPage,
-    );
-    blocks.value = [...blocks.value, ...page.blocks];
-    next.value = page.next;
+    const page = await api.get(`/network/signatures?limit=50&before=${next}`, responses.signedBlockPage);
+    pages.value = { ...page, blocks: [...blocks, ...page.blocks] };
   };
   return (
     <>
@@ -48,7 +46,7 @@ export function SignedBlocks({ nodes, first }: SignedBlocksProps) {
             </tr>
           </thead>
           <tbody>
-            {blocks.value.map(({ index, signatures }) => {
+            {blocks.map(({ index, signatures }) => {
               const signed = new Set(signatures.map(nameOf));
               return (
                 <tr key={index}>
@@ -68,7 +66,7 @@ export function SignedBlocks({ nodes, first }: SignedBlocksProps) {
           </tbody>
         </table>
       </div>
-      {next.value !== null && <MoreButton onMore={more}>{messages.older}</MoreButton>}
+      {next !== null && <MoreButton onMore={more}>{messages.older}</MoreButton>}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Empty, go, LinkButton, Page, route } from "@mobilecoin-ts/ui";
+import { Empty, go, LinkButton, route } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
@@ -13,6 +13,7 @@ import { NetworkPage } from "../network/network-page.tsx";
 import { useExplorer } from "../source/explorer.ts";
 import { TokenPage } from "../tokens/token-page.tsx";
 import { TokensPage } from "../tokens/tokens-page.tsx";
+import { ExplorerPage } from "./explorer-page.tsx";
 import { messages } from "./messages.ts";
 import { Places } from "./places.tsx";
 import { useFileDrop } from "./use-file-drop.ts";
@@ -86,8 +87,8 @@ function CurrentPage({ about, file }: CurrentPageProps) {
       return <AboutPage {...about} />;
   }
   return (
-    <Page title={messages.title}>
+    <ExplorerPage title={messages.title}>
       <Empty action={<LinkButton to="/blocks">{messages.toBlocks}</LinkButton>}>{messages.noPage}</Empty>
-    </Page>
+    </ExplorerPage>
   );
 }

@@ -37,25 +37,37 @@ const shown = ({ rows }: NewestBlocks) => rows.value.map(({ index }) => Number(i
 test("prepends new blocks, and holds them back while the user is reading", () => {
   const { api, tell, isHeard } = chain();
   const newest = new NewestBlocks(api, first);
+  const stop = newest.listen();
   tell(4);
   expect(shown(newest)).toEqual([4, 3, 2]);
   newest.isRead = true;
   tell(5);
   tell(6);
   tell(6);
-  expect([shown(newest), newest.waiting.value.length, newest.newestIndex.value]).toEqual([[4, 3, 2], 2, "6"]);
+  expect([shown(newest), newest.waitingCount.value, newest.newestIndex.value]).toEqual([[4, 3, 2], 2, "6"]);
   newest.isRead = false;
   expect(shown(newest)).toEqual([6, 5, 4, 3, 2]);
-  newest[Symbol.dispose]();
+  stop();
   expect(isHeard()).toBe(false);
 });
 
 test("appends older blocks, and reloads the list after a gap", async () => {
   const { api, tell } = chain();
   const newest = new NewestBlocks(api, first);
+  newest.listen();
   await newest.more();
   expect([shown(newest), newest.hasMore.value]).toEqual([[3, 2, 1, 0], false]);
   tell(90);
   await expect.poll(() => shown(newest)).toEqual([90, 89]);
   expect(newest.hasMore.value).toBe(true);
+});
+
+test("keeps the rows that the user is reading, however many blocks it has missed", () => {
+  const newest = new NewestBlocks(chain().api, first);
+  newest.isRead = true;
+  newest.add([block(4), block(3)]);
+  newest.add([block(90), block(89)]);
+  expect([shown(newest), newest.waitingCount.value]).toEqual([[3, 2], 87]);
+  newest.showWaiting();
+  expect([shown(newest), newest.waitingCount.value]).toEqual([[90, 89], 0]);
 });

@@ -8,13 +8,12 @@ export const INITIAL_ROW_COUNT = 25;
 const MAX_LIVE_ROWS = 200;
 
 /** A live list of the latest blocks. While the user is reading, new blocks are queued so that the rows do not move. */
-export class NewestBlocks implements Disposable {
+export class NewestBlocks {
   readonly #api: ExplorerApi;
   readonly #rows = signal<readonly BlockSummary[]>([]);
   readonly #waiting = signal<readonly BlockSummary[]>([]);
   readonly #isLive = signal<boolean | undefined>(undefined);
   readonly #hasMore = signal(true);
-  readonly #end: () => void;
   #isRead = false;
 
   /** @param first The most recent page. */
@@ -22,7 +21,12 @@ export class NewestBlocks implements Disposable {
     this.#api = api;
     this.#rows.value = first.blocks;
     this.#hasMore.value = first.next !== null;
-    this.#end = api.listen(first.blocks[0]?.index ?? "0", {
+  }
+
+  /** Follows the chain from the latest known block. Returns a function that stops following it. */
+  listen(): () => void {
+    this.#isLive.value = undefined;
+    return this.#api.listen(this.newestIndex.peek() ?? "0", {
       onBlock: (block) => this.#hear(block),
       onChange: (isLive) => {
         this.#isLive.value = isLive;
@@ -35,14 +39,14 @@ export class NewestBlocks implements Disposable {
     return this.#rows;
   }
 
-  /** The queued blocks that are not yet visible, newest first. */
-  get waiting(): ReadonlySignal<readonly BlockSummary[]> {
-    return this.#waiting;
-  }
-
   /** The index of the latest block, whether visible or queued. */
   readonly newestIndex: ReadonlySignal<string | undefined> = computed(
     () => (this.#waiting.value[0] ?? this.#rows.value[0])?.index,
+  );
+
+  /** The number of blocks that are newer than the visible ones. */
+  readonly waitingCount: ReadonlySignal<number> = computed(() =>
+    Number(BigInt(this.newestIndex.value ?? -1) - BigInt(this.#rows.value[0]?.index ?? -1)),
   );
 
   /** Whether the live connection is open, or undefined until the first attempt finishes. */
@@ -61,9 +65,25 @@ export class NewestBlocks implements Disposable {
   }
 
   showWaiting(): void {
-    if (this.#waiting.value.length === 0) return;
-    this.#rows.value = [...this.#waiting.value, ...this.#rows.value].slice(0, this.#limit());
+    if (this.waitingCount.value === 0) return;
+    if (this.#waiting.value.length === this.waitingCount.value) {
+      this.#rows.value = [...this.#waiting.value, ...this.#rows.value].slice(0, this.#limit());
+    } else {
+      // Blocks are missing between the two lists, so start again from the newer one.
+      this.#rows.value = this.#waiting.value;
+      this.#hasMore.value = true;
+    }
     this.#waiting.value = [];
+  }
+
+  /** Adds the new blocks from a list of consecutive blocks, newest first. */
+  add(blocks: readonly BlockSummary[]): void {
+    const next = BigInt(this.newestIndex.value ?? -1) + 1n;
+    const added = blocks.filter(({ index }) => BigInt(index) >= next);
+    const oldest = added.at(-1);
+    if (oldest === undefined) return;
+    this.#waiting.value = BigInt(oldest.index) === next ? [...added, ...this.#waiting.value] : added;
+    if (!this.#isRead) this.showWaiting();
   }
 
   /** Appends a page of older blocks. @throws ApiFailure */
@@ -86,15 +106,8 @@ export class NewestBlocks implements Disposable {
   }
 
   #hear(block: BlockSummary): void {
-    const newest = this.#waiting.value[0] ?? this.#rows.value[0];
-    const expected = newest === undefined ? BigInt(block.index) : BigInt(newest.index) + 1n;
-    if (BigInt(block.index) < expected) return;
-    if (BigInt(block.index) > expected) {
-      void this.#reload();
-      return;
-    }
-    this.#waiting.value = [block, ...this.#waiting.value];
-    if (!this.#isRead) this.showWaiting();
+    if (BigInt(block.index) > BigInt(this.newestIndex.value ?? -1) + 1n) void this.#reload();
+    else this.add([block]);
   }
 
   /**
@@ -102,17 +115,11 @@ export class NewestBlocks implements Disposable {
    */
   async #reload(): Promise<void> {
     try {
-      const { blocks, next } = await this.#api.get(`/blocks?limit=${INITIAL_ROW_COUNT}`, responses.blockPage);
-      this.#waiting.value = [];
-      this.#rows.value = blocks;
-      this.#hasMore.value = next !== null;
+      const { blocks } = await this.#api.get(`/blocks?limit=${INITIAL_ROW_COUNT}`, responses.blockPage);
+      this.add(blocks);
     } catch (error) {
       if (!(error instanceof ApiFailure)) throw error;
       // The next block triggers a retry.
     }
-  }
-
-  [Symbol.dispose](): void {
-    this.#end();
   }
 }

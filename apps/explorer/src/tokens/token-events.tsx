@@ -1,9 +1,9 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Link, number, Table, When } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
 import { fieldAddress } from "../components/field-place.ts";
 import { MoreButton } from "../components/more-button.tsx";
+import { definePagedList } from "../components/paged-list.ts";
 import { useExplorer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
 import { TokenAmount } from "./token-amount.tsx";
@@ -14,23 +14,24 @@ export interface TokenEventsProps {
   readonly first: Api.TokenHistory;
 }
 
+const useHistory = definePagedList<Api.TokenHistory>();
+
 /** Lists mints and burns, newest first, and loads older ones on demand. */
 export function TokenEvents({ tokenId, first }: TokenEventsProps) {
   const { api } = useExplorer();
-  const events = useSignal(first.events);
-  const next = useSignal(first.next);
-  if (events.value.length === 0) return <p class="quiet">{messages.noHistory}</p>;
+  const history = useHistory(tokenId, first);
+  const { events, next } = history.value;
+  if (events.length === 0) return <p class="quiet">{messages.noHistory}</p>;
   const more = async () => {
-    const path = `/tokens/${tokenId}/history?limit=100&before=${next.value}`;
+    const path = `/tokens/${tokenId}/history?limit=100&before=${next}`;
     const page = await api.get(path, responses.tokenHistory);
-    events.value = [...events.value, ...page.events];
-    next.value = page.next;
+    history.value = { ...page, events: [...events, ...page.events] };
   };
   return (
     <>
       <Table
         label={messages.history}
-        items={events.value}
+        items={events}
         keyOf={({ position }) => position}
         columns={[
           { title: messages.type, cell: ({ kind }) => messages.kinds[kind] },
@@ -51,7 +52,7 @@ export function TokenEvents({ tokenId, first }: TokenEventsProps) {
           },
         ]}
       />
-      {next.value !== null && <MoreButton onMore={more}>{messages.older}</MoreButton>}
+      {next !== null && <MoreButton onMore={more}>{messages.older}</MoreButton>}
     </>
   );
 }

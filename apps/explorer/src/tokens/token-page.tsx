@@ -1,10 +1,11 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { amount, Link, number, Page, Section, Table, type Token, When } from "@mobilecoin-ts/ui";
+import { amount, Link, number, Section, Table, type Token, When } from "@mobilecoin-ts/ui";
 import { Answered } from "../components/answered.tsx";
 import { Fact, Facts } from "../components/facts.tsx";
 import { fieldAddress } from "../components/field-place.ts";
 import { StepsDrawing } from "../components/steps-drawing.tsx";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { tokenTitle } from "./known-tokens.ts";
 import { messages } from "./messages.ts";
@@ -19,7 +20,7 @@ export function TokenPage({ tokenId }: { readonly tokenId: string }) {
   const path = `/tokens/${tokenId}`;
   const answer = useAnswer(path, responses.token);
   return (
-    <Page title={tokenTitle(tokenId, token)} back="/tokens" wide>
+    <ExplorerPage title={tokenTitle(tokenId, token)} back="/tokens">
       <Answered answer={answer} path={path} missing={messages.missing(tokenId)}>
         {(value) => (
           <>
@@ -30,7 +31,7 @@ export function TokenPage({ tokenId }: { readonly tokenId: string }) {
           </>
         )}
       </Answered>
-    </Page>
+    </ExplorerPage>
   );
 }
 
@@ -160,7 +161,7 @@ function HistoryPart({ tokenId }: { readonly tokenId: string }) {
   return (
     <Section title={messages.history}>
       <Answered answer={answer} path={path}>
-        {(first) => <TokenEvents key={first.events[0]?.position} tokenId={tokenId} first={first} />}
+        {(first) => <TokenEvents tokenId={tokenId} first={first} />}
       </Answered>
     </Section>
   );

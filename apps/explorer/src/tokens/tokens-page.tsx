@@ -1,7 +1,8 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { Empty, Link, number, Page, Section, Table } from "@mobilecoin-ts/ui";
+import { Empty, Link, number, Section, Table } from "@mobilecoin-ts/ui";
 import { Answered } from "../components/answered.tsx";
+import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { FeesDrawing } from "./fees-drawing.tsx";
 import { tokenNamed, tokenTitle } from "./known-tokens.ts";
@@ -17,7 +18,7 @@ export function TokensPage() {
   const series = useAnswer(SERIES, responses.chainSeries);
   const versions = useAnswer("/block-versions", responses.blockVersions);
   return (
-    <Page title={messages.title} wide>
+    <ExplorerPage title={messages.title}>
       <p>{messages.detail}</p>
       <Answered answer={tokens} path="/tokens">
         {(value) => <TokenTable tokens={value.tokens} />}
@@ -40,7 +41,7 @@ export function TokensPage() {
           )}
         </Answered>
       )}
-    </Page>
+    </ExplorerPage>
   );
 }
 

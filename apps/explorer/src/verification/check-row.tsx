@@ -1,6 +1,7 @@
 import { Code, Icon, type IconName, number } from "@mobilecoin-ts/ui";
 import { lastTitle } from "../blocks/field-title.ts";
 import { Fact, Facts } from "../components/facts.tsx";
+import { bindDetails, useExpanded } from "../components/visit-state.ts";
 import type { Check, EvidenceCheck, MetadataCheck, Outcome, SignatureCheck } from "../verify/report.ts";
 import { Compared } from "./compared.tsx";
 import { messages } from "./messages.ts";
@@ -14,9 +15,10 @@ const OUTCOME_ICONS: Readonly<Record<Outcome, IconName>> = {
 /** Renders one check as a row that expands to show the method, the compared values and anything left unverified. */
 export function CheckRow({ check }: { readonly check: Check }) {
   const { subject, outcome, compared, reason } = check;
+  const isOpen = useExpanded(`${subject} ${detailOf(check)}`);
   return (
     <li>
-      <details class={`check check-${outcome}`}>
+      <details class={`check check-${outcome}`} {...bindDetails(isOpen)}>
         <summary class="check-line">
           <Icon name={OUTCOME_ICONS[outcome]} size={16} />
           <span class="check-title">

@@ -1,5 +1,6 @@
 import { Button, Icon, type IconName, Notice } from "@mobilecoin-ts/ui";
 import { fieldTitle, fieldTitles } from "../blocks/field-title.ts";
+import { bindDetails, useExpanded } from "../components/visit-state.ts";
 import type { BlockReport, Verdict, WrongField } from "../verify/report.ts";
 import { CheckRow } from "./check-row.tsx";
 import { Compared } from "./compared.tsx";
@@ -34,9 +35,13 @@ export function VerificationLine({ verification }: { readonly verification: Veri
       </Notice>
     );
   }
-  const { report } = verification;
+  return <Report report={verification.report} />;
+}
+
+function Report({ report }: { readonly report: BlockReport }) {
+  const isOpen = useExpanded(`verification ${report.verdict}`, report.verdict === "false");
   return (
-    <details class={`verification verification-${report.verdict}`} open={report.verdict === "false"}>
+    <details class={`verification verification-${report.verdict}`} {...bindDetails(isOpen)}>
       <summary class="verification-line">
         <Icon name={VERDICT_ICONS[report.verdict]} />
         <span class="verification-label">

@@ -9,12 +9,13 @@ export interface FoldProps {
   readonly children: ComponentChildren;
   /** Whether the section is initially expanded. */
   readonly open?: boolean | undefined;
+  readonly onToggle?: ((event: { readonly currentTarget: HTMLDetailsElement }) => void) | undefined;
 }
 
 /** Renders a collapsible section for rarely needed details. */
-export function Fold({ title, trailing, children, open }: FoldProps) {
+export function Fold({ title, trailing, children, open, onToggle }: FoldProps) {
   return (
-    <details class="fold" open={open}>
+    <details class="fold" open={open} onToggle={onToggle}>
       <summary class="fold-line">
         <Icon name="forward" size={16} />
         <span class="fold-title">{title}</span>

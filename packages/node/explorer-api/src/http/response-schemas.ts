@@ -180,6 +180,10 @@ const evidenceFields = {
   productId: count,
   securityVersion: count,
   isDebug: described(z.boolean(), "Whether the host can inspect the enclave"),
+  isSimulated: described(
+    z.optional(z.boolean()),
+    "Whether a DCAP quote's root certificate is not Intel's. Omitted for other evidence",
+  ),
   signer: nullable(hex, "The attested block-signing key"),
 };
 

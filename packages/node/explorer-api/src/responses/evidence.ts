@@ -1,12 +1,14 @@
 import {
   AttestationError,
   type AttestationEvidence,
+  INTEL_SGX_ROOT,
   isDebug,
   parseIasReportBody,
   parseQuote,
+  pckChainOf,
   type ReportBody,
 } from "@mobilecoin-ts/attestation";
-import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
 import {
   type Block,
   type BlockMetadata,
@@ -120,7 +122,9 @@ export function readEvidence(evidence: AttestationEvidence): Api.Evidence | null
     const { quote, reportData } = evidence.value;
     if (quote === undefined) return null;
     const signer = reportData === undefined ? null : describeSigner(reportData.customIdentity);
-    return { kind: "dcap", ...program(parseQuote(quote).reportBody), signer };
+    const parsed = parseQuote(quote);
+    const isSimulated = !equalBytes(pckChainOf(parsed, false).at(-1)!.der, INTEL_SGX_ROOT.der);
+    return { kind: "dcap", ...program(parsed.reportBody), isSimulated, signer };
   } catch (error) {
     if (error instanceof AttestationError) return null;
     throw error;
