@@ -5,6 +5,7 @@
  *   stories.
  * - `--languages de,en` uses the first language for all screenshots, and the second for an extra phone view. The
  *   `narrow` screenshot shows every listed language at 320 px.
+ * - `--font-size 24` sets the browser's default font size.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -19,6 +20,7 @@ const { values: options } = parseArgs({
   options: {
     only: { type: "string", multiple: true, default: [""] },
     languages: { type: "string", default: "en,de" },
+    "font-size": { type: "string", default: "16" },
     to: { type: "string", default: join(root, ".state/screenshots") },
   },
 });
@@ -28,7 +30,7 @@ const chromium = findChromium();
 if (chromium === undefined) throw new Error("no Chromium found: set CHROMIUM_PATH");
 
 const views = screenshotViews(languages);
-await using gallery = await Gallery.open(chromium, views);
+await using gallery = await Gallery.open(chromium, views, Number(options["font-size"]));
 const names = gallery.names.filter((name) => options.only.some((start) => name.startsWith(start)));
 if (names.length === 0) throw new Error(`no matching story; available stories: ${gallery.names.join(", ")}`);
 mkdirSync(options.to, { recursive: true });

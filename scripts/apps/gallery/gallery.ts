@@ -58,10 +58,15 @@ export class Gallery implements AsyncDisposable {
     this.#complaints = complaints;
   }
 
-  static async open(executablePath: string, views: readonly View[]): Promise<Gallery> {
+  /** @param fontSize The browser's default font size, in pixels. */
+  static async open(executablePath: string, views: readonly View[], fontSize = 16): Promise<Gallery> {
     const [files, browser] = await Promise.all([
       bundleGallery(),
-      chromium.launch({ executablePath, args: ["--no-sandbox", "--disable-gpu"], timeout: 0 }),
+      chromium.launch({
+        executablePath,
+        args: ["--no-sandbox", "--disable-gpu", `--blink-settings=defaultFontSize=${fontSize}`],
+        timeout: 0,
+      }),
     ]);
     const server = createServer(({ url = "" }, response) => {
       const name = url === "/" ? "index.html" : url.slice(1);

@@ -11,7 +11,7 @@ export interface MoneyProps {
   readonly size?: "text" | "large" | "balance" | undefined;
 }
 
-/** Renders an exact amount on one line, without trailing zeros. */
+/** Renders an exact amount without trailing zeros. */
 export function Money({ value, token, sign = "none", size = "text" }: MoneyProps) {
   const text = figure(value, token.decimals, sign);
   const tone = sign === "always" && value > 0n ? " money-in" : "";

@@ -13,8 +13,8 @@ const STYLE = `
 :root { color-scheme: light dark; --ink: light-dark(#16181d, #ecebe7); --second: light-dark(#5b606b, #a3a7b0);
   --line: light-dark(#e4e2dd, #2a2e34); --green: light-dark(#0b6b57, #5cc7ac); --on-green: light-dark(#fff, #101214) }
 body { max-width: 36rem; margin: 48px auto; padding: 0 16px; background: light-dark(#fbfaf8, #101214); color: var(--ink);
-  font: 15px/1.5 system-ui, sans-serif }
-h1 { font-size: 24px; line-height: 1.15 } h2 { margin-top: 48px; font-size: 18px }
+  font: 0.9375rem/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
+h1 { font-size: 1.5rem; line-height: 1.15 } h2 { margin-top: 48px; font-size: 1.125rem }
 a { color: var(--green) } dt { margin-top: 16px; font-weight: 600 } dd { margin: 0; color: var(--second) }
 label { display: block; margin-top: 16px; color: var(--second) }
 input { box-sizing: border-box; width: 100%; min-height: 44px; padding: 0 12px; border: 1px solid var(--line); border-radius: 10px;

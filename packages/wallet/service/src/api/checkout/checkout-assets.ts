@@ -14,17 +14,17 @@ export const STYLE = `
   :root { --ground: #101214; --ink: #ecebe7; --second: #a3a7b0; --line: #2a2e34; --green: #5cc7ac; --amber: #e2a54a; }
 }
 * { box-sizing: border-box; margin: 0; }
-body { background: var(--ground); color: var(--ink); font: 450 15px/1.5 Inter, system-ui, sans-serif; font-variant-numeric: tabular-nums; }
-main { max-width: 400px; margin: 0 auto; padding: 24px 16px 48px; overflow-wrap: anywhere; }
+body { background: var(--ground); color: var(--ink); font: 450 0.9375rem/1.5 Inter, system-ui, sans-serif; font-variant-numeric: tabular-nums; }
+main { max-width: 25rem; margin: 0 auto; padding: 24px 16px 48px; overflow-wrap: anywhere; }
 main, #details, .request { display: grid; gap: 16px; grid-template-columns: minmax(0, 1fr); }
-h1 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 8px; font-size: 40px; font-weight: 600; line-height: 1.15; margin: 4px 0; }
-h1.long { font-size: min(24px, 5.5vw); }
-h1 small { font-size: 18px; font-weight: 450; }
-.shop { font-size: 18px; font-weight: 600; }
+h1 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 4px 8px; font-size: min(2.5rem, 12.5vw); font-weight: 600; line-height: 1.15; margin: 4px 0; }
+h1.long { font-size: min(1.5rem, 5.5vw); }
+h1 small { font-size: 1.125rem; font-weight: 450; }
+.shop { font-size: 1.125rem; font-weight: 600; }
 nav a, dt, summary, .note, #status p { color: var(--second); }
 header .network, #offline, .warning { color: var(--amber); }
 #status, nav { border-top: 1px solid var(--line); padding-top: 16px; }
-h2 { font-size: 18px; font-weight: 600; }
+h2 { font-size: 1.125rem; font-weight: 600; }
 .stale #status, .stale .request { display: none; }
 dl:not(:has(dt)) { display: none; }
 .success { color: var(--green); }
@@ -32,9 +32,9 @@ dl:not(:has(dt)) { display: none; }
 /* A paid invoice leads with its result, and the amount becomes a receipt below it. */
 main:has(.check) { text-align: center; }
 #status:has(.check) { display: block; order: -1; border: 0; padding: 24px 0 8px; }
-.check + h2 { font-size: 40px; line-height: 1.15; margin: 8px 0; }
+.check + h2 { font-size: min(2.5rem, 12.5vw); line-height: 1.15; margin: 8px 0; }
 main:has(.check) header { border-top: 1px solid var(--line); padding: 24px 0 8px; }
-main:has(.check) h1 { font-size: min(24px, 5.5vw); justify-content: center; }
+main:has(.check) h1 { font-size: min(1.5rem, 5.5vw); justify-content: center; }
 main:has(.check) #offline { display: none; }
 @media (forced-colors: active) { .check { border: 2px solid; stroke: CanvasText; } }
 .qr { background: #fff; forced-color-adjust: none; border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
@@ -45,7 +45,7 @@ button { background: none; border: 0; color: var(--green); cursor: pointer; font
 .main { background: var(--green); border-color: var(--green); color: var(--ground); }
 .back { color: var(--green); display: inline-block; justify-self: start; padding: 11px 0; }
 .field { display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; padding-bottom: 8px; }
-nav { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 4px; font-size: 13px; padding-top: 4px; }
+nav { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 4px; font-size: 0.8125rem; padding-top: 4px; }
 nav a { padding: 12px 0; text-decoration: none; }
 nav [aria-current=true] { color: var(--ink); font-weight: 600; }
 body:not(.live) .scripted, .desktop { display: none; }
@@ -53,15 +53,15 @@ body:not(.live) .scripted, .desktop { display: none; }
 @media (hover: hover) and (pointer: fine) { .app { display: none; } .desktop { display: inline-block; } }
 :focus-visible { outline: 2px solid var(--green); outline-offset: 2px; }
 summary { cursor: pointer; padding: 11px 0; }
-code { grid-column: 1 / -1; font-size: 13px; user-select: all; }
+code { grid-column: 1 / -1; font-size: 0.8125rem; user-select: all; }
 dl { display: grid; gap: 4px 16px; grid-template-columns: auto 1fr; text-align: left; }
 dd { text-align: right; }
 /* A phone cannot scan its own screen, so the wallet links come before the code. */
-@media (max-width: 839px) { .request > a { order: -1; } }
-@media (min-width: 840px) {
+@media (max-width: 52.49em) { .request > a { order: -1; } }
+@media (min-width: 52.5em) {
   main { padding-top: 48px; }
-  main:has(.request) { max-width: 800px; padding-right: 424px; position: relative; }
-  .request { position: absolute; top: 48px; right: 16px; width: 360px; padding-bottom: 48px; }
+  main:has(.request) { max-width: 50rem; padding-right: 26.5rem; position: relative; }
+  .request { position: absolute; top: 48px; right: 16px; width: 22.5rem; padding-bottom: 48px; }
 }
 `;
 
