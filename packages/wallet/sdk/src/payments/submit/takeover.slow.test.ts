@@ -19,7 +19,11 @@ const sleepers = new Map<() => void, number>();
 /** Stands still until a test calls `advance`. */
 const clock: Clock = {
   now: () => now,
-  sleep: (ms, signal) => abortable(new Promise<void>((wake) => sleepers.set(wake, now + ms)), signal),
+  sleep(ms, signal) {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    sleepers.set(resolve, now + ms);
+    return abortable(promise, signal).finally(() => sleepers.delete(resolve));
+  },
 };
 
 function advance(ms: number): void {
@@ -70,6 +74,25 @@ test.each([
   advance(1);
   await expect.poll(() => readState("rent")).toBe("paid");
   expect(ledger.proposed).toHaveLength(1);
+});
+
+test("waits only for a payment that is pending, and that this wallet is not sending", async () => {
+  const countDelays = () => [...sleepers.values()].filter((at) => at === now + 10_000).length;
+  await using other = await open();
+  await other.prepare(payee, { idempotencyKey: "rent" });
+  await openTab.sync();
+  expect(countDelays()).toBe(0);
+
+  ledger.fate = "forgotten";
+  await other.submit("rent");
+  await other.sync();
+  await openTab.sync();
+  expect(countDelays()).toBe(1);
+
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  await openTab.sync();
+  await expect.poll(countDelays).toBe(0);
 });
 
 test("each payment has its own delay", async () => {
