@@ -1,5 +1,6 @@
 import { mnemonicFromEntropy, mnemonicWords } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
+import type { PhraseReading } from "../vault/vault.ts";
 import { readPhrase } from "../vault/worker/phrase-reading.ts";
 import { applyInput, editWord, hasSeveralWords } from "./phrase-entry.ts";
 import { PhraseInput } from "./phrase-input.ts";
@@ -51,18 +52,33 @@ test.each([0, 12])("joins halves although the one at index %i has a valid checks
   expect(state.value).toMatchObject({ entry: { words }, reading: { isValid: true } });
 });
 
+test.each([
+  ["repeated", 0, 0],
+  ["out of order", 12, 0],
+])("offers no corrections for parts that are %s, but does for a whole phrase", async (_, first, second) => {
+  const readHalves = (words: readonly string[]) =>
+    [first, second].map((at) => plain(words.slice(at, at + 12)));
+  const hasCorrections = (reading: PhraseReading | undefined) =>
+    reading?.isValid === false &&
+    reading.mistake.type === "checksum" &&
+    reading.mistake.swapped.length + reading.mistake.mistaken.length > 0;
+  const halves = Array.from({ length: 16 }, (_, seed) => readHalves(createWords(seed))).find((parts) =>
+    hasCorrections(readPhrase(parts.join(" "))),
+  )!;
+  const input = await enter(...halves);
+  const uncorrected = { mistake: { type: "checksum", swapped: [], mistaken: [] } };
+  expect(input.state.value.reading).toMatchObject(uncorrected);
+  expect(await input.finish(LIST)).toMatchObject(uncorrected);
+  await input.insert(halves.join(" "), LIST);
+  expect(hasCorrections(input.state.value.reading)).toBe(true);
+});
+
 test("reports no mistake for a part, and offers no corrections if the user submits it", async () => {
   const input = await enter(plain(WORDS.slice(0, 12)));
   expect(input.state.value.reading).toBeUndefined();
   expect(await input.finish(LIST)).toMatchObject({
     mistake: { type: "checksum", swapped: [], mistaken: [] },
   });
-});
-
-test("offers corrections once the parts add up to 24 words", async () => {
-  const swapped = WORDS.with(3, WORDS[4]!).with(4, WORDS[3]!);
-  const { state } = await enter(plain(swapped.slice(0, 8)), plain(swapped.slice(8)));
-  expect(state.value.reading).toMatchObject({ mistake: { swapped: expect.arrayContaining([4]) } });
 });
 
 test("replaces the entry with a whole secret", async () => {

@@ -57,7 +57,7 @@ export function AmountField(props: AmountFieldProps) {
           placeholder="0"
           value={typed}
           readOnly={props.isReadOnly}
-          data-long={typed.length > 17 ? "very" : typed.length > 9 || undefined}
+          style={{ "--length": Math.max(1, typed.length) }}
           aria-invalid={error !== undefined || undefined}
           aria-describedby={`${id}-below`}
           onFocus={() => setFocused(true)}
