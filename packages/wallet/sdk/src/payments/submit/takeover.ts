@@ -11,7 +11,7 @@ import type { Tracker } from "./tracker.ts";
  * The time between seeing a payment and sending it, in milliseconds. Most payments finish sooner. Once a second process
  * sends a payment, the first can no longer report that it failed without being sent.
  */
-export const TAKEOVER_DELAY_MS = 10_000;
+const TAKEOVER_DELAY_MS = 10_000;
 
 export interface TakeoverOptions {
   readonly journal: Journal;
