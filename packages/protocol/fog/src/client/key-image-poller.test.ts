@@ -12,6 +12,7 @@ function setUp() {
     /** Returns the block count for a request of this size. */
     blockCount: (_size: number) => 5n,
     failedLookups: 0,
+    hasLinearCost: () => true,
     async checkKeyImages(keyImages: readonly Uint8Array[]): Promise<KeyImageReply> {
       sizes.push(keyImages.length);
       const found = keyImages.slice(server.failedLookups);
@@ -49,6 +50,15 @@ test("the size class grows when it is exceeded, and shrinks when it is a quarter
     poller.invalidateFrom(0n);
     expect(await poll(count)).toEqual([0, ...sizes]);
   }
+});
+
+test("requests have at most 256 key images unless the server's cost is linear, and the classes stay", async () => {
+  const { server, poller, poll } = setUp();
+  server.hasLinearCost = () => false;
+  expect(await poll(200)).toEqual([0, 256]);
+  poller.invalidateFrom(0n);
+  expect(await poll(1100)).toEqual([0, ...Array<number>(7).fill(256), 208]);
+  expect(poller.checkedBlockCount).toBe(5n);
 });
 
 test("queries again until one replica has answered for the latest block", async () => {
