@@ -18,7 +18,8 @@ const DATA_IDLE_MS = 30_000;
 const BLOCK_IDLE_MS = 600_000;
 /** The idle timeout of a request to one source. */
 const SOURCE_IDLE_MS = 15_000;
-const MAX_RETRY_DELAY_S = 60;
+/** An archive usually publishes a block just after its node reports it, so retries start early and slow down gradually. */
+const RETRY = { firstMs: 50, growth: 1.5, mostMs: 60_000 };
 
 export interface DownloadOptions {
   readonly headers: Pick<HeaderFeed, "at" | "findEnd" | "expects">;
@@ -139,7 +140,7 @@ class AgreedContents implements BlockSupply {
         return result;
       });
       if (prepared !== undefined) return prepared;
-      await pause(clock, Math.min(attempt, MAX_RETRY_DELAY_S) * 1_000, signal);
+      await pause(clock, Math.min(RETRY.firstMs * RETRY.growth ** (attempt - 1), RETRY.mostMs), signal);
     }
     return undefined;
   }

@@ -80,7 +80,7 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
         }
         const agreed = agreedHeaders(network, responses);
         if (agreed !== undefined) {
-          clock.sleep(agreed.length === limit ? COMPLETE_GRACE_MS : HEADERS_GRACE_MS, requestSignal).then(
+          clock.sleep(chooseGraceMs(agreed, options), requestSignal).then(
             () => enough.abort(new DOMException("enough peers have responded", "AbortError")),
             () => {},
           );
@@ -93,4 +93,11 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
   );
   signal?.throwIfAborted();
   return responses;
+}
+
+/** Returns how long to wait for the remaining peers. There is no wait if no quorum is known to have a later block. */
+function chooseGraceMs(agreed: readonly Block[], { network, limit }: FetchHeadersOptions): number {
+  const highest = network.highestBlockIndex();
+  if (highest !== undefined && agreed.at(-1)!.index >= highest) return 0;
+  return agreed.length === limit ? COMPLETE_GRACE_MS : HEADERS_GRACE_MS;
 }

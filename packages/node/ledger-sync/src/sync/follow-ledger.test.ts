@@ -5,7 +5,7 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { prepareBlock } from "@mobilecoin-ts/ledger-store/internal";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
-import { expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { networkOfPeers } from "../network/quorum-set-json.ts";
 import type { PolledBlockSource } from "../sources/block-source.ts";
 import { archiveSource, type ContentsSource } from "../sources/contents-source.ts";
@@ -52,7 +52,7 @@ function follow(peers: PolledBlockSource[], archives: ContentsSource[] = [fakeAr
     await store.close();
     rmSync(directory, { recursive: true });
   });
-  return { store, metrics, stalls, wait: (seconds: number) => clock.sleep(seconds * 1_000) };
+  return { store, clock, metrics, stalls, wait: (seconds: number) => clock.sleep(seconds * 1_000) };
 }
 
 test.each(Object.entries({ down, hung, lagging, lying }))(
@@ -219,4 +219,101 @@ test("does not record the height of another chain", async () => {
   peers.fill(fakePeer("", [chain[0]!, chain[1]!, ...other]));
   await wait(20);
   expect([store.blockCount(), store.syncTarget.read()]).toEqual([2n, 0n]);
+});
+
+describe("at the tip", () => {
+  /** Returns a node that has the first `readCount()` blocks, and the times of its polls. */
+  function createNode(readCount: () => number, readTime: () => number) {
+    const polls: number[] = [];
+    const node: PolledBlockSource = {
+      name: "",
+      fetchBlocks: (...call) => fakePeer("", chain.slice(0, readCount())).fetchBlocks(...call),
+      async lastBlockInfo(signal) {
+        polls.push(readTime());
+        return { ...(await honest.lastBlockInfo(signal)), index: BigInt(readCount() - 1) };
+      },
+    };
+    return Object.assign(node, { polls });
+  }
+
+  /** Follows nodes whose block counts are functions of the time. */
+  function followCounts(counts: readonly ((now: number) => number)[], archives?: ContentsSource[]) {
+    let now = () => 0;
+    const nodes = counts.map((count) =>
+      createNode(
+        () => count(now()),
+        () => now(),
+      ),
+    );
+    const peers: PolledBlockSource[] = [...nodes];
+    const following = follow(peers, archives);
+    now = () => following.clock.now();
+    return { ...following, nodes, peers };
+  }
+
+  const idle = () => 1;
+  const growsAt = (time: number) => (now: number) => (now < time ? 1 : 2);
+
+  test("polls each node once a second, at evenly spaced times", async () => {
+    const { nodes, wait } = followCounts([idle, idle, idle]);
+    await wait(2.1);
+    expect(nodes.map(({ polls }) => polls.filter((at) => at > 0).map(Math.round))).toEqual([
+      [333, 1_333],
+      [667, 1_667],
+      [1_000, 2_000],
+    ]);
+  });
+
+  test.each<[string, (now: number) => number]>([
+    ["stays ahead", () => 2],
+    ["reports ever more blocks", (now) => 2 + Math.floor(now)],
+    ["alternates between heights", (now) => 1 + (Math.floor(now / 1_000) % 2)],
+  ])("polls no more often if one node %s", async (_, count) => {
+    const { nodes, wait } = followCounts([count, idle, idle]);
+    await wait(30.1);
+    for (const { polls } of nodes) expect(polls.filter((at) => at > 10_100)).toHaveLength(20);
+  });
+
+  test("keeps its pace if a quorum was ahead and has stopped responding", async () => {
+    const { nodes, peers, wait } = followCounts([idle, () => 2, () => 2], [fakeArchive("empty", [])]);
+    await wait(1);
+    peers.fill(down, 1);
+    await wait(60.1);
+    expect(nodes[0]!.polls.filter((at) => at > 51_100)).toHaveLength(10);
+  });
+
+  const ahead = { ...lagging, lastBlockInfo: honest.lastBlockInfo };
+  test.each(Object.entries({ healthy: undefined, down, hung }))(
+    "requests a block at the first poll after it, if the last node is %s",
+    async (_, last) => {
+      const requests: number[] = [];
+      const archive = fakeArchive("archive", chain, async (data) => {
+        requests.push(clock.now());
+        return data;
+      });
+      const { clock, peers, wait } = followCounts(Array(3).fill(growsAt(5_100)), [archive]);
+      if (last !== undefined) peers[2] = last;
+      await wait(8);
+      expect(requests.map(Math.round)).toEqual([5_333]);
+    },
+  );
+
+  test("still polls the others early while one node stays ahead", async () => {
+    const { nodes, peers, wait } = followCounts([idle, growsAt(5_500), growsAt(5_500)]);
+    peers[0] = ahead;
+    await wait(8);
+    expect(nodes[2]!.polls.find((at) => at > 5_500)).toBeLessThan(5_700);
+  });
+
+  test("retries a late archive after 50 ms, and then less and less often", async () => {
+    const requests: number[] = [];
+    const archive = fakeArchive("archive", [], async () => void requests.push(clock.now()));
+    const { clock, wait } = follow(
+      NAMES.map(() => fakePeer("", chain.slice(0, 2))),
+      [archive],
+    );
+    await wait(25);
+    expect(requests.slice(0, 4)).toEqual([0, 50, 125, 237.5]);
+    expect(requests).toHaveLength(14);
+  });
 });

@@ -1,17 +1,18 @@
 import { ChainCheck } from "@mobilecoin-ts/ledger";
-import { type Clock, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
+import { pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import { type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import { LedgerSyncError } from "../error.ts";
 import type { PolledBlockSource } from "../sources/block-source.ts";
 import { LedgerSync, type LedgerSyncOptions } from "./ledger-sync.ts";
 import { PeerPoller } from "./peer-poller.ts";
+import { PollSchedule } from "./poll-schedule.ts";
 import { STALL_CAUSES, StallDetector, type SyncStall } from "./sync-stall.ts";
 
 export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "metadataFor"> {
   /** The nodes to poll for their latest block and for headers. Their names must match those in the quorum set. */
   readonly peers: readonly PolledBlockSource[];
-  /** The delay between polls while the ledger is synced. */
+  /** The interval at which each node is polled while the ledger is synced. */
   readonly pollIntervalMs?: number;
   /** The maximum number of blocks per attempt. By default, an attempt continues until the ledger has caught up. */
   readonly limit?: number;
@@ -22,8 +23,6 @@ export interface FollowLedgerOptions extends Omit<LedgerSyncOptions, "peers" | "
   readonly onStall?: (stall: SyncStall | undefined) => void;
 }
 
-/** How long a round waits for slow nodes. Their polls continue in the background, so a hung node delays no block. */
-const POLL_WAIT_MS = 1_000;
 const CATCH_UP_POLL_MS = 10_000;
 const MIN_FAILURE_WAIT_MS = 1_000;
 const MAX_FAILURE_WAIT_MS = 15_000;
@@ -36,7 +35,8 @@ const MAX_FAILURE_WAIT_MS = 15_000;
 export async function followLedger(options: FollowLedgerOptions): Promise<void> {
   const { store, signal, metrics, onStall, log = silentLogger, clock = systemClock } = options;
   const { pollIntervalMs = 1_000 } = options;
-  const poller = new PeerPoller({ ...options, clock, log });
+  const schedule = new PollSchedule({ ...options, clock, log });
+  const { poller } = schedule;
   const detector = new StallDetector({ clock, log, onStall });
   if (metrics !== undefined) observeFollower(metrics, options.peers, poller, detector);
   using _status =
@@ -56,17 +56,17 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
   });
   using chain = watchChain(options);
   let failures = 0;
-  const backOff = (error: unknown, stall: SyncStall, startedAt: number) => {
+  const backOff = async (error: unknown, stall: SyncStall, startedAt: number) => {
     failures += 1;
     log.warn({ reason: reasonOf(error), failures }, "ledger sync failed");
     detector.failed(stall, startedAt);
-    return pause(clock, Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS), signal);
+    await pause(clock, Math.min(MIN_FAILURE_WAIT_MS * failures, MAX_FAILURE_WAIT_MS), signal);
+    await schedule.pollTogether();
   };
+  await schedule.pollTogether();
   while (!signal.aborted) {
     const startedAt = clock.now();
     polledAt = startedAt;
-    await waitBriefly(poller.poll(), clock, signal);
-    if (signal.aborted) return;
     const noQuorum = poller.missingQuorum();
     if (noQuorum !== undefined || !sync.isBehind()) {
       try {
@@ -87,6 +87,8 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
       try {
         await appendNext(sync, options);
         failures = 0;
+        // The network may have moved on during the download.
+        void poller.poll();
         continue;
       } catch (error) {
         if (signal.aborted) return;
@@ -102,7 +104,7 @@ export async function followLedger(options: FollowLedgerOptions): Promise<void> 
       // The next poll must confirm the disagreement, because a new block may only just be spreading.
       detector.failed({ cause: "noAgreement", reason }, clock.now());
     }
-    await pause(clock, pollIntervalMs, signal);
+    await schedule.pollInTurn(pollIntervalMs);
   }
 }
 
@@ -169,12 +171,6 @@ async function appendNext(sync: LedgerSync, { store, limit, signal }: FollowLedg
   if (appended > 0) return;
   const text = `cannot sync to block ${targetBlockIndex}: block ${store.blockCount()} cannot follow the newest local block`;
   throw new LedgerSyncError("sync", "InvalidBlockId", text);
-}
-
-async function waitBriefly(polls: Promise<void>, clock: Clock, signal: AbortSignal): Promise<void> {
-  const finished = new AbortController();
-  await Promise.race([polls, pause(clock, POLL_WAIT_MS, AbortSignal.any([signal, finished.signal]))]);
-  finished.abort();
 }
 
 function stallOf(error: unknown, poller: PeerPoller): SyncStall {

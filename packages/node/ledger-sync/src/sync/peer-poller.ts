@@ -12,6 +12,8 @@ export interface PeerPollerOptions {
   readonly clock: Clock;
   readonly log: Logger;
   readonly signal: AbortSignal;
+  /** Called with the index of a node's latest block after each response has been recorded. */
+  readonly onHeight?: (name: string, index: bigint) => void;
 }
 
 /** Polls nodes for their latest block, and tracks which of them respond. */
@@ -25,9 +27,9 @@ export class PeerPoller {
     this.#options = options;
   }
 
-  /** Polls every node that has no pending poll, and resolves when those polls have finished. Never rejects. */
-  async poll(): Promise<void> {
-    const idle = this.#options.peers.filter((peer) => !this.#pending.has(peer));
+  /** Polls each of the nodes that has no pending poll, and resolves when those polls have finished. Never rejects. */
+  async poll(peers = this.#options.peers): Promise<void> {
+    const idle = peers.filter((peer) => !this.#pending.has(peer));
     await Promise.all(idle.map((peer) => this.#pollOne(peer)));
   }
 
@@ -69,7 +71,7 @@ export class PeerPoller {
   }
 
   async #pollOne(peer: PolledBlockSource): Promise<void> {
-    const { network, clock, log, signal } = this.#options;
+    const { network, clock, log, signal, onHeight } = this.#options;
     const { name } = peer;
     const hadFailed = this.#results.get(name) === "failed";
     this.#pending.add(peer);
@@ -84,6 +86,7 @@ export class PeerPoller {
       network.observeHeight({ responderId: name, publicKey: new Uint8Array(0) }, index);
       this.#results.set(name, index);
       if (hadFailed) log.info({ peer: name }, "a node is responding again");
+      onHeight?.(name, index);
     } catch (error) {
       if (signal.aborted) return;
       this.#results.set(name, "failed");
