@@ -14,9 +14,9 @@ test("spreads the wake-ups of a block, and holds a request for a later block for
   const countAfter = (ms: number) => vi.advanceTimersByTimeAsync(ms).then(() => woken);
   expect(await countAfter(1000)).toBe(1);
   count = 6n;
-  expect(await countAfter(100)).toBe(201);
-  expect(await countAfter(400)).toBe(1001);
-  expect(await countAfter(23_499)).toBe(1001);
+  expect(await countAfter(100)).toBe(91);
+  expect(await countAfter(1900)).toBe(1001);
+  expect(await countAfter(21_999)).toBe(1001);
   expect(await countAfter(1)).toBe(1002);
   expect(vi.getTimerCount()).toBe(0);
 });
@@ -27,4 +27,25 @@ test("forgets a request whose client has disconnected", async () => {
   client.abort(new Error("disconnected"));
   await expect(waiting).rejects.toThrow("disconnected");
   expect(vi.getTimerCount()).toBe(0);
+});
+
+test("announces a block immediately to a single client that is behind, however long it follows the chain", async () => {
+  let count = 0n;
+  const waiters = new BlockWaiters(() => count);
+  for (let block = 0; block < 200; block++) {
+    expect(await waiters.wait(count++, new AbortController().signal)).toBe(true);
+    vi.advanceTimersByTime(10);
+  }
+});
+
+test("gives no turn to a request whose client has disconnected", async () => {
+  const waiters = new BlockWaiters(() => 5n);
+  const gone = new AbortController();
+  const abandoned = Promise.allSettled(Array.from({ length: 200 }, () => waiters.wait(4n, gone.signal)));
+  const last = vi.fn();
+  void waiters.wait(4n, new AbortController().signal).then(last);
+  gone.abort();
+  await abandoned;
+  await vi.advanceTimersByTimeAsync(20);
+  expect(last).toHaveBeenCalledWith(true);
 });
