@@ -1,7 +1,8 @@
 import { setImmediate } from "node:timers/promises";
-import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
+import { Code, ConnectError, createClient, createRouterTransport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
+import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
@@ -9,6 +10,7 @@ import { MOB } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { ON_PROGRESS } from "./http-transport.ts";
 import type { ReconnectingTransport } from "./service-transport.ts";
+import { isStalled, StallDetector } from "./stall-detector.ts";
 
 /** Opens a synced wallet whose calls take `link.delay` seconds of virtual time. */
 async function connect() {
@@ -81,6 +83,44 @@ test.for<[string, (method: string) => number]>([
   expect(await receive()).toBe(true);
   link.reconnects = 0;
   expect([await receive(), link.reconnects]).toEqual([true, 0]);
+});
+
+test.for(["Query", "CheckKeyImages"])("a slow %s is repeated only once", async (slowMethod) => {
+  const { link, receive } = await connect();
+  const calls: string[] = [];
+  link.delay = (method) => {
+    calls.push(method);
+    return method === slowMethod ? 12 : 0;
+  };
+  expect([await receive(), link.reconnects]).toEqual([true, 1]);
+  expect(calls.filter((method) => method === "Auth")).toHaveLength(1);
+});
+
+test.for([
+  ["directly after a handshake is not cancelled", 0, 0, "answered"],
+  ["long after a handshake is cancelled", 6_000, 0, "stalled"],
+  ["after the session's first one is cancelled", 0, 1, "stalled"],
+] as const)("a silent query %s", async ([, idleMs, earlierQueries, expected]) => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance", "Date"] });
+  onTestFinished(() => void vi.useRealTimers());
+  let delayMs = 0;
+  const server = createRouterTransport(({ service }) =>
+    service(FogViewAPI, {
+      auth: () => ({}),
+      query: (_request, { signal }) => systemClock.sleep(delayMs, signal).then(() => ({})),
+    }),
+  );
+  const client = createClient(FogViewAPI, new StallDetector(systemClock).watch(server));
+  await finish(client.auth({}));
+  await vi.advanceTimersByTimeAsync(idleMs);
+  for (let i = 0; i < earlierQueries; i++) await finish(client.query({}));
+
+  delayMs = 12_000;
+  const outcome = await finish(client.query({})).then(
+    () => "answered",
+    (error: unknown) => (isStalled(error) ? "stalled" : error),
+  );
+  expect(outcome).toBe(expected);
 });
 
 test("a response that is arriving is not cancelled", async () => {

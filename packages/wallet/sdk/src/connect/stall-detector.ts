@@ -2,10 +2,13 @@
  * After a phone changes networks, its pooled connections accept requests and never respond. A read that is silent for much
  * longer than similar reads is therefore cancelled, which closes its connection, and is sent again. A slow link looks the
  * same, so the number of cancellations is limited, and the last attempt has the full timeout. Proposals are never cancelled.
+ *
+ * An enclave cannot cancel its work, so each repeated query adds to a slow server's load. A handshake that has just succeeded
+ * proves that the link is alive, so the query after it has the full timeout too.
  */
 import { Code, ConnectError, createContextValues } from "@connectrpc/connect";
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
-import { MessageSchema } from "@mobilecoin-ts/wire/gen/attest_pb";
+import { AuthMessageSchema, MessageSchema } from "@mobilecoin-ts/wire/gen/attest_pb";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { ON_PROGRESS, TIMEOUT_MS } from "./http-transport.ts";
 import type { ReconnectingTransport, ServiceTransport } from "./service-transport.ts";
@@ -19,6 +22,8 @@ const MIN_SILENCES_MS = [3_000, 1_500, 1_500, 1_500, 1_500];
 const TOLERANCE = 2;
 /** Silence is counted in ticks, so that a blocked or suspended thread does not look like a dead connection. */
 const TICK_MS = 500;
+/** How long a handshake proves that the link is alive. A slow device needs seconds to verify the enclave's evidence. */
+const HANDSHAKE_PROOF_MS = 5_000;
 
 const STALLED = "the connection stopped responding";
 
@@ -50,6 +55,8 @@ export class StallDetector {
    */
   watch(transport: ReconnectingTransport): ServiceTransport {
     let running = 0;
+    /** The time until which the session's first query counts as directly following its handshake. */
+    let provenUntil = Number.NEGATIVE_INFINITY;
     const send: ServiceTransport["unary"] = (...call) => {
       running++;
       return transport.unary(...call).finally(() => running--);
@@ -58,6 +65,10 @@ export class StallDetector {
       unary: async (method, signal, timeoutMs, header, input, values = createContextValues()) => {
         if (method.parent.typeName === ConsensusClientAPI.typeName)
           return send(method, signal, timeoutMs, header, input, values);
+
+        const isQuery = method.input.typeName === MessageSchema.typeName;
+        const isLinkProven = isQuery && this.#clock.now() < provenUntil;
+        provenUntil = Number.NEGATIVE_INFINITY;
 
         const kind = `${method.parent.typeName}/${method.name} ${findSizeClass(input)}`;
         const history = this.#kinds.get(kind) ?? { silenceMs: 0, stalls: 0 };
@@ -68,16 +79,20 @@ export class StallDetector {
             MIN_SILENCES_MS[history.stalls] ?? Number.POSITIVE_INFINITY,
             TOLERANCE * (Math.max(this.#latestMs, history.silenceMs) + TICK_MS),
           );
-          const limitMs = lostMs + silenceMs <= totalMs / 2 ? silenceMs : Number.POSITIVE_INFINITY;
+          const mayCancel = !isLinkProven && lostMs + silenceMs <= totalMs / 2;
+          const limitMs = mayCancel ? silenceMs : Number.POSITIVE_INFINITY;
           const leftMs = lostMs === 0 ? timeoutMs : totalMs - lostMs;
           const response = await this.#attempt(history, limitMs, signal, (limited, onProgress) =>
             send(method, limited, leftMs, header, input, values.set(ON_PROGRESS, onProgress)),
           );
-          if (response !== undefined) return response;
+          if (response !== undefined) {
+            if (method.input.typeName === AuthMessageSchema.typeName)
+              provenUntil = this.#clock.now() + HANDSHAKE_PROOF_MS;
+            return response;
+          }
           lostMs += limitMs;
           if (running === 0) transport.reconnect?.();
-          if (method.input.typeName === MessageSchema.typeName)
-            throw new ConnectError(STALLED, Code.Unavailable);
+          if (isQuery) throw new ConnectError(STALLED, Code.Unavailable);
         }
       },
       stream: (...call) => transport.stream(...call),
