@@ -9,7 +9,7 @@ import { type Figure, printFigures } from "./figure.ts";
 const USAGE = `usage: npm run -s bench -- fog [--only PREFIX] [--against COMMIT] [--quick] [--json]
 
 Measures Fog's oblivious maps, server startup with up to 10 million records, query throughput, overload, poll sizes, ingest,
-the delay from a tap to the recipient's balance, an idle wallet's requests, and fog run against separate servers.
+the delay from Confirm to the recipient's balance, an idle wallet's requests, and fog run against separate servers.
 Run it on an idle machine with two cores and 16 GB of memory.
   --only PREFIX     run only the benchmarks whose names start with PREFIX, such as map.
   --against COMMIT  also run the map, startup, call, poll, ingest and payment benchmarks in another commit or a release, such as 0.3, and print the ratios
