@@ -16,12 +16,15 @@ import { LiveBlocks } from "../../packages/devnet/src/fog/live-blocks.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { Host } from "./haproxy.ts";
 import type { SlowLink } from "./slow-link.ts";
+import { startSlowRouter } from "./slow-router.ts";
 
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
 
 export interface FogOperator extends Host, AsyncDisposable {
   /** The operator's part of a network description. */
   readonly services: Required<Pick<Network, "fog" | "fogView" | "fogLedger">>;
+  /** The number of key images in each request that Fog ledger has received. */
+  readonly keyImageRequests: readonly number[];
 }
 
 /**
@@ -80,7 +83,7 @@ export async function startFogOperator(
     const view = await startFogView({
       ...settings(),
       listen: new ServiceUri("fogView", "insecure-fog-view://127.0.0.1:0/"),
-      mapCapacity: 1024,
+      mapCapacity: 4096,
     });
     views.push(parts.use(view));
   }
@@ -94,6 +97,10 @@ export async function startFogOperator(
     ledgers.push(parts.use(ledger));
   }
   for (const server of [...views, ...ledgers]) await waitUntil("a Fog server", () => server.isReady());
+  const keyImageRequests: number[] = [];
+  const routers = await Array.fromAsync(ledgers, async ({ uri }) =>
+    parts.use(await startSlowRouter(uri, (count) => keyImageRequests.push(count))),
+  );
 
   const running = parts.move();
   return {
@@ -101,7 +108,7 @@ export async function startFogOperator(
     backends: [
       { kind: "report", replicas: [report.uri.address] },
       { kind: "view", replicas: views.map(({ uri }) => uri.address) },
-      { kind: "ledger", replicas: ledgers.map(({ uri }) => uri.address) },
+      { kind: "ledger", replicas: routers.map(({ address }) => address) },
     ],
     services: {
       fog: {
@@ -112,6 +119,7 @@ export async function startFogOperator(
       fogView: [`fog-view://${link.address}/`],
       fogLedger: [`fog-ledger://${link.address}/`],
     },
+    keyImageRequests,
     [Symbol.asyncDispose]: () => running.disposeAsync(),
   };
 }

@@ -8,6 +8,7 @@ import { archiveBlockPath, encodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { formatNetwork, mainnet, type Network, openWallet } from "@mobilecoin-ts/sdk";
+import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import { claimDirectory } from "../../packages/devnet/src/data-directory.ts";
 import { fogEnclaves } from "../../packages/devnet/src/fog/devnet-fog.ts";
 import { choosePlan } from "../../packages/devnet/src/plan/choose-plan.ts";
@@ -23,6 +24,8 @@ import { type Backend, type Haproxy, type Host, startHaproxy } from "./haproxy.t
 import { startSlowLink, TOR, TRICKLE } from "./slow-link.ts";
 
 const ARCHIVE_COUNT = 10;
+/** One of a transaction's outputs is the change. */
+const MAX_PAYEES = MAX_OUTPUTS - 1;
 
 /** The report server in the addresses of Signal's users. The second Fog operator plays its part. */
 const SIGNAL_REPORT_HOST = "fog-rpt-prd.namda.net";
@@ -40,8 +43,10 @@ export interface Rehearsal extends AsyncDisposable {
   readonly signalNetwork: Network;
   /** The environment for commands, which makes them trust HAProxy's certificate. */
   readonly env: NodeJS.ProcessEnv;
-  /** Pays an address and waits for the block. Calls must not overlap. */
-  fund(to: PublicAddress, amount: bigint): Promise<void>;
+  /** The number of key images in each request that Fog ledger has received. */
+  readonly keyImageRequests: readonly number[];
+  /** Pays an address `outputCount` outputs of `amount` each, and waits for the blocks. Calls must not overlap. */
+  fund(to: PublicAddress, amount: bigint, outputCount?: number): Promise<void>;
 }
 
 export async function startRehearsal(blockCount: number): Promise<Rehearsal> {
@@ -116,8 +121,12 @@ export async function startRehearsal(blockCount: number): Promise<Rehearsal> {
     torArchives,
     signalNetwork: { ...network, ...signalFog.services, fogLedger: network.fogLedger },
     env: { ...process.env, NODE_EXTRA_CA_CERTS: certificateFile, MC_PASSWORD: "plum rocket window tango" },
-    async fund(to, amount) {
-      await (await treasury.pay({ to, amount })).confirmed({ pollInterval: 50 });
+    keyImageRequests: ownFog.keyImageRequests,
+    async fund(to, amount, outputCount = 1) {
+      for (let left = outputCount; left > 0; left -= MAX_PAYEES) {
+        const payees = Array.from({ length: Math.min(left, MAX_PAYEES) }, () => ({ to, amount }));
+        await (await treasury.pay(payees)).confirmed({ pollInterval: 50 });
+      }
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),
   };

@@ -256,4 +256,20 @@ describe(`a rehearsal with ${BLOCKS} blocks`, { timeout }, () => {
         .toMatchObject({ result: { transaction_log: { status: "succeeded" } } });
     });
   });
+
+  test("a wallet with 1,100 outputs syncs through a Fog ledger with a quadratic cost", async () => {
+    const { keyImageRequests } = rehearsal;
+    await rehearsal.fund(payer.defaultSubaddress, UNITS_PER_MOB, 1_100);
+    await using wallet = await openSyncedWallet();
+    expect(wallet.snapshot.balance().total).toBe(1_100n * UNITS_PER_MOB);
+
+    const earlier = keyImageRequests.length;
+    await rehearsal.fund(payer.defaultSubaddress, UNITS_PER_MOB);
+    await expect
+      .poll(async () => (await wallet.sync()).balance().total, { interval: 1000 })
+      .toBe(1_101n * UNITS_PER_MOB);
+    const queried = keyImageRequests.slice(earlier).reduce((sum, count) => sum + count, 0);
+    expect(queried, "key images for the new block").toBeGreaterThanOrEqual(1_101);
+    expect(Math.max(...keyImageRequests), "key images per request").toBe(256);
+  });
 });
