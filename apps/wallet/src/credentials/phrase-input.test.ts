@@ -53,7 +53,7 @@ test.each([0, 12])("joins halves although the one at index %i has a valid checks
 });
 
 test.each([
-  ["repeated", 0, 0],
+  ["overlapping", 0, 1],
   ["out of order", 12, 0],
 ])("offers no corrections for parts that are %s, but does for a whole phrase", async (_, first, second) => {
   const readHalves = (words: readonly string[]) =>
@@ -71,6 +71,13 @@ test.each([
   expect(await input.finish(LIST)).toMatchObject(uncorrected);
   await input.insert(halves.join(" "), LIST);
   expect(hasCorrections(input.state.value.reading)).toBe(true);
+});
+
+test("offers no corrections for one text that has the same half twice", () => {
+  const doubled = Array.from({ length: 16 }, (_, seed) => plain(createWords(seed).slice(0, 12)));
+  const readings = doubled.map((half) => readPhrase(`${half} ${half}`)).filter(({ isValid }) => !isValid);
+  expect(readings).not.toEqual([]);
+  for (const reading of readings) expect(reading).toMatchObject({ mistake: { swapped: [], mistaken: [] } });
 });
 
 test("reports no mistake for a part, and offers no corrections if the user submits it", async () => {

@@ -50,8 +50,9 @@ function isHexGroups(text: string): boolean {
 }
 
 function findMistake(words: readonly string[]): PhraseMistake {
-  // Fewer words may be part of a phrase. A change that makes their checksum match would lead to another account.
-  const isComplete = words.length === FULL_LENGTH;
+  // A change that makes the checksum of a partial phrase match would lead to another account. So would one to a doubled half.
+  const isDoubled = words.slice(FULL_LENGTH / 2).every((word, index) => word === words[index]);
+  const isComplete = words.length === FULL_LENGTH && !isDoubled;
   const list = mnemonicWords();
   const unknown = words.findIndex((word) => !list.includes(word));
   if (unknown >= 0) {
