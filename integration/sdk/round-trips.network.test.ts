@@ -114,7 +114,7 @@ test("an offer checks the output count without a further round trip", async () =
   expect(trips.filter((trip) => trip.includes(HEADERS))).toEqual([[HEADERS, NODE, KEY_IMAGES]]);
 });
 
-test("without new blocks, a quote takes two round trips and pay takes five", async () => {
+test("without new blocks, a quote takes two round trips and pay takes four", async () => {
   await using wallet = (await openAndSync(createAccount(1))).result;
   const invoice = { to: stranger, amount: MOB };
   expect((await counter.count(() => wallet.quote(invoice))).trips).toEqual([
@@ -122,7 +122,8 @@ test("without new blocks, a quote takes two round trips and pay takes five", asy
     [HEADERS, KEY_IMAGES],
   ]);
   const { trips } = await counter.count(() => wallet.pay(invoice));
-  expect(trips).toEqual([[NODE, VIEW], [HEADERS, KEY_IMAGES, REPORTS], [OUTPUTS], ...SUBMIT]);
+  const [attestation = [], proposal] = SUBMIT;
+  expect(trips).toEqual([[NODE, VIEW], [HEADERS, KEY_IMAGES, REPORTS], [...attestation, OUTPUTS], proposal]);
   const { indices } = getOutputsRequestCodec.decode(getOutputs.mock.lastCall![0].plaintext);
   expect(indices, "the ring, and the output that checks the header's root").toHaveLength(12);
 });

@@ -10,6 +10,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { MemoryLedgerService, MemoryView } from "../testing/index.ts";
+import { SEARCH_CODES, viewAnswerCodec } from "../view-messages.ts";
 import type { EnclaveCall } from "./enclave-call.ts";
 import { FogAccount } from "./fog-account.ts";
 import { LedgerClient } from "./ledger-client.ts";
@@ -50,6 +51,8 @@ class ObservedFog {
   readonly view = new MemoryView();
   readonly ledger = new MemoryLedgerService();
   wallet: FogAccount;
+  /** Whether Fog view reports its blocks without their records. */
+  withholdsRecords = false;
   #messages: string[] = [];
   #bytes = 0;
 
@@ -64,7 +67,12 @@ class ObservedFog {
     const ledger = new LedgerClient({ ...this.ledger.services, checkKeyImages });
     return new FogAccount({
       account,
-      queryView: this.#observed("view", this.view.query),
+      queryView: this.#observed("view", async (request) => {
+        const response = viewAnswerCodec.decode(await this.view.query(request));
+        const hidden = this.withholdsRecords && { code: SEARCH_CODES.notFound };
+        const results = response.results.map((result) => ({ ...result, ...hidden }));
+        return viewAnswerCodec.encode({ ...response, results });
+      }),
       ledger,
       ...(stored && { stored }),
     });
@@ -87,10 +95,10 @@ class ObservedFog {
   }
 
   /** Syncs the wallet, and returns the messages and their total size. */
-  async sync() {
+  async sync(announced?: bigint) {
     this.#messages = [];
     this.#bytes = 0;
-    await this.wallet.sync();
+    await this.wallet.sync({ announced });
     return { messages: this.#messages, bytes: this.#bytes };
   }
 
@@ -104,6 +112,8 @@ class ObservedFog {
     };
   }
 }
+
+type Sync = Awaited<ReturnType<ObservedFog["sync"]>>;
 
 /** Returns the messages of a sync that finds these hits, and of the idle sync that follows it. */
 async function syncsWith(fog: ObservedFog, hits: readonly bigint[]) {
@@ -200,6 +210,109 @@ describe("an observer of whole syncs", () => {
       return sync;
     };
     expect(await seen(5)).toEqual(await seen(0));
+  });
+});
+
+describe("an observer of announced syncs", () => {
+  /** Plays a scenario with and without a payment after a first sync, and returns the services that each sync queried. */
+  async function compare(play: (fog: ObservedFog, hits: readonly bigint[]) => Promise<Sync[]>) {
+    const seen = async (hits: readonly bigint[]) => {
+      const fog = new ObservedFog(storedWallet(3));
+      await fog.sync();
+      const syncs = await play(fog, hits);
+      const { txOuts } = fog.wallet.snapshot;
+      expect(txOuts).toHaveLength(3 + hits.length);
+      return { syncs, blockCount: fog.wallet.snapshot.blockCount };
+    };
+    const paid = await seen([0n]);
+    expect(paid).toEqual(await seen([]));
+    const services = paid.syncs.map(({ messages }) =>
+      messages.map((message) => message.split(" ")[0]).sort(),
+    );
+    return { services, blockCount: paid.blockCount };
+  }
+
+  test("sees one query to each service for one block", async () => {
+    const seen = await compare(async (fog, hits) => {
+      fog.append(hits);
+      return [await fog.sync(2n)];
+    });
+    expect(seen).toEqual({ services: [["ledger", "view"]], blockCount: 2n });
+  });
+
+  test.each([
+    ["both were announced", 3n, ["ledger", "view"]],
+    ["the second one's announcement was missed", 2n, ["ledger", "ledger", "view", "view"]],
+  ])("cannot distinguish 0 hits from 1 in two blocks if %s", async (_, announced, services) => {
+    const seen = await compare(async (fog, hits) => {
+      fog.append(hits);
+      fog.append([]);
+      return [await fog.sync(announced)];
+    });
+    expect(seen).toEqual({ services: [services], blockCount: 3n });
+  });
+
+  test.each(["view", "ledger"] as const)(
+    "cannot distinguish them while only %s has the block",
+    async (first) => {
+      const seen = await compare(async (fog, hits) => {
+        const outputs = fog.outputs(hits);
+        fog[first].append(outputs);
+        const early = await fog.sync(2n);
+        expect(fog.wallet.snapshot.blockCount).toBe(1n);
+        fog[first === "view" ? "ledger" : "view"].append(outputs);
+        return [early, await fog.sync(2n)];
+      });
+      expect(seen.blockCount).toBe(2n);
+    },
+  );
+
+  test.each([2n, 1000n])(
+    "cannot distinguish them after a false announcement of %i blocks",
+    async (announced) => {
+      const seen = await compare(async (fog, hits) => {
+        const early = await fog.sync(announced);
+        expect(fog.wallet.snapshot.heights).toEqual({ view: 1n, ledger: 1n });
+        fog.append(hits);
+        return [early, await fog.sync()];
+      });
+      expect(seen.blockCount).toBe(2n);
+    },
+  );
+
+  test("cannot distinguish them in the first block of a new egress key", async () => {
+    const seen = await compare(async (fog, hits) => {
+      fog.view.restart();
+      fog.append(hits);
+      return [await fog.sync(2n)];
+    });
+    expect(seen).toEqual({ services: [["ledger", "view", "view"]], blockCount: 2n });
+  });
+
+  test("cannot distinguish them in a block that a lost ingress key has missed", async () => {
+    const seen = await compare(async (fog, hits) => {
+      fog.view.lose();
+      fog.append(hits);
+      fog.view.replace();
+      return [await fog.sync(2n)];
+    });
+    expect(seen.blockCount).toBe(2n);
+  });
+
+  test("cannot distinguish them by delaying a block's records", async () => {
+    const seen = await compare(async (fog, hits) => {
+      fog.append(hits);
+      fog.withholdsRecords = true;
+      const syncs = [await fog.sync(2n)];
+      fog.withholdsRecords = false;
+      fog.append([]);
+      syncs.push(await fog.sync(3n), await fog.sync());
+      // The late output may have been spent in the second block, so it is not counted yet.
+      expect(fog.wallet.snapshot).toMatchObject({ blockCount: 3n, txOuts: { length: 3 } });
+      fog.append([]);
+      return [...syncs, await fog.sync(4n)];
+    });
+    expect(seen.blockCount).toBe(4n);
   });
 });
 

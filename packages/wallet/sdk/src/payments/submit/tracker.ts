@@ -246,8 +246,11 @@ export class Tracker {
     };
     const isFinished = () => this.find(submission.id) !== submission || isEnough();
     const isPaced = options.pollInterval === undefined;
-    // The first step has its own sync, because the caller may be retrying after a failed one.
-    for (let step = options; ; step = isPaced ? { ...options, isSyncDue } : options) {
+    // The first step has its own sync, because the caller may be retrying after a failed one. If a node has accepted the
+    // payment and Fog will announce its block, that sync would only delay the next one.
+    const isFirstSyncDue = () => !(submission.state.isAccepted && sync.confirmCurrent());
+    const first = isPaced ? { ...options, isSyncDue: isFirstSyncDue } : options;
+    for (let step = first; ; step = isPaced ? { ...options, isSyncDue } : options) {
       const before = submission.state;
       const blockerId = await abortable(submission.step(step), signal);
       if (isFinished()) return;

@@ -4,7 +4,7 @@ export const POLL_INTERVAL_MS = 5_000;
 const HIDDEN_INTERVAL_MS = 60_000;
 
 interface Pace {
-  /** The pause between polls, and the minimum average pause between syncs, in milliseconds. */
+  /** The pause between polls, in milliseconds. */
   readonly interval: number;
   /** Whether the wallet may occupy connections with held requests. */
   readonly mayHold: boolean;

@@ -1,16 +1,17 @@
 import { setImmediate } from "node:timers/promises";
 import { Code, ConnectError, createRouterTransport, type HandlerContext } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
+import { FogAccount, LedgerClient, ReportSource } from "@mobilecoin-ts/fog/client";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { SyncOptions } from "../../account/account-source.ts";
 import type { ConnectOptions } from "../../connect/connect-network.ts";
 import { HttpRequests } from "../../network/http/http-requests.ts";
 import { Submission } from "../../payments/submit/submission.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
-import { MOB } from "../../testing/people.ts";
+import { FEE, MOB } from "../../testing/people.ts";
 import type { EventOptions } from "../../wallet/event-stream.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 import { WalletCore } from "../../wallet/wallet-core.ts";
@@ -137,7 +138,7 @@ async function follow(
       (name) => server.calls.filter((call) => call === name).length,
     );
   };
-  return { wallet, memory, server, fog, syncs, problems, addBlock, payInVain, countCalls };
+  return { wallet, account, memory, server, fog, syncs, problems, addBlock, payInVain, countCalls };
 }
 
 test("an idle wallet is quiet, keeps its local updates, and leaves nothing running when it closes", async () => {
@@ -190,16 +191,79 @@ test.for<[string, Respond]>([
   expect([syncs, problems]).toEqual([[], []]);
 });
 
-test("on a busy chain, a wallet syncs every five seconds, whether or not it is paid", async () => {
-  const paid = await follow();
-  const unpaid = await follow();
-  for (let block = 0; block < 20; block++) {
-    paid.addBlock();
-    unpaid.addBlock(false);
-    await advance(2);
-  }
-  expect(paid.syncs).toEqual(unpaid.syncs);
-  expect(paid.syncs).toHaveLength(10);
+test.for([
+  [2, 21],
+  [0.5, 12],
+] as const)(
+  "with a block every %d s, a wallet syncs at most once a second, whether or not it is paid",
+  async ([seconds, count]) => {
+    const paid = await follow();
+    const unpaid = await follow();
+    for (let block = 0; block < 20; block++) {
+      paid.addBlock();
+      unpaid.addBlock(false);
+      await advance(seconds);
+    }
+    expect(paid.syncs).toEqual(unpaid.syncs);
+    expect(paid.syncs).toHaveLength(count);
+  },
+);
+
+test.for(["a failed sync", "a false announcement"])(
+  "after %s, a wallet syncs only every five seconds for a minute",
+  async (fault) => {
+    const { memory, server, fog, syncs, addBlock } = await follow();
+    const countSyncs = async (seconds: number) => {
+      syncs.length = 0;
+      for (let second = 0; second < seconds; second++) {
+        addBlock(false);
+        await advance(1);
+      }
+      return syncs.length;
+    };
+    await advance(41);
+    fog.view++;
+    fog.ledger++;
+    if (fault === "a failed sync") {
+      server.onCall = (method) => {
+        if (method === "Query") throw new ConnectError("broken", Code.InvalidArgument);
+      };
+    }
+    await advance(0.5);
+    server.onCall = () => {};
+    memory.fund(AccountKey.random().defaultSubaddress, [1n]);
+    // Two syncs can start early after a quiet period.
+    expect(await countSyncs(50)).toBeLessThanOrEqual(50 / 5 + 2);
+    await countSyncs(15);
+    expect(await countSyncs(10)).toBe(10);
+  },
+);
+
+test("an announced block takes one query to each service", async () => {
+  const { wallet, server, addBlock } = await follow();
+  await advance(41);
+  server.calls.length = 0;
+  addBlock();
+  await advance(1);
+  expect([wallet.snapshot.balance().total, server.calls.sort()]).toEqual([2n, ["CheckKeyImages", "Query"]]);
+});
+
+test("a wallet sends large key image queries only after Fog ledger has completed a held request", async () => {
+  const query = vi.spyOn(LedgerClient.prototype, "checkKeyImages");
+  const { wallet, memory, fog, addBlock } = await follow(() => new Promise(() => {}));
+  const readSizes = async () => {
+    query.mockClear();
+    await wallet.sync();
+    return query.mock.calls.map(([keyImages]) => keyImages.length);
+  };
+  memory.fund(wallet.address, Array<bigint>(300).fill(1n));
+  fog.view++;
+  fog.ledger++;
+  expect(await readSizes()).toEqual([256, 256]);
+  fog.respond = undefined;
+  await advance(90);
+  addBlock(false);
+  expect(await readSizes()).toEqual([512]);
 });
 
 test("a stalled Fog is detected while it holds requests", async () => {
@@ -283,19 +347,47 @@ function enterBrowser(): void {
   vi.spyOn(HttpRequests.prototype, "isInBrowser").mockReturnValue(true);
 }
 
-test("a browser's wallet holds one request, and syncs as soon as both services have a block", async () => {
-  enterBrowser();
-  const { wallet, fog, addBlock } = await follow();
-  await advance(41);
-  expect(fog.held).toBe(1);
-  addBlock();
-  fog.ledger--;
-  await advance(1);
-  expect([wallet.snapshot.balance().total, fog.held]).toEqual([1n, 1]);
-  fog.ledger++;
-  await advance(1);
-  expect([wallet.snapshot.balance().total, fog.held]).toEqual([2n, 1]);
-});
+// The first turn is Fog view's, and each turn lasts 25 seconds.
+test.for([
+  ["view", 11],
+  ["ledger", 41],
+] as const)(
+  "a browser's wallet holds one request, and syncs when Fog %s announces a block",
+  async ([, seconds]) => {
+    enterBrowser();
+    const { wallet, server, fog, addBlock } = await follow();
+    await advance(seconds);
+    expect(fog.held).toBe(1);
+    fog.requests = server.calls.length = 0;
+    addBlock();
+    await advance(0.5);
+    expect([wallet.snapshot.balance().total, fog.requests, fog.held]).toEqual([2n, 1, 1]);
+    expect(server.calls.sort()).toEqual(["CheckKeyImages", "Query"]);
+  },
+);
+
+test.for([
+  ["view", "ledger", 11],
+  ["ledger", "view", 41],
+] as const)(
+  "a browser's wallet that Fog %s woke early waits for Fog %s",
+  async ([first, second, seconds]) => {
+    enterBrowser();
+    const { wallet, memory, fog, syncs, addBlock } = await follow();
+    await advance(seconds);
+    syncs.length = 0;
+    memory.isHeldBack = true;
+    addBlock();
+    memory.feed(first);
+    fog[first]++;
+    await advance(3);
+    expect([wallet.snapshot.balance().total, syncs.length, fog.held]).toEqual([1n, 1, 1]);
+    memory.feed(second);
+    fog[second]++;
+    await advance(0.5);
+    expect([wallet.snapshot.balance().total, syncs.length, fog.held]).toEqual([2n, 2, 1]);
+  },
+);
 
 test.for(["view", "ledger"] as const)(
   "a browser's wallet finds a block that Fog %s never announces",
@@ -359,4 +451,122 @@ test("a caller's poll interval applies to a stuck payment while the caller waits
   waiting.abort(new Error("left"));
   await expect(confirmed).rejects.toThrow();
   expect(await countCalls(10)).toEqual([2, 2]);
+});
+
+describe("a payment after a quote", () => {
+  const FULL_PATH = expect.arrayContaining(["Query", "CheckKeyImages", "GetLastBlockInfo", "GetBlocks"]);
+
+  /** Quotes a payment to a Fog address. `readCalls` runs a call, and returns the requests until it has resolved. */
+  async function review(connect?: ConnectOptions) {
+    const following = await follow(undefined, {}, connect);
+    const { wallet, memory, server, payInVain } = following;
+    await payInVain(0);
+    await advance(30);
+    const to = AccountKey.random(
+      undefined,
+      memory.reports.fogAt("insecure-fog://127.0.0.1:5"),
+    ).defaultSubaddress;
+    const payee = { to, amount: MOB };
+    await wallet.quote(payee);
+    const readCalls = async (call: () => Promise<unknown> = () => wallet.pay(payee)) => {
+      server.calls.length = 0;
+      await call();
+      return [...server.calls];
+    };
+    return { ...following, payee, readCalls };
+  }
+
+  test("needs only the rings and the proposal, and no sync until the next block", async () => {
+    const { server, readCalls } = await review();
+    await advance(4);
+    expect((await readCalls()).sort()).toEqual(["Auth", "ClientTxPropose", "GetOutputs"]);
+    await advance(4);
+    expect(server.calls).toHaveLength(3);
+  });
+
+  test("requests the rings and attests the node while the payee's report is outstanding", async () => {
+    const { wallet, server, payee } = await review();
+    const { resolverFor } = ReportSource.prototype;
+    const requested = Promise.withResolvers<void>();
+    server.calls.length = 0;
+    server.onCall = () => {
+      if (server.calls.includes("Auth") && server.calls.includes("GetOutputs")) requested.resolve();
+    };
+    vi.spyOn(ReportSource.prototype, "resolverFor").mockImplementation(async function (
+      this: ReportSource,
+      ...call
+    ) {
+      await requested.promise;
+      return resolverFor.apply(this, call);
+    });
+    expect((await wallet.pay(payee)).status.state).toBe("underWay");
+  });
+
+  test("requests no rings for an invalid report URL", async () => {
+    const { wallet, server, payee } = await review();
+    const to = AccountKey.random(undefined, {
+      reportUrl: "none",
+      reportId: "",
+      authoritySpki: Uint8Array.of(1),
+    });
+    server.calls.length = 0;
+    await expect(wallet.pay({ ...payee, to: to.defaultSubaddress })).rejects.toMatchObject({
+      code: "FogKeyUnavailable",
+    });
+    expect(server.calls).not.toContain("GetOutputs");
+  });
+
+  test.for<[string, (reviewed: Awaited<ReturnType<typeof review>>) => unknown]>([
+    ["is 30 seconds old", () => advance(30)],
+    ["precedes a block", ({ addBlock }) => Promise.resolve(addBlock(false)).then(() => advance(1))],
+    ["precedes a new subaddress", ({ wallet }) => wallet.trackSubaddresses(7n)],
+    ["has been used", ({ readCalls }) => readCalls()],
+    [
+      "precedes a failed sync",
+      async ({ wallet }) => {
+        vi.spyOn(FogAccount.prototype, "sync").mockRejectedValueOnce(new Error("offline"));
+        await expect(wallet.sync()).rejects.toThrow();
+      },
+    ],
+  ])("syncs if the quote %s", async ([, interfere]) => {
+    const reviewed = await review();
+    await interfere(reviewed);
+    expect(await reviewed.readCalls()).toEqual(FULL_PATH);
+  });
+
+  test("syncs if no request is held", async () => {
+    const { readCalls } = await review({ holdRequests: false });
+    expect(await readCalls()).toEqual(FULL_PATH);
+  });
+
+  test("syncs and attests no node if it is only prepared", async () => {
+    const { wallet, payee, readCalls } = await review();
+    const calls = await readCalls(() => wallet.prepare(payee));
+    expect(calls).toEqual(FULL_PATH);
+    expect(calls).not.toContain("Auth");
+  });
+
+  test("syncs after a shortfall, and finds funds that were not announced", async () => {
+    const { wallet, memory, payee } = await review();
+    memory.fund(wallet.address, [100n * MOB]);
+    expect((await wallet.pay({ ...payee, amount: 90n * MOB })).status.state).toBe("underWay");
+  });
+
+  test("is rebuilt with a sync if the fee has changed", async () => {
+    const { memory, readCalls } = await review();
+    memory.minimumFees = new Map([[0n, 2n * FEE]]);
+    memory.fate = "appended";
+    expect(await readCalls()).toEqual(FULL_PATH);
+    expect(memory.proposed.map(({ prefix }) => prefix.fee)).toEqual([FEE, 2n * FEE]);
+  });
+
+  test("does not repeat a key that another device has paid in an unannounced block", async () => {
+    const { wallet, memory, account, payee } = await review();
+    memory.fate = "appended";
+    await using other = await openWallet({ account, network: memory.fog });
+    await other.pay(payee, { idempotencyKey: "rent" });
+    const { blockCount } = await memory.networkState();
+    const payment = await wallet.pay(payee, { idempotencyKey: "rent" });
+    expect([payment.outcome, (await memory.networkState()).blockCount]).toEqual(["paid", blockCount]);
+  });
 });

@@ -9,6 +9,10 @@ import { type AppActivity, POLL_INTERVAL_MS } from "./app-activity.ts";
 
 /** The longest pause between syncs. It limits the delay if servers hold requests but never announce a block. */
 const MAX_QUIET_MS = 300_000;
+/** The minimum average pause between syncs that follow announcements. */
+const ANNOUNCED_INTERVAL_MS = 1_000;
+/** How long the poll interval replaces that pause after a failed sync or a false announcement. Fog may be overloaded. */
+const CAUTION_MS = 60_000;
 /** How many syncs can start early after a quiet period. */
 const MAX_EARLY_SYNCS = 2;
 /** How far the replica that serves a sync can be behind the one that announced the block. */
@@ -32,8 +36,9 @@ export class SyncScheduler {
   readonly #stop: AbortSignal;
   #sleep = new AbortController();
   #isWoken = false;
-  /** The time by which earlier pauses exceeded the interval. Later pauses can be shorter by this much in total. */
-  #creditMs = POLL_INTERVAL_MS;
+  /** The number of intervals by which earlier pauses were longer than required. Later pauses can be shorter by as much. */
+  #credit = 1;
+  #cautiousUntil = Number.NEGATIVE_INFINITY;
   readonly #interrupt = () => this.#sleep.abort();
 
   constructor(wallet: ScheduledWallet, activity: AppActivity, stop: AbortSignal) {
@@ -44,7 +49,7 @@ export class SyncScheduler {
 
   /** Syncs until the signal aborts. Throws if one of the app's callbacks fails. */
   async run(): Promise<void> {
-    const { blocks, sync, readSyncedCount } = this.#wallet;
+    const { blocks, clock, sync, readSyncedCount } = this.#wallet;
     const wake = async () => {
       this.#isWoken = true;
       // The request's connection may have died while the app was suspended or offline.
@@ -61,7 +66,9 @@ export class SyncScheduler {
         this.#isWoken = false;
         await this.#untilStopped(sync());
         const synced = readSyncedCount();
-        const isConfirmed = announced === undefined || synced === undefined ? undefined : synced >= announced;
+        let isConfirmed = announced === undefined || synced === undefined ? undefined : synced >= announced;
+        if (isConfirmed === false && blocks.awaitSilentServices()) isConfirmed = undefined;
+        if (synced === undefined || isConfirmed === false) this.#cautiousUntil = clock.now() + CAUTION_MS;
         isRetry = isConfirmed === false && !isRetry;
         if (isConfirmed !== undefined && !isRetry) blocks.recordResult(isConfirmed);
         announced = await this.#waitUntilDue(synced, isRetry ? REPLICA_LAG_MS : 0);
@@ -89,10 +96,12 @@ export class SyncScheduler {
       const hasBlock = holds && blocks.announced > synced;
       const isCurrent = holds && !hasBlock && blocks.isHolding;
       const quietMs = isCurrent ? MAX_QUIET_MS : interval;
-      const dueMs = hasBlock ? Math.max(interval - this.#creditMs, minMs) : quietMs;
+      const isQuick = hasBlock && clock.now() >= this.#cautiousUntil;
+      const pauseMs = isQuick ? Math.min(interval, ANNOUNCED_INTERVAL_MS) : interval;
+      const dueMs = hasBlock ? Math.max(Math.round((1 - this.#credit) * pauseMs), minMs) : quietMs;
       const waitedMs = Math.max(sleptMs, clock.now() - startedAt);
       if (waitedMs >= dueMs) {
-        this.#creditMs = Math.min(this.#creditMs + waitedMs - interval, MAX_EARLY_SYNCS * POLL_INTERVAL_MS);
+        this.#credit = Math.min(this.#credit + waitedMs / pauseMs - 1, MAX_EARLY_SYNCS);
         return hasBlock ? blocks.announced : undefined;
       }
 
