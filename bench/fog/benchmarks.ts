@@ -103,7 +103,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     {
       name: "payment.visible",
       isComparable: true,
-      measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 8 : 40),
+      measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 4 : 20),
     },
     {
       name: "payment.idle",

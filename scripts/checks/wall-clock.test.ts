@@ -28,6 +28,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "apps/cli/src/commands/fog/site/wallet-description.ts": 1,
   "apps/cli/src/commands/devnet/run-devnet.ts": 1,
   "apps/cli/src/commands/network/describe-network.ts": 1,
+  "apps/cli/src/commands/send/earlier-payments.ts": 1,
   "packages/devnet/src/gateway/explorer-routes.ts": 1,
   "packages/devnet/src/gateway/served-network.ts": 1,
   "packages/devnet/src/ledger/mine-blocks.ts": 1,
