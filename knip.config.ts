@@ -34,7 +34,7 @@ const config: KnipConfig = {
     ".": {
       entry: [
         "scripts/*.{ts,mjs}",
-        "scripts/apps/{main,draw-icons}.ts",
+        "scripts/apps/{main,draw-icons,draw-tour}.ts",
         "scripts/apps/screenshots.ts",
         "scripts/generate/write-*.ts",
         "scripts/mutation/{main,test-process-main,vitest-runner}.ts",

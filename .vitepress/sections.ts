@@ -244,6 +244,7 @@ export const SECTIONS: readonly Section[] = [
             entries: [
               ["apps/wallet/README.md", "Web wallet"],
               ["apps/explorer/README.md", "Explorer"],
+              ["apps/tour/README.md", "Devnet tour"],
               ["apps/ui/README.md", "Shared UI"],
               "apps/**",
             ],

@@ -68,9 +68,9 @@ describe("the installed package", () => {
     }
   });
 
-  test("serves the web wallet and the explorer", async () => {
-    for (const app of ["wallet", "explorer"]) {
-      const page = await fetch(new URL(`${app}/`, network.url));
+  test("serves the tour, the web wallet and the explorer", async () => {
+    for (const path of ["/", "/wallet/", "/explorer/"]) {
+      const page = await fetch(new URL(path, network.url));
       expect(await page.text()).toContain('<script type="module" src="files/main-');
     }
   });

@@ -8,7 +8,7 @@ import { HEADERS_FILE, PAGE_POLICY_META } from "./policy.ts";
 
 const root = join(import.meta.dirname, "../..");
 
-export type AppName = "wallet" | "explorer";
+export type AppName = "wallet" | "explorer" | "tour";
 
 /** The service worker's file name. It must not change, because browsers request this file to check for updates. */
 const SERVICE_WORKER = "service-worker.js";

@@ -7,7 +7,9 @@ const root = join(import.meta.dirname, "../..");
 const target = join(root, "dist/apps");
 rmSync(target, { recursive: true, force: true });
 mkdirSync(target, { recursive: true });
-cpSync(PAGES_FOLDER, target, { recursive: true });
+// The tour is left out, because it works only on a devnet.
+for (const name of ["wallet", "explorer"])
+  cpSync(join(PAGES_FOLDER, name), join(target, name), { recursive: true });
 process.stdout.write(
   "Built dist/apps/wallet and dist/apps/explorer. See docs/operators/gateway.md for hosting instructions.\n",
 );

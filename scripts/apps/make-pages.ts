@@ -27,7 +27,7 @@ interface Stamp {
   readonly hash: string;
 }
 
-for (const name of ["wallet", "explorer"] as const satisfies readonly AppName[]) {
+for (const name of ["wallet", "explorer", "tour"] as const satisfies readonly AppName[]) {
   const stampFile = join(folder, `${name}.inputs`);
   if (isCurrent(stampFile)) continue;
   const { buildApp } = await import("./build-app.ts");

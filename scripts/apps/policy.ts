@@ -1,5 +1,5 @@
 /**
- * The security policies of both apps. They are embedded in each page, and also sent as HTTP headers if the server
+ * The security policies of the web apps. They are embedded in each page, and also sent as HTTP headers if the server
  * supports that.
  */
 

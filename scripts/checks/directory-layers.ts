@@ -16,6 +16,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["program.ts"],
     ["main.ts"],
   ],
+  "apps/tour/src": [["phones/"], ["payment/"], ["page/"], ["main.tsx"]],
   "apps/wallet/src": [
     ["browser/", "codes/", "navigation/"],
     ["network/"],

@@ -5,7 +5,7 @@ import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePorts } from "../ports.ts";
-import { startAppGateway } from "./app-gateway.ts";
+import { type AppGatewayOptions, startAppGateway } from "./app-gateway.ts";
 import type { FaucetPayment } from "./faucet.ts";
 import { FaucetRequests } from "./faucet-requests.ts";
 
@@ -14,7 +14,7 @@ const ADDRESS = encodePrintable({ kind: "publicAddress", address: AccountKey.ran
 const root = mkdtempSync(join(tmpdir(), "door-"));
 const directory = join(root, "wallet");
 const paid: FaucetPayment[] = [];
-let gateway: AsyncDisposable;
+let gateway: Awaited<ReturnType<typeof start>>;
 let url: string;
 
 beforeAll(async () => {
@@ -23,17 +23,26 @@ beforeAll(async () => {
   writeFileSync(join(directory, "_headers"), "/*\n  Referrer-Policy: no-referrer\n");
   writeFileSync(join(directory, "index.html"), "the wallet");
   writeFileSync(join(directory, "files/main-1.js"), "program");
+  mkdirSync(join(root, "tour"));
+  writeFileSync(join(root, "tour/index.html"), "the tour");
+  gateway = await start();
+  url = gateway.url;
+});
+
+async function start(options: Partial<AppGatewayOptions> = {}) {
   const [port = 0] = await freePorts(1);
-  gateway = await startAppGateway({
+  const started = await startAppGateway({
     port,
     network: async () => "{}",
     faucet: new FaucetRequests({ pay: async (payment) => BigInt(paid.push(payment)) }, []),
     explorer: (_request, response) => response.end("the explorer"),
     metrics: { explorer: new MetricsRegistry() },
     webApps: root,
+    ...options,
   });
-  url = `http://127.0.0.1:${port}`;
-});
+  return { ...started, url: `http://127.0.0.1:${port}` };
+}
+
 afterAll(async () => {
   await gateway[Symbol.asyncDispose]();
   rmSync(root, { recursive: true });
@@ -66,8 +75,20 @@ test("lists the services that the web wallet can offer", async () => {
   expect(await (await fetch(`${url}/services.json`)).json()).toEqual({ faucet: true, explorer: true });
 });
 
-test("serves a home page with a working faucet form", async () => {
-  expect(await (await fetch(`${url}/faucet`)).text()).toContain('<a href="/wallet/">');
+test.each(["/", "/faucet"])("serves the tour at %s", async (path) => {
+  expect(await (await fetch(url + path)).text()).toBe("the tour");
+});
+
+test.each([
+  ["Fog requires credentials", { issueFogCredentials: () => ({ username: "a", password: "b" }) }, "/wallet/"],
+  ["without the web apps", { webApps: undefined }, "/network.json"],
+])("replaces the tour with a reason and links: %s", async (reason, options, link) => {
+  await using other = await start(options);
+  const page = await (await fetch(other.url)).text();
+  for (const part of [reason, `<a href="${link}">`, 'action="/faucet"']) expect(page).toContain(part);
+});
+
+test("responds to the static page's faucet form with a page", async () => {
   const send = async (address: string) => {
     const response = await fetch(`${url}/faucet`, {
       method: "POST",
@@ -98,7 +119,7 @@ test("accepts JSON under any content type, and reports errors as JSON", async ()
 
 test("serves every route to web pages of any origin", async () => {
   const headers = { origin: "https://app.example" };
-  for (const path of ["/network.json", "/api/v1/status", "/metrics/explorer", "/wallet/"]) {
+  for (const path of ["/", "/network.json", "/api/v1/status", "/metrics/explorer", "/wallet/"]) {
     for (const method of ["GET", "HEAD", "OPTIONS"]) {
       const response = await fetch(url + path, { method, headers });
       expect([response.ok, response.headers.get("access-control-allow-origin")], `${method} ${path}`).toEqual(

@@ -36,9 +36,10 @@ export interface AppGatewayOptions {
  */
 export async function startAppGateway(options: AppGatewayOptions): Promise<AsyncDisposable> {
   const { port, network, issueFogCredentials, faucet, explorer, metrics, webApps } = options;
+  const needsCredentials = issueFogCredentials !== undefined;
   const showPage = (c: HttpContext, response?: FaucetResponse): Response => {
     c.env.outgoing.setHeader("content-security-policy", LANDING_PAGE_POLICY);
-    const page = landingPage({ hasWebApps: webApps !== undefined }, response);
+    const page = landingPage({ hasWebApps: webApps !== undefined, needsCredentials }, response);
     return send(c, response?.status ?? 200, "text/html; charset=utf-8", page);
   };
   const app = jsonApp("GET /network.json and POST /faucet; see / for more");
@@ -51,7 +52,6 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
     app.use(`/${name}/*`, nodeRoute(handler));
   };
 
-  app.get("/", (c) => showPage(c));
   app.get("/network.json", async (c) => sendJson(c, 200, await network()));
   // The web wallet offers only the services listed here, because other hosts can serve the same network without them.
   app.get("/services.json", (c) => reply(c, 200, { faucet: true, explorer: webApps !== undefined }));
@@ -74,6 +74,9 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
   if (webApps !== undefined) {
     for (const name of ["wallet", "explorer"]) mount(name, staticFiles(join(webApps, name), `/${name}/`));
   }
+  // The tour is the home page. It comes after the other routes, so that its files cannot hide them.
+  if (webApps !== undefined && !needsCredentials) app.use("*", nodeRoute(staticFiles(join(webApps, "tour"))));
+  app.get("/", (c) => showPage(c));
 
   // Allow any origin: apps under development can be served from anywhere, and nothing here is secret or valuable.
   const server = await startHttpServer({

@@ -1,8 +1,10 @@
 import type { FaucetResponse } from "./faucet-requests.ts";
 
-/** The optional links on the home page. */
-export interface LandingPageLinks {
+/** The properties of the network that decide which apps the page offers. */
+export interface LandingPageOptions {
   readonly hasWebApps: boolean;
+  /** Whether Fog requires credentials. */
+  readonly needsCredentials: boolean;
 }
 
 /** The page's content security policy, which allows only its inline styles and its form. */
@@ -28,11 +30,12 @@ const WEB_APPS = `
 <dt><a href="/explorer/">Explorer</a></dt><dd>Browse this network's blocks, outputs and nodes</dd>`;
 
 /**
- * Returns the HTML of the gateway's home page, with links and the faucet form.
+ * Returns the HTML of a static page with links and the faucet form. It is the response to that form, and the home page
+ * if the tour cannot run.
  *
  * @param response The faucet's response, if the form was submitted.
  */
-export function landingPage({ hasWebApps }: LandingPageLinks, response?: FaucetResponse): string {
+export function landingPage(options: LandingPageOptions, response?: FaucetResponse): string {
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -42,7 +45,8 @@ export function landingPage({ hasWebApps }: LandingPageLinks, response?: FaucetR
 <main>
 <h1>Local MobileCoin network</h1>
 <p>This network runs only on this machine, and its coins have no value.</p>
-<dl>${hasWebApps ? WEB_APPS : ""}
+<p>${describeTour(options)}</p>
+<dl>${options.hasWebApps ? WEB_APPS : ""}
 <dt><a href="/network.json">network.json</a></dt><dd>The configuration that apps need to connect</dd>
 </dl>
 <h2 id="faucet">Get coins</h2>
@@ -55,6 +59,14 @@ ${response === undefined ? "" : `<p role="status">${statusMessage(response)}</p>
 </main>
 </html>
 `;
+}
+
+function describeTour({ hasWebApps, needsCredentials }: LandingPageOptions): string {
+  if (!hasWebApps)
+    return "The live tour is not available, because this network was started without the web apps.";
+  if (needsCredentials)
+    return "The live tour is not available, because this network's Fog requires credentials. To see it, restart the devnet without <code>--fog-token-secret</code>.";
+  return 'The <a href="/">live tour</a> follows a private payment from phone to phone.';
 }
 
 function statusMessage({ status, body }: FaucetResponse): string {

@@ -1,0 +1,49 @@
+import type { Step } from "../payment/progress.ts";
+
+interface StepText {
+  readonly name: string;
+  readonly role: string;
+  /** What the party learns on SGX hardware, then the emphasized part. Both must agree with docs/fog-privacy.md. */
+  readonly privacy: readonly [string, string];
+  /** The service that the step waits for. */
+  readonly service: string;
+}
+
+export const STEP_TEXTS: Readonly<Record<Step, StepText>> = {
+  report: {
+    name: "Fog report",
+    role: "publishes the key of Bob’s Fog",
+    privacy: ["The operator sees Alice’s IP address, but", "not which user she pays."],
+    service: "Fog report",
+  },
+  ledger: {
+    name: "Fog ledger",
+    role: "supplies decoys for her coin",
+    privacy: ["The operator learns her payment’s block, but", "not which coin she spends."],
+    service: "Fog ledger",
+  },
+  validators: {
+    name: "Validators",
+    role: "check her signed transaction",
+    privacy: ["Operators see her IP address, but", "not the ring, amount or recipient."],
+    service: "a validator",
+  },
+  block: {
+    name: "Block",
+    role: "is public and final",
+    privacy: ["Anyone can read the block, but", "not who paid whom or how much."],
+    service: "the validators to agree",
+  },
+  ingest: {
+    name: "Fog ingest",
+    role: "stores a record that only Bob can find",
+    privacy: ["Only the enclave learns the recipient, and it", "never learns the amount."],
+    service: "Fog ingest",
+  },
+  view: {
+    name: "Fog view",
+    role: "answers Bob’s regular query",
+    privacy: ["The operator sees Bob’s IP address, but", "not which records he receives."],
+    service: "Fog view and Fog ledger",
+  },
+};

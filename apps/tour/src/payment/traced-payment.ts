@@ -1,0 +1,197 @@
+import { type Payment, requestTestFunds } from "@mobilecoin-ts/client/worker";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
+import { signal } from "@preact/signals";
+import type { Observation } from "../phones/observation.ts";
+import { findOutput, isIngested, readBlockCount } from "./devnet.ts";
+import { poll } from "./poll.ts";
+import { AMOUNT, findProblem, type Progress, type Step } from "./progress.ts";
+import type { Session } from "./session.ts";
+
+/** The balance below which Alice uses the faucet. It leaves 1 MOB for the fee. */
+const MIN_BALANCE = AMOUNT + 10n ** 12n;
+
+/** One payment from Alice to Bob. Each step is recorded when the event that completes it is observed. */
+export class TracedPayment {
+  readonly progress = signal<Progress>({ times: {} });
+  readonly #session: Session;
+  readonly #stopping = new AbortController();
+  readonly #stopped: AbortSignal;
+  #startedAt = performance.now();
+
+  constructor(session: Session) {
+    this.#session = session;
+    this.#stopped = AbortSignal.any([session.ended, this.#stopping.signal]);
+  }
+
+  /** Sends the payment. Resolves once both wallets have it, it has failed, or the session has ended. */
+  async run(): Promise<void> {
+    const { alice, bob } = this.#session;
+    try {
+      await abortable(this.#pay(), this.#stopped);
+    } catch (error) {
+      await this.#session.checkChain(error);
+      this.#update({ failure: reasonOf(error) });
+      this.stop();
+    } finally {
+      alice.onObservation = undefined;
+      bob.onObservation = undefined;
+      this.#session.onBobEvent = undefined;
+    }
+  }
+
+  /** Stops all polling. A submitted transaction is not affected. */
+  stop(): void {
+    this.#stopping.abort();
+  }
+
+  async #pay(): Promise<void> {
+    const { alice, bob } = this.#session;
+    await this.#session.checkChain();
+    await this.#retry(() => this.#fund());
+
+    if (alice.report !== undefined) this.#complete("report", { report: { ...alice.report, isCached: true } });
+    alice.onObservation = (observation) => this.#observeAlice(observation);
+    bob.onObservation = (observation) => this.#observeBob(observation);
+    const payee = { to: String(bob.wallet.address), amount: { value: AMOUNT, tokenId: 0n } };
+    const prepared = await this.#retry(() => alice.wallet.prepare(payee));
+    this.#update({ transaction: { fee: prepared.fee, keyImages: prepared.keyImages.map(bytesToHex) } });
+
+    const onRetry = (error: unknown) => {
+      if (this.progress.value.times.validators === undefined) this.#update({ problem: findProblem(error) });
+    };
+    const payment = await this.#retry(() => alice.wallet.submit(prepared.id, { onRetry }));
+    this.#complete("validators");
+
+    // Bob can receive the payment before Alice's wallet confirms it, so these do not wait for each other.
+    await Promise.all([this.#followBlock(payment), this.#receive(payment), this.#confirm(payment)]);
+  }
+
+  /** Syncs Alice, and uses the faucet if her balance is too low. Returns true once she can pay. */
+  async #fund(): Promise<true | undefined> {
+    const { alice } = this.#session;
+    if ((await alice.sync()) >= MIN_BALANCE) return true;
+
+    const paid = new AbortController();
+    // This only names the service that delays the faucet, so its failure or cancellation is harmless.
+    this.#followFaucet(AbortSignal.any([paid.signal, this.#stopped])).catch(() => {});
+    try {
+      await requestTestFunds(alice.wallet.address, { url: location.origin, signal: this.#stopped });
+    } finally {
+      paid.abort();
+      this.#update({ funding: undefined });
+    }
+    // The faucet's own payment is not part of the measurement.
+    this.#startedAt = performance.now();
+    return undefined;
+  }
+
+  async #followFaucet(signal: AbortSignal): Promise<void> {
+    this.#update({ funding: "block" });
+    const nextBlock = await readBlockCount();
+    await poll(async () => (await readBlockCount()) > nextBlock || undefined, signal);
+    if (!signal.aborted) this.#update({ funding: "ingest" });
+    await poll(async () => (await isIngested(nextBlock)) || undefined, signal);
+    if (!signal.aborted) this.#update({ funding: "view" });
+  }
+
+  #observeAlice(observation: Observation): void {
+    if (observation.kind === "report")
+      this.#complete("report", { report: { ...observation.report, isCached: false } });
+    if (observation.kind !== "call") return;
+    if (observation.method === "GetOutputs") this.#complete("ledger", { ringBytes: observation.received });
+    if (observation.method === "ClientTxPropose") this.#update({ proposalBytes: observation.sent });
+  }
+
+  #observeBob(observation: Observation): void {
+    if (observation.kind !== "call" || observation.method !== "Query") return;
+    this.#update({ queryBytes: Math.max(observation.received, this.progress.value.queryBytes ?? 0) });
+  }
+
+  async #followBlock(payment: Payment): Promise<void> {
+    const [paid] = await payment.outputs();
+    if (paid === undefined) throw new Error("the payment has no output for Bob");
+    const publicKey = bytesToHex(paid.publicKey);
+    const output = await this.#watch("block", () => findOutput(publicKey));
+    this.#complete("block", { output });
+
+    // Slower validators sign later. This only updates their count, so its failure or cancellation is harmless.
+    poll(async () => {
+      const latest = await findOutput(publicKey);
+      if (latest !== undefined) this.#update({ output: latest });
+      return latest?.isComplete || undefined;
+    }, this.#stopped).catch(() => {});
+
+    await this.#watch("ingest", async () => (await isIngested(BigInt(output.blockIndex))) || undefined);
+    this.#complete("ingest");
+  }
+
+  /** Passes the receipt to Bob, as a chat message would, and checks it again after each of his wallet's events. */
+  async #receive(payment: Payment): Promise<void> {
+    const { alice, bob } = this.#session;
+    const [receipt] = await payment.receipts();
+    if (receipt === undefined) throw new Error("the payment has no receipt for Bob");
+    const message = { receipt: receipt.text, from: String(alice.wallet.address), messageId: payment.id };
+    for (;;) {
+      const nextEvent = new Promise<void>((resolve) => {
+        this.#session.onBobEvent = (event) => {
+          if (event.type === "unreachable") this.#update({ problem: findProblem(event.error) });
+          resolve();
+        };
+      });
+      const status = await bob.wallet.acceptReceipt(message);
+      if (status.state === "received") {
+        this.#session.onBobEvent = undefined;
+        return this.#complete("view", { received: status.amount.value, problem: undefined });
+      }
+      if (status.state !== "pending") throw new Error(`Bob's wallet reports the receipt as ${status.state}`);
+      await nextEvent;
+    }
+  }
+
+  async #confirm(payment: Payment): Promise<void> {
+    await this.#retry(() => payment.confirmed());
+    this.#session.alice.showBalance();
+    this.#update({ isPaid: true });
+  }
+
+  /** Repeats a wallet call for as long as it returns undefined or fails because of a service. Throws any other error. */
+  async #retry<T>(call: () => Promise<T | undefined>): Promise<T> {
+    const result = await poll(async () => {
+      try {
+        return await call();
+      } catch (error) {
+        const problem = findProblem(error);
+        if (problem === undefined) throw error;
+        await this.#session.checkChain(error);
+        this.#update({ problem });
+        return undefined;
+      }
+    }, this.#stopped);
+    this.#update({ problem: undefined });
+    return result;
+  }
+
+  /** Polls one of the devnet's routes for a step's result. A failed request is shown at that step, and repeated. */
+  #watch<T>(step: Step, read: () => Promise<T | undefined>): Promise<T> {
+    return poll(async () => {
+      try {
+        const result = await read();
+        if (this.progress.value.problem?.step === step) this.#update({ problem: undefined });
+        return result;
+      } catch (error) {
+        this.#update({ problem: { step, message: `the devnet is not responding (${reasonOf(error)})` } });
+        return undefined;
+      }
+    }, this.#stopped);
+  }
+
+  #complete(step: Step, facts: Partial<Progress> = {}): void {
+    const time = performance.now() - this.#startedAt;
+    this.#update({ ...facts, times: { ...this.progress.value.times, [step]: time } });
+  }
+
+  #update(facts: Partial<Progress>): void {
+    this.progress.value = { ...this.progress.value, ...facts };
+  }
+}
