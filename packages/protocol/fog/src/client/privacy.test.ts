@@ -53,6 +53,8 @@ class ObservedFog {
   wallet: FogAccount;
   /** Whether Fog view reports its blocks without their records. */
   withholdsRecords = false;
+  /** The service whose calls fail. */
+  failing: string | undefined;
   #messages: string[] = [];
   #bytes = 0;
 
@@ -105,6 +107,7 @@ class ObservedFog {
   #observed(service: string, call: EnclaveCall): EnclaveCall {
     return async (request, options) => {
       const { plaintext, aad = new Uint8Array(0) } = request;
+      if (service === this.failing) throw new Error("unavailable");
       const response = await call(request, options);
       this.#messages.push(`${service} ${bytesToHex(aad)} ${plaintext.length}/${response.length}`);
       this.#bytes += aad.length + plaintext.length + response.length;
@@ -279,6 +282,18 @@ describe("an observer of announced syncs", () => {
       expect(seen.blockCount).toBe(2n);
     },
   );
+
+  test.each(["view", "ledger"] as const)("cannot distinguish them after %s has failed", async (service) => {
+    const seen = await compare(async (fog, hits) => {
+      fog.append(hits);
+      fog.failing = service;
+      await expect(fog.sync(2n)).rejects.toThrow("unavailable");
+      expect(fog.wallet.snapshot.blockCount).toBe(1n);
+      fog.failing = undefined;
+      return [await fog.sync()];
+    });
+    expect(seen.blockCount).toBe(2n);
+  });
 
   test("cannot distinguish them in the first block of a new egress key", async () => {
     const seen = await compare(async (fog, hits) => {
