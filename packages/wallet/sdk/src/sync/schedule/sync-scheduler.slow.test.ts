@@ -476,12 +476,12 @@ describe("a payment after a quote", () => {
     return { ...following, payee, readCalls };
   }
 
-  test("needs only the rings and the proposal, and no sync until the next block", async () => {
+  test("needs no headers and no sync until the next block", async () => {
     const { server, readCalls } = await review();
     await advance(4);
-    expect((await readCalls()).sort()).toEqual(["Auth", "ClientTxPropose", "GetOutputs"]);
+    expect((await readCalls()).sort()).toEqual(["Auth", "ClientTxPropose", "GetLastBlockInfo", "GetOutputs"]);
     await advance(4);
-    expect(server.calls).toHaveLength(3);
+    expect(server.calls).toHaveLength(4);
   });
 
   test("requests the rings and attests the node while the payee's report is outstanding", async () => {
@@ -552,12 +552,28 @@ describe("a payment after a quote", () => {
     expect((await wallet.pay({ ...payee, amount: 90n * MOB })).status.state).toBe("underWay");
   });
 
-  test("is rebuilt with a sync if the fee has changed", async () => {
-    const { memory, readCalls } = await review();
+  test("is not sent if the fee has risen above its limit, and otherwise has the new fee", async () => {
+    const { wallet, memory, payee } = await review();
     memory.minimumFees = new Map([[0n, 2n * FEE]]);
+    await expect(wallet.pay(payee, { maxFee: FEE })).rejects.toMatchObject({
+      code: "FeeTooHigh",
+      data: { outcome: "unpaid" },
+    });
+    await wallet.quote(payee);
+    memory.minimumFees = new Map([[0n, 3n * FEE]]);
+    await wallet.pay(payee);
+    expect(memory.proposed.map(({ prefix }) => prefix.fee)).toEqual([3n * FEE]);
+  });
+
+  test("is rebuilt after a sync if another device has spent its input in an unannounced block", async () => {
+    const { wallet, memory, account, payee, readCalls } = await review();
     memory.fate = "appended";
-    expect(await readCalls()).toEqual(FULL_PATH);
-    expect(memory.proposed.map(({ prefix }) => prefix.fee)).toEqual([FEE, 2n * FEE]);
+    await using other = await openWallet({ account, network: memory.fog });
+    await other.pay(payee);
+    const calls = readCalls(() => wallet.pay(payee, { idempotencyKey: "rent" }));
+    await expect.poll(() => advance(0.5).then(() => memory.proposed.length)).toBe(3);
+    expect(await calls).toEqual(FULL_PATH);
+    expect((await wallet.sync()).balance().total).toBe(1n + 40n * MOB - 2n * (MOB + FEE));
   });
 
   test("does not repeat a key that another device has paid in an unannounced block", async () => {
