@@ -8,6 +8,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } fr
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { findNode, linkPinnedNode, pinnedNode } from "./pinned-node/find-node.mjs";
+import { describeInstall } from "./pinned-node/install-progress.mjs";
 import { npmCommand } from "./pinned-node/npm-command.mjs";
 
 // Without a listener, Node.js opens an unauthenticated debugger on this signal.
@@ -136,15 +137,11 @@ function npmInstall() {
       "--engine-strict=false",
     ]),
   );
-  const total = Object.keys(
-    JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8")).packages,
-  ).length;
+  const { packages } = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8"));
   const start = Date.now();
   const ticker = setInterval(() => {
     const seconds = Math.round((Date.now() - start) / 1000);
-    process.stderr.write(
-      `  ${seconds} s: ${Math.min(installedCount(), total)} of at most ${total} packages\n`,
-    );
+    process.stderr.write(`  ${seconds} s: ${describeInstall(root, packages)}\n`);
   }, 5000);
   return new Promise((resolve) => {
     child.once("error", (error) => {
@@ -157,15 +154,6 @@ function npmInstall() {
       resolve(code === 0);
     });
   });
-}
-
-function installedCount() {
-  const modules = join(root, "node_modules");
-  if (!existsSync(modules)) return 0;
-  return readdirSync(modules)
-    .filter((name) => !name.startsWith("."))
-    .map((name) => (name.startsWith("@") ? readdirSync(join(modules, name)).length : 1))
-    .reduce((sum, count) => sum + count, 0);
 }
 
 /**
