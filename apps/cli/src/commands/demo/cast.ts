@@ -5,10 +5,12 @@ import {
   type Devnet,
   devnetAccount,
   devnetAccountName,
+  devnetFogAccount,
+  devnetFogAccountName,
 } from "@mobilecoin-ts/devnet";
 import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import { count, milliseconds, type Narrator, timed } from "./narrator.ts";
+import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
 /** An account in the demo, with its wallet. */
 export interface Actor {
@@ -20,6 +22,8 @@ export interface Actor {
 /** The accounts in the demo: the network's funded accounts, and a new account that starts with no funds. */
 export interface Cast {
   readonly funded: readonly Actor[];
+  /** The funded Fog accounts. Their wallets here read the ledger, which checks the results that Fog reports. */
+  readonly phones: { readonly alice: Actor; readonly bob: Actor };
   readonly newcomer: Actor;
   /** Addresses by name, as in a wallet's contacts. */
   readonly contacts: ReadonlyMap<string, PublicAddress>;
@@ -29,15 +33,14 @@ export function mobOf({ wallet }: Actor): bigint {
   return wallet.balances().get(MOB_TOKEN_ID) ?? 0n;
 }
 
-export function allActors({ funded, newcomer }: Cast): readonly Actor[] {
-  return [...funded, newcomer];
+export function allActors({ funded, phones, newcomer }: Cast): readonly Actor[] {
+  return [...funded, phones.alice, phones.bob, newcomer];
 }
 
 /** Creates the demo accounts, scans the ledger with their view keys, and prints their balances. */
 export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise<Cast> {
-  narrator.step("A local network and its accounts");
   narrator.say(
-    `Started a temporary network of ${count(devnet.plan.nodes.length, "validator")}, each with its own ledger and a simulated enclave in a worker thread.`,
+    `Started a temporary network with Fog and ${count(devnet.plan.nodes.length, "validator")}, each with its own ledger and a simulated enclave in a worker thread.`,
   );
   narrator.say(
     `Block 0 assigns all MOB to the accounts of this public recovery phrase (${DEVNET_TEST_PHRASE.split(" ").length} words; never use it elsewhere):`,
@@ -53,9 +56,13 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
   const funded = Array.from({ length: DEVNET_ACCOUNT_COUNT }, (_, i) =>
     actor(devnetAccountName(i), devnetAccount(i)),
   );
+  const { fog } = devnet;
+  expectThat(fog !== undefined, "the network runs Fog");
+  const phone = (index: number) => actor(devnetFogAccountName(index), devnetFogAccount(index, fog.info));
   const newcomer = actor("newcomer", AccountKey.random());
   const cast = {
     funded,
+    phones: { alice: phone(0), bob: phone(1) },
     newcomer,
     contacts: new Map([...funded, newcomer].map(({ name, wallet }) => [name, wallet.address])),
   };
@@ -68,7 +75,7 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
     );
   }
   narrator.say(
-    `Scanned ${count(devnet.store.txOutCount(), "output")} with ${count(cast.funded.length + 1, "view key")} in ${milliseconds(ms)}.`,
+    `Scanned ${count(devnet.store.txOutCount(), "output")} with ${count(allActors(cast).length, "view key")} in ${milliseconds(ms)}.`,
   );
   return cast;
 }

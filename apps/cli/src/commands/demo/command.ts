@@ -7,7 +7,7 @@ import { printLine } from "../../terminal/terminal.ts";
 export function addDemoCommand(program: Command, { terminal }: CommandContext): void {
   program
     .command("demo")
-    .description("run an unattended tour: send private payments and watch nodes reject attacks")
+    .description("run an unattended tour: pay through Fog, attest enclaves and watch nodes reject attacks")
     .option("--archive <files...>", "archive files of real blocks to verify, in chain order")
     .addHelpText("after", examples("mobilecoin demo", "mobilecoin demo --archive 0000000000000001.pb"))
     .action(async ({ archive = [] }: { readonly archive?: readonly string[] }) => {

@@ -9,7 +9,7 @@ import type { Paid } from "./payments.ts";
 
 /** Shows a payment from three points of view: an outsider's, the payer's and the payee's. */
 export function showViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: Paid): void {
-  narrator.step("Who can see what in the first payment");
+  narrator.step(`Who can see what in the payment to ${paid.payee.name}`);
   showOutsiderView(narrator, devnet, paid);
   showPayerView(narrator, cast, paid);
   showPayeeView(narrator, cast, paid);

@@ -9,8 +9,8 @@ import { type BlockIndex, RING_SIZE, txCodec } from "@mobilecoin-ts/transaction"
 import { type Actor, type Cast, mobOf } from "./cast.ts";
 import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
-/** The maximum delay between the first and the last node confirming a payment, in milliseconds. */
-const LAG_LIMIT_MS = 120_000;
+/** The maximum delay until every node and Fog have a confirmed payment, in milliseconds. */
+export const LAG_LIMIT_MS = 120_000;
 
 /** A confirmed payment. */
 export interface Paid {
@@ -23,8 +23,8 @@ export interface Paid {
 
 /** Sends a payment to the new account, which then sends part of it back. Returns the first payment. */
 export async function showPayments(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<Paid> {
-  narrator.step("Private payments");
-  const payer = cast.funded[1]!;
+  narrator.step("Payments between wallets that read the ledger");
+  const payer = cast.funded[2]!;
   const outbound = await pay(narrator, devnet, payer, cast.newcomer, parseTokenAmount("1250.25"));
   await pay(narrator, devnet, cast.newcomer, payer, parseTokenAmount("250.125"));
   return outbound;

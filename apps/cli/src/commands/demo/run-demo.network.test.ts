@@ -3,9 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { PROPOSE_TX_RESULTS } from "@mobilecoin-ts/consensus";
-import { consensusEnclaveBundle } from "@mobilecoin-ts/consensus/enclave";
 import { encodeArchiveBlock, sampleLedger } from "@mobilecoin-ts/ledger";
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { CliError } from "../../core/cli-error.ts";
 import { runDemo } from "./run-demo.ts";
 import { findVectorsDirectory } from "./vectors-directory.ts";
@@ -16,9 +15,6 @@ const NO_VECTORS = "optional third-party vectors not found (set MOBILECOIN_VECTO
 let directory: string;
 let lines: string[];
 const print = (line: string): void => void lines.push(line);
-
-// The only entry that remains in the temporary directory, for reuse by the next network.
-beforeAll(() => consensusEnclaveBundle());
 
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), "demo-test-"));
@@ -61,8 +57,16 @@ function expectFullDemo(): void {
   expect(text).toMatch(/spends one of these 11 outputs, by global index: (\d+, ){10}\d+/);
   expect(text).toMatch(/received 1 250\.25 MOB in output \d+/);
   expect(text).toMatch(/change 3 904 999\.7496 MOB in output \d+, with a destination memo/);
-  expect(text).toContain("4 blocks verified from the origin");
-  expect(text).toContain("Total: 250 000 000 MOB, including 0.0012 MOB in fees");
+  expect(text).toMatch(
+    /Fog report: .*Fog ledger: .*Validators: .*Block \d+: .*Fog ingest: .*Fog view: Bob finds 12\.5 MOB/s,
+  );
+  const measurements = [...text.matchAll(/attested the .+ enclave: measurement ([0-9a-f]{16})/g)];
+  expect(new Set(measurements.map(([, measurement]) => measurement)).size).toBe(4);
+  expect(text).toContain("These enclaves are simulated");
+  expect(text).toMatch(/fog-1 +1 000 012\.5 MOB/);
+  // The two payments that fund the Fog accounts can share a block.
+  expect(text).toMatch(/ [67] blocks verified from the origin/);
+  expect(text).toContain("Total: 250 000 000 MOB, including 0.0024 MOB in fees");
   expect(lines.at(-1)).toMatch(/^All checks passed in \d+ ms\.$/);
 }
 
@@ -84,7 +88,8 @@ describe("demo", () => {
     await runDemo({ archives: [], vectors: directory, print });
     expect(lines.join("\n")).toMatch(/^\s*1\. A local network/);
     expectFullDemo();
-    expect(readdirSync(temporary)).toEqual([]);
+    // The enclave bundles remain, for reuse by the next network.
+    expect(readdirSync(temporary).filter((name) => !name.startsWith("mobilecoin-enclaves-"))).toEqual([]);
   });
 
   test("verifies archive files and reports separate ranges of the chain", async () => {

@@ -6,6 +6,7 @@ import { CliError } from "../../core/cli-error.ts";
 import { showAttacks } from "./attacks.ts";
 import { introduceCast } from "./cast.ts";
 import { showClosingBalance } from "./closing-balance.ts";
+import { showFogPayment } from "./fog-payment.ts";
 import { milliseconds, Narrator, timed } from "./narrator.ts";
 import { showViews } from "./payment-views.ts";
 import { showPayments } from "./payments.ts";
@@ -43,8 +44,11 @@ export async function runDemo(options: DemoOptions): Promise<void> {
 async function playOnTemporaryNetwork(narrator: Narrator): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), "mobilecoin-demo-"));
   try {
-    await using devnet = await Devnet.start(directory);
+    // The heading comes first, because the network takes a few seconds to start.
+    narrator.step("A local network and its accounts");
+    await using devnet = await Devnet.start(directory, { fog: true, anyPorts: true });
     const cast = await introduceCast(narrator, devnet);
+    await showFogPayment(narrator, devnet, cast);
     const paid = await showPayments(narrator, devnet, cast);
     showViews(narrator, devnet, cast, paid);
     await showAttacks(narrator, devnet, cast);
