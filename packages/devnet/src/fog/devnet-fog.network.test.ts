@@ -65,7 +65,8 @@ test("apps and web pages can discover the network and get test funds", async () 
   ]) {
     const headers = { origin: "https://app.example", "access-control-request-method": "POST" };
     const preflight = await fetch(`http://${new URL(uri).host}/`, { method: "OPTIONS", headers });
-    expect(preflight.headers.get("access-control-allow-origin"), uri).toBe("*");
+    expect(preflight.headers.get("access-control-allow-origin"), uri).toBe(headers.origin);
+    expect(preflight.headers.get("access-control-allow-credentials"), uri).toBe("true");
   }
 
   const account = AccountKey.random();

@@ -39,10 +39,11 @@ const BEHIND_GRACE_MS = 2_000;
 
 /**
  * Returns the CORS policy of a devnet's nodes and Fog. It allows any origin, which is safe because nothing on a devnet
- * has value. With `MC_DEVNET_CORS=off` it allows none, like the public networks.
+ * has value. It also allows cookies, because a wallet first tries to send them, and browsers log every rejected attempt.
+ * With `MC_DEVNET_CORS=off` it allows none, like the public networks.
  */
 export function devnetCors(): CorsPolicy {
-  return { origins: process.env.MC_DEVNET_CORS === "off" ? [] : "*" };
+  return { origins: process.env.MC_DEVNET_CORS === "off" ? [] : "*", allowsAnyCookies: true };
 }
 
 /**

@@ -73,6 +73,8 @@ test("a wallet gets test funds and pays a Fog address through the one port, with
     },
   });
   expect(preflight.headers.get("access-control-allow-headers")).toMatch(/authorization/i);
+  expect(preflight.headers.get("access-control-allow-origin")).toBe("http://localhost:8081");
+  expect(preflight.headers.get("access-control-allow-credentials")).toBe("true");
 
   const urls = requests.mock.calls.map(([url]) => String(url));
   // The gateway runs in this process, so its own requests to the faucet are recorded too.

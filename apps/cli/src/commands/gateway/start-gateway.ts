@@ -36,7 +36,7 @@ export interface GatewayOptions extends RelayOptions {
   readonly pages?: string;
   /** Adds routes, which share the request rate limits. */
   readonly addRoutes?: (app: HttpApp) => void;
-  /** The origins of other web pages that may call the gateway, or `*` for all. Default: none. */
+  /** The origins of other web pages that may call the gateway and send cookies, or `*` for all. Default: none. */
   readonly allowedOrigins?: readonly string[];
   readonly host: string;
   readonly port: number;
@@ -153,10 +153,8 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const server = await startHttpServer({
     ...{ host, port, tls, app, logger, maxConnections: 10_000 + held.limit, requestTimeoutMs: 30_000 },
     ...{ allowedHosts: ["*"], allowedOrigins, allowsOwnOrigin: true },
-    // The wildcard does not cover `Authorization`.
-    corsHeaders: options.forwardsCredentials
-      ? { "access-control-allow-headers": "*, Authorization" }
-      : undefined,
+    // A wallet first tries to send cookies, and browsers log every rejected attempt.
+    corsHeaders: { "access-control-allow-credentials": "true" },
   });
   return {
     url: server.url,

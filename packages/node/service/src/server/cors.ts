@@ -9,6 +9,8 @@ import { normalizeOrigin } from "../http/request-policy.ts";
  */
 export interface CorsPolicy {
   readonly origins: "*" | readonly string[];
+  /** @internal Whether `*` also allows cookies. Any page can then use a visitor's cookies, so only a devnet sets it. */
+  readonly allowsAnyCookies?: boolean;
 }
 
 type Request = IncomingMessage | Http2ServerRequest;
@@ -19,20 +21,23 @@ const RESPONSE_HEADERS = connectCors.exposedHeaders.join(", ");
 const PREFLIGHT_SECONDS = "7200";
 
 /** Rewrites the origins as browsers send them, for example without a trailing slash. @throws ServiceError `AccessPolicy` */
-export function normalizeCors({ origins }: CorsPolicy): CorsPolicy {
-  return { origins: origins === "*" ? origins : origins.map(normalizeOrigin) };
+export function normalizeCors(policy: CorsPolicy): CorsPolicy {
+  const { origins } = policy;
+  return { ...policy, origins: origins === "*" ? origins : origins.map(normalizeOrigin) };
 }
 
 /** Sets the CORS headers if the request's origin is allowed, and returns whether it is. */
 export function writeCorsHeaders(policy: CorsPolicy, request: Request, response: Response): boolean {
   const origin = request.headers.origin;
   if (typeof origin !== "string") return false;
-  if (policy.origins !== "*") {
+  // Browsers reject a wildcard in the response to a request with cookies.
+  const isWildcard = policy.origins === "*" && policy.allowsAnyCookies !== true;
+  if (!isWildcard) {
     response.setHeader("vary", "Origin");
-    if (!policy.origins.includes(origin)) return false;
+    if (policy.origins !== "*" && !policy.origins.includes(origin)) return false;
     response.setHeader("access-control-allow-credentials", "true");
   }
-  response.setHeader("access-control-allow-origin", policy.origins === "*" ? "*" : origin);
+  response.setHeader("access-control-allow-origin", isWildcard ? "*" : origin);
   response.setHeader("access-control-expose-headers", RESPONSE_HEADERS);
   return true;
 }
