@@ -7,6 +7,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { PASSWORD, WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { startBlockingProxy } from "./blocking-proxy.ts";
 
 const chromiumPath = findChromium();
@@ -36,6 +37,26 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     apps = await RunningApps.start(chromiumPath ?? "");
   });
   afterAll(() => apps?.[Symbol.asyncDispose]());
+
+  test("offers the devnet's account devnet-1 as a test recipient, and logs no CORS error", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const logged: string[] = [];
+    page.on("console", (message) => logged.push(message.text()));
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    await wallet.getTestFunds();
+    await wallet.go("/pay");
+    await page.getByRole("button", { name: /devnet-1/ }).click();
+    await page.getByRole("textbox", { name: "Amount", exact: true }).fill("1");
+    await wallet.submitForReview();
+    await wallet.confirm();
+    await wallet.waitForStatus("confirmed");
+
+    const { out } = await mobilecoinHere(["activity", "devnet-1", "--data-dir", apps.dataDir]);
+    expect(out).toMatch(/received +1 MOB/);
+    expect(logged.filter((text) => text.includes("CORS"))).toEqual([]);
+  });
 
   test("enters each token's maximum after Max, and promises no privacy from simulated enclaves", async () => {
     await using visitor = await apps.newVisitor({ serviceWorkers: "block" });

@@ -15,6 +15,7 @@ export const messages = defineMessages("pay", {
   contacts: "Contacts",
   noContacts: "Paste a MobileCoin address or payment link, or scan a QR code.",
   ownAccounts: "Your accounts",
+  testRecipient: "Test recipient",
   otherWays: "Other ways to send",
   gift: "Gifts",
   giftDetail: "Send funds as a link, or claim a gift",

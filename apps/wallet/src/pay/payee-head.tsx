@@ -5,16 +5,18 @@ import type { Payee } from "../recipients/payee.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
 import { useOtherAccounts } from "./own-accounts.ts";
+import { listTestRecipients } from "./test-recipient.ts";
 import "./payee-head.css";
 
 /** Shows the recipient's name and expandable address, and lets the user save a new recipient as a contact. */
 export function PayeeHead({ payee }: { readonly payee: Payee }) {
-  const { people } = useSession();
+  const { people, network } = useSession();
   const accounts = [useAccount(), ...useOtherAccounts()];
   const [isNaming, setNaming] = useState(false);
   const contact = people.byAddressHash(payee.addressHash);
   const account = accounts.find(({ code }) => code === payee.address);
-  const known = account ?? contact;
+  const testRecipient = listTestRecipients(network).find(({ code }) => code === payee.address);
+  const known = account ?? contact ?? testRecipient;
   const canSave = known === undefined && !payee.isBurn;
   return (
     <div class="payee">
@@ -37,6 +39,7 @@ export function PayeeHead({ payee }: { readonly payee: Payee }) {
           {contact?.isVerified && <Seal small label={messages.verified} />}
         </span>
         {account !== undefined && <span class="quiet small">{messages.ownAccount}</span>}
+        {testRecipient !== undefined && <span class="quiet small">{messages.testRecipient}</span>}
         {canSave && !isNaming && (
           <Button kind="quiet" onClick={() => setNaming(true)}>
             {messages.saveContact}

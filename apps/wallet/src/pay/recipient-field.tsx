@@ -10,6 +10,7 @@ import { recentFirst } from "./recent-first.ts";
 import { RecipientList } from "./recipient-list.tsx";
 import { CodeReader } from "./scan/reader.ts";
 import { ScanSheet } from "./scan/scan-sheet.tsx";
+import { listTestRecipients } from "./test-recipient.ts";
 import "./recipient-field.css";
 
 export interface RecipientFieldProps {
@@ -34,6 +35,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
   const isSearch = text.trim() !== "";
   const contacts = contactsNamed(text, recentFirst(people.all.value, history));
   const accounts = contactsNamed(text, useOtherAccounts());
+  const testRecipients = contactsNamed(text, listTestRecipients(network));
 
   const handleInput = (input: Understood) => {
     setProblem(input.kind === "problem" ? input.problem : undefined);
@@ -103,14 +105,18 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
         spellcheck={false}
         autoFocus={matchMedia("(hover: hover)").matches}
         onKeyDown={({ key }) => {
-          const first = contacts[0] ?? accounts[0];
+          const first = contacts[0] ?? accounts[0] ?? testRecipients[0];
           if (key === "Enter" && isSearch && first !== undefined) setText(first.code);
         }}
         onPaste={(event) => handleTransfer(event, event.clipboardData)}
         suffix={<Button kind="quiet" icon="scan" label={messages.scan} onClick={() => setScanning(true)} />}
       />
       {problem === undefined && (
-        <RecipientList {...{ contacts, accounts, isSearch }} isName={name === text} onSelect={setText} />
+        <RecipientList
+          {...{ contacts, accounts, testRecipients, isSearch }}
+          isName={name === text}
+          onSelect={setText}
+        />
       )}
       {isScanning && (
         <ScanSheet

@@ -22,6 +22,7 @@ const MAX_RECENT = 8;
 export interface RecipientListProps {
   readonly contacts: readonly Contact[];
   readonly accounts: readonly OwnAccount[];
+  readonly testRecipients: readonly OwnAccount[];
   /** Whether the lists are filtered by a name. */
   readonly isSearch: boolean;
   /** Whether the text is known to be a name. Until then, it may be an address, which has no matches to announce. */
@@ -29,9 +30,10 @@ export interface RecipientListProps {
   readonly onSelect: (code: string) => void;
 }
 
-/** Lists contacts and the user's other accounts as recipients, each with its address because names can repeat. */
-export function RecipientList({ contacts, accounts, isSearch, isName, onSelect }: RecipientListProps) {
-  const count = contacts.length + accounts.length;
+/** Lists contacts, the user's other accounts and test recipients, each with its address because names can repeat. */
+export function RecipientList(props: RecipientListProps) {
+  const { contacts, accounts, testRecipients, isSearch, isName, onSelect } = props;
+  const count = contacts.length + accounts.length + testRecipients.length;
   useEffect(() => {
     if (isName) announce(messages.matches(count));
   }, [isName, count]);
@@ -63,6 +65,7 @@ export function RecipientList({ contacts, accounts, isSearch, isName, onSelect }
     <>
       {section(messages.contacts, contacts.slice(0, isSearch ? MAX_MATCHES : MAX_RECENT))}
       {section(messages.ownAccounts, accounts)}
+      {section(messages.testRecipient, testRecipients)}
     </>
   );
 }

@@ -94,6 +94,7 @@ export const pay: Pick<
     contacts: "Kontakte",
     noContacts: "Füge eine MobileCoin-Adresse oder einen Zahlungslink ein oder scanne einen QR-Code.",
     ownAccounts: "Deine Konten",
+    testRecipient: "Testempfänger",
     otherWays: "Weitere Möglichkeiten",
     gift: "Geschenke",
     giftDetail: "Geld per Link senden oder Geschenk einlösen",

@@ -94,6 +94,7 @@ export const pay: Pick<
     contacts: "Contactos",
     noContacts: "Pega una dirección de MobileCoin o un enlace de pago, o escanea un código QR.",
     ownAccounts: "Tus cuentas",
+    testRecipient: "Destinatario de prueba",
     otherWays: "Otras formas de enviar",
     gift: "Regalos",
     giftDetail: "Envía fondos con un enlace o canjea un regalo",

@@ -95,6 +95,7 @@ export const pay: Pick<
     contacts: "Contacts",
     noContacts: "Collez une adresse MobileCoin ou un lien de paiement, ou scannez un QR code.",
     ownAccounts: "Vos comptes",
+    testRecipient: "Destinataire de test",
     otherWays: "Autres modes d’envoi",
     gift: "Cadeaux",
     giftDetail: "Envoyer des fonds par lien ou récupérer un cadeau",

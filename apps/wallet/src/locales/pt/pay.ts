@@ -91,6 +91,7 @@ export const pay: Pick<
     contacts: "Contatos",
     noContacts: "Cole um endereço MobileCoin ou um link de pagamento, ou leia um QR Code.",
     ownAccounts: "Suas contas",
+    testRecipient: "Destinatário de teste",
     otherWays: "Outras formas de enviar",
     gift: "Presentes",
     giftDetail: "Envie dinheiro por link ou resgate um presente",
