@@ -3,6 +3,7 @@ import type { Readable, Writable } from "node:stream";
 import { ReadStream } from "node:tty";
 import { CliError } from "../core/cli-error.ts";
 import { getRawStream } from "./escape-controls.ts";
+import { isInBackground, waitForForeground } from "./foreground.ts";
 
 interface LineReaderOptions {
   readonly input: Readable & { readonly isTTY?: boolean };
@@ -11,6 +12,8 @@ interface LineReaderOptions {
   readonly signal?: AbortSignal | undefined;
   /** Shows the prompt again after Ctrl-Z and `fg` (default: redraw the current line). */
   readonly onResume?: () => void;
+  /** Whether the process has other work, which must continue after Ctrl-Z and `bg`. By default, it stops until `fg`. */
+  readonly runsInBackground?: boolean;
 }
 
 /** The inputs that have a reader. If an input had two, one could echo the secret that the other reads. */
@@ -21,7 +24,8 @@ const busyInputs = new WeakSet<Readable>();
  *
  * @throws CliError if another prompt is reading the input
  */
-export function openLineReader({ input, output, signal, onResume }: LineReaderOptions): Interface {
+export function openLineReader(options: LineReaderOptions): Interface {
+  const { input, output, signal } = options;
   if (busyInputs.has(input)) {
     throw new CliError("this command needs to ask for input, but another prompt is using the terminal", {
       advice: "run the command in another terminal",
@@ -34,26 +38,43 @@ export function openLineReader({ input, output, signal, onResume }: LineReaderOp
   );
   busyInputs.add(input);
   lines.once("close", () => busyInputs.delete(input));
-  if (input instanceof ReadStream && lines.terminal)
-    handleJobControl(lines, input, onResume ?? (() => lines.prompt(true)));
+  if (input instanceof ReadStream && lines.terminal) handleJobControl(lines, input, options);
   return lines;
 }
 
 /** Replaces readline's handling of Ctrl-Z, which stops only this process and leaves the input paused after `fg`. */
-function handleJobControl(lines: Interface, input: ReadStream, onResume: () => void): void {
+function handleJobControl(lines: Interface, input: ReadStream, options: LineReaderOptions): void {
+  const { onResume = () => lines.prompt(true), runsInBackground = false } = options;
+  const mustLeaveTerminal = () => runsInBackground && isInBackground();
+  const closed = new AbortController();
+  let isWaiting = false;
+
   lines.on("SIGTSTP", () => {
     input.setRawMode(false);
     // Stop the whole job, as a terminal does. Otherwise, the shell would keep waiting for a parent such as npx.
     process.kill(0, "SIGTSTP");
     // Without job control, the signal is discarded and no SIGCONT follows.
-    input.setRawMode(true);
+    if (mustLeaveTerminal()) input.pause();
+    else input.setRawMode(true);
   });
 
-  const resume = () => {
+  const resume = async () => {
+    if (isWaiting) return;
+    if (mustLeaveTerminal()) {
+      isWaiting = true;
+      input.pause();
+      await waitForForeground(closed.signal);
+      isWaiting = false;
+      if (closed.signal.aborted) return;
+    }
+    if (runsInBackground) input.resume();
     // If another process stopped this one, the shell has reset the terminal, but Node.js still considers it raw.
     input.setRawMode(false).setRawMode(true);
     onResume();
   };
   process.on("SIGCONT", resume);
-  lines.once("close", () => process.off("SIGCONT", resume));
+  lines.once("close", () => {
+    process.off("SIGCONT", resume);
+    closed.abort();
+  });
 }

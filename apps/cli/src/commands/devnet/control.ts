@@ -1,4 +1,4 @@
-import type { FogFault, NetworkCommand } from "@mobilecoin-ts/devnet";
+import type { commandDevnet, FogFault, NetworkCommand } from "@mobilecoin-ts/devnet";
 import {
   DEFAULT_SNAPSHOT_NAME,
   FOG_FAULTS,
@@ -18,6 +18,10 @@ import { Progress } from "../../terminal/progress.ts";
 import { printJson, printLine } from "../../terminal/terminal.ts";
 import { STATUS_COLUMNS, showStatus, statusLines } from "./status.ts";
 
+const DELAY_HINT =
+  "Waiting for the network, which may still be starting. If you suspended it with Ctrl-Z, run fg or bg there.\n";
+const DELAY_HINT_MS = 3_000;
+
 interface StatusOptions extends SharedOptions {
   readonly watch?: boolean;
 }
@@ -33,6 +37,16 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
     const options = command.optsWithGlobals<Options>();
     return { ...options, dataDir: dataDirFor(context, options.dataDir) };
   };
+  const explainDelay = <Result>(request: Promise<Result>): Promise<Result> => {
+    const timer = setTimeout(() => terminal.err.write(DELAY_HINT), DELAY_HINT_MS);
+    return request.finally(() => clearTimeout(timer));
+  };
+  /** Sends a command. It can take long on a healthy network, so only a slow response to a probe is reported. */
+  const send: typeof commandDevnet = async (dataDir, ...request) => {
+    const { findNode } = await import("@mobilecoin-ts/devnet/internal");
+    await explainDelay(findNode(dataDir));
+    return (await import("@mobilecoin-ts/devnet")).commandDevnet(dataDir, ...request);
+  };
 
   addJsonOption(addDataDirOption(devnet.command("status")))
     .description("show the status of each node in the running network")
@@ -42,7 +56,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       const { dataDir, watch, json } = optionsOf<StatusOptions>(command);
       const { DevnetError, devnetStatus } = await import("@mobilecoin-ts/devnet");
       const { interruptible } = await import("../../core/interruptible.ts");
-      const nodes = await devnetStatus(dataDir);
+      const nodes = await explainDelay(devnetStatus(dataDir));
       if (json === true) return printJson(terminal, nodes);
       if (watch !== true) {
         for (const line of statusLines(nodes)) printLine(terminal, line);
@@ -51,7 +65,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       const stopped = new AbortController();
       const statusNow = async () => {
         try {
-          return await devnetStatus(dataDir);
+          return await explainDelay(devnetStatus(dataDir));
         } catch (error) {
           if (!(error instanceof DevnetError)) throw error;
           stopped.abort();
@@ -59,12 +73,9 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
         }
       };
       await interruptible("the network is still running", (signal) =>
-        showStatus(
-          terminal,
-          statusNow,
-          AbortSignal.any([signal, stopped.signal]),
+        showStatus(terminal, statusNow, AbortSignal.any([signal, stopped.signal]), [
           "Press Ctrl-C to exit. The network keeps running.",
-        ),
+        ]),
       );
       if (stopped.signal.aborted) printLine(terminal, "The network has stopped.");
     });
@@ -77,10 +88,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       // At the network's own prompt, this command must finish before the network can stop.
       if (context.running?.dataDir === dataDir) return void process.emit("SIGTERM");
       const { stopDevnet } = await import("@mobilecoin-ts/devnet/internal");
-      const hint =
-        "Waiting for the network, which may still be starting. If you suspended it with Ctrl-Z, run fg there.\n";
-      const timer = setTimeout(() => terminal.err.write(hint), 3_000);
-      const wasRunning = await stopDevnet(dataDir).finally(() => clearTimeout(timer));
+      const wasRunning = await explainDelay(stopDevnet(dataDir));
       printLine(terminal, wasRunning ? "The network has stopped." : `No network is running in ${dataDir}.`);
     });
 
@@ -90,13 +98,12 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
     .addHelpText("after", examples("mobilecoin devnet mine 1000"))
     .action(async (count: number, _options: SharedOptions, command: Command) => {
       const { dataDir, json } = optionsOf(command);
-      const { commandDevnet } = await import("@mobilecoin-ts/devnet");
       const { interruptible } = await import("../../core/interruptible.ts");
       const blockIndex = await interruptible(
         "the blocks mined so far remain in the ledger",
         async (signal) => {
           using progress = new Progress();
-          return await commandDevnet(
+          return await send(
             dataDir,
             { command: "mine", count },
             {
@@ -121,12 +128,11 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       .addHelpText("after", examples(`mobilecoin devnet ${verb} "before checkout"`))
       .action(async (name: string, _options: SharedOptions, command: Command) => {
         const { dataDir, json } = optionsOf(command);
-        const { commandDevnet } = await import("@mobilecoin-ts/devnet");
         const { interruptible } = await import("../../core/interruptible.ts");
         if (json !== true) terminal.err.write(`A ${verb} restarts the network. Please wait.\n`);
         const blockIndex = await interruptible(
           `the network finishes the ${verb} if it has started it`,
-          (signal) => commandDevnet(dataDir, { command: verb, name }, { signal }),
+          (signal) => send(dataDir, { command: verb, name }, { signal }),
         );
         if (json === true) return printJson(terminal, { name, blockIndex });
         printLine(terminal, `${done} ${JSON.stringify(name)}. The latest block is ${blockIndex}.`);
@@ -149,8 +155,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
       .description(description)
       .action(async (...args: unknown[]) => {
         const command = args.at(-1) as Command;
-        const { commandDevnet } = await import("@mobilecoin-ts/devnet");
-        await commandDevnet(optionsOf(command).dataDir, commandOf(command.args));
+        await send(optionsOf(command).dataDir, commandOf(command.args));
         printLine(terminal, done(command.args));
       });
   };

@@ -2,6 +2,7 @@ import { onStopSignal } from "@mobilecoin-ts/service";
 import { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
+import { isInBackground, waitForForeground } from "../../terminal/foreground.ts";
 import { openLineReader } from "../../terminal/line-reader.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { addDevnetControlCommands } from "./control.ts";
@@ -9,6 +10,9 @@ import { splitWords } from "./split-words.ts";
 
 /** Runs one command entered at the prompt. */
 export type RunLine = (args: readonly string[], context: CommandContext) => Promise<void>;
+
+const HINT =
+  'Try: send --from devnet-0 --to devnet-1 --amount 12.5   ("help" lists commands, "status" shows nodes, "exit" quits)';
 
 /** The text before the arguments in a pasted line: a shell's `$`, this prompt, or a way to run `mobilecoin`. */
 const PASTED_PREFIX =
@@ -32,11 +36,32 @@ export function parsePromptLine(line: string, context: CommandContext): string[]
   return isDevnetCommand(words[0]) ? ["devnet", ...words] : words;
 }
 
-/** Runs the prompt until end of input, `exit`, or Ctrl-C. */
-export async function runPrompt(context: CommandContext, runLine: RunLine): Promise<void> {
+/**
+ * Runs the prompt until end of input, `exit`, or Ctrl-C. Returns "endOfInput" if a file or a pipe ended without `exit`.
+ *
+ * @param lastLines The lines to print immediately before the first prompt.
+ */
+export async function runPrompt(
+  context: CommandContext,
+  runLine: RunLine,
+  lastLines: readonly string[],
+): Promise<"endOfInput" | "stopped"> {
   const isTerminal = process.stdin.isTTY === true;
-  const lines = openLineReader({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
+  const stopped = new AbortController();
   let isBusy = false;
+  using _ = onStopSignal((_again, signal) => {
+    if (signal === "SIGTERM" || !isTerminal || !isBusy) stopped.abort();
+  });
+  for (const line of isTerminal ? [HINT, ...lastLines] : lastLines) printLine(context.terminal, line);
+  if (isTerminal) await waitForForeground(stopped.signal);
+  if (stopped.signal.aborted) return "stopped";
+
+  const lines = openLineReader({
+    input: process.stdin,
+    output: isTerminal ? process.stdout : undefined,
+    signal: stopped.signal,
+    runsInBackground: true,
+  });
   let isClosed = false;
   /** The start of a command whose lines end with a backslash. */
   let continued = "";
@@ -48,14 +73,7 @@ export async function runPrompt(context: CommandContext, runLine: RunLine): Prom
     if (isBusy) process.emit("SIGINT");
     else lines.close();
   });
-  using _ = onStopSignal((_again, signal) => {
-    if (signal === "SIGTERM" || !isTerminal || !isBusy) lines.close();
-  });
   if (isTerminal) {
-    printLine(
-      context.terminal,
-      'Try: send --from devnet-0 --to devnet-1 --amount 12.5   ("help" lists commands, "status" shows nodes, "exit" quits)',
-    );
     lines.setPrompt("mobilecoin> ");
     lines.prompt();
   }
@@ -66,7 +84,7 @@ export async function runPrompt(context: CommandContext, runLine: RunLine): Prom
       if (continued !== "") continue;
       try {
         const words = parsePromptLine(text, context);
-        if (words[0] === "exit" || words[0] === "quit") break;
+        if (words[0] === "exit" || words[0] === "quit") return "stopped";
         isBusy = true;
         if (words.length > 0) await runLine(words, context);
       } catch (failure) {
@@ -76,8 +94,9 @@ export async function runPrompt(context: CommandContext, runLine: RunLine): Prom
       } finally {
         isBusy = false;
       }
-      if (isTerminal && !isClosed) lines.prompt();
+      if (isTerminal && !isClosed && !isInBackground()) lines.prompt();
     }
+    return isTerminal || stopped.signal.aborted ? "stopped" : "endOfInput";
   } finally {
     lines.close();
   }

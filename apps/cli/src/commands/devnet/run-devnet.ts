@@ -137,11 +137,19 @@ export async function runDevnet(
     printLine(context.terminal);
   }
   const inner = { ...context, running: { dataDir, ledger: devnet.ledger } };
+  const lastLines = devnet.fog === undefined ? [] : [`Open in your browser: ${devnetUrl}/`];
+  let hasInputEnded = false;
   if (!isStopRequested) {
-    if (options.prompt) await runPrompt(inner, runLine);
-    else await untilInterrupted(context.terminal, devnet, notices);
+    if (options.prompt) hasInputEnded = (await runPrompt(inner, runLine, lastLines)) === "endOfInput";
+    else await untilInterrupted(context.terminal, devnet, notices, lastLines);
   }
   printLine(context.terminal, "The network has stopped. Its ledgers remain in the data directory.");
+  if (hasInputEnded) {
+    printLine(
+      context.terminal,
+      "It stopped because its standard input ended. To keep it running in a script, pass --no-prompt.",
+    );
+  }
 }
 
 /** Returns the topology that the options select. @throws CliError; DevnetError `UnknownTopology` */
@@ -257,6 +265,7 @@ async function untilInterrupted(
   terminal: Terminal,
   devnet: Devnet,
   notices: readonly string[],
+  lastLines: readonly string[],
 ): Promise<void> {
   const stopped = new AbortController();
   using _ = onStopSignal(() => stopped.abort());
@@ -265,11 +274,11 @@ async function untilInterrupted(
       terminal,
       () => devnet.status(),
       stopped.signal,
-      "Press Ctrl-C to stop the network.",
+      ["Press Ctrl-C to stop the network.", ...lastLines],
       notices,
     );
   } else {
-    printLine(terminal, "Running. Press Ctrl-C to stop.");
+    for (const line of ["Running. Press Ctrl-C to stop.", ...lastLines]) printLine(terminal, line);
     await new Promise<void>((resolve) => stopped.signal.addEventListener("abort", () => resolve()));
   }
 }

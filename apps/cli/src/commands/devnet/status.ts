@@ -1,5 +1,6 @@
 import type { DevnetNodeStatus } from "@mobilecoin-ts/devnet";
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
+import { isInBackground } from "../../terminal/foreground.ts";
 import { type Terminal, tableLines, writeAndWait } from "../../terminal/terminal.ts";
 import { LivePage } from "./live-page.ts";
 
@@ -79,23 +80,25 @@ function agreementOf(running: readonly DevnetNodeStatus[]): string {
  * each update is appended to the output.
  *
  * @param status Returns the current status, or undefined to stop.
- * @param footer The usage hint shown on a terminal.
+ * @param footer The last lines shown on a terminal.
  * @param notices The messages shown below the table, oldest first.
  */
 export async function showStatus(
   { out }: Terminal,
   status: () => Promise<readonly DevnetNodeStatus[] | undefined>,
   signal: AbortSignal,
-  footer: string,
+  footer: readonly string[],
   notices: readonly string[] = [],
 ): Promise<void> {
-  const page = process.stdout.isTTY === true ? new LivePage(process.stdout) : undefined;
+  let page = process.stdout.isTTY === true ? new LivePage(process.stdout) : undefined;
   while (!signal.aborted) {
     const nodes = await status();
     if (nodes === undefined) return;
     const lines = [...statusLines(nodes), ...notices.slice(-MAX_NOTICES)];
     if (page === undefined) await writeAndWait(out, `${lines.join("\n")}\n\n`);
-    else page.show([...lines, footer]);
+    // A background job must not draw over the shell's output, and starts a new page when it returns.
+    else if (isInBackground()) page = new LivePage(process.stdout);
+    else page.show([...lines, ...footer]);
     await pause(systemClock, REFRESH_MS, signal);
   }
 }
