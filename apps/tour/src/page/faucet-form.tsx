@@ -1,4 +1,4 @@
-import { requestTestFunds } from "@mobilecoin-ts/client/worker";
+import { parseAmount, requestTestFunds } from "@mobilecoin-ts/client/worker";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { Button, Field } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
@@ -22,7 +22,10 @@ export function FaucetForm() {
     isBusy.value = true;
     result.value = "";
     try {
-      await requestTestFunds(address.value.trim(), { amount: amount.value.trim(), url: location.origin });
+      await requestTestFunds(address.value.trim(), {
+        amount: parseAmount(amount.value.trim() || "100", 0n),
+        url: location.origin,
+      });
       result.value = "Paid: the funds are now visible to the wallet.";
     } catch (error) {
       result.value = `Not paid: ${reasonOf(error)}.`;
@@ -34,7 +37,13 @@ export function FaucetForm() {
     <form id="faucet" class="faucet" ref={form} onSubmit={submit}>
       <h2>Get coins for your own wallet</h2>
       <Field label="Address" value={address.value} onInput={(text) => (address.value = text)} />
-      <Field label="Amount" value={amount.value} onInput={(text) => (amount.value = text)} />
+      <Field
+        label="Amount"
+        inputMode="decimal"
+        suffix="MOB"
+        value={amount.value}
+        onInput={(text) => (amount.value = text)}
+      />
       <Button type="submit" busy={isBusy.value}>
         Get coins
       </Button>

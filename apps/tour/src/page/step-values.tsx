@@ -14,6 +14,7 @@ interface StepValuesProps {
 export function StepValues({ step, progress, session }: StepValuesProps) {
   const { report, transaction, output, received } = progress;
   const attested = session.alice.enclaves.value;
+  const { validatorCount } = session.description;
   switch (step) {
     case "report":
       return (
@@ -51,7 +52,7 @@ export function StepValues({ step, progress, session }: StepValuesProps) {
             </Value>
           </dl>
           <p class="values">
-            <span>{`Signed by ${output?.signatureCount} of ${session.description.validatorCount} validators`}</span>
+            <span>{`Signed by ${output?.signatureCount} of ${validatorCount} ${validatorCount === 1 ? "validator" : "validators"}`}</span>
             <a href={`/explorer/#/blocks/${output?.blockIndex}`}>Open in the explorer</a>
           </p>
         </>

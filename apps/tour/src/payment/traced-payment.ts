@@ -68,27 +68,31 @@ export class TracedPayment {
   }
 
   /** Syncs Alice, and uses the faucet if her balance is too low. Returns true once she can pay. */
-  async #fund(): Promise<true | undefined> {
+  async #fund(): Promise<true> {
     const { alice } = this.#session;
     if ((await alice.sync()) >= MIN_BALANCE) return true;
 
+    // If the devnet has stopped responding, the request to the faucet reports that.
+    const nextBlock = await readBlockCount().catch(() => undefined);
     const paid = new AbortController();
     // This only names the service that delays the faucet, so its failure or cancellation is harmless.
-    this.#followFaucet(AbortSignal.any([paid.signal, this.#stopped])).catch(() => {});
+    if (nextBlock !== undefined)
+      this.#followFaucet(nextBlock, AbortSignal.any([paid.signal, this.#stopped])).catch(() => {});
     try {
       await requestTestFunds(alice.wallet.address, { url: location.origin, signal: this.#stopped });
+      // While Fog has an injected fault, the faucet responds before the wallet can find the coins.
+      await poll(async () => (await alice.sync()) >= MIN_BALANCE || undefined, this.#stopped);
     } finally {
       paid.abort();
       this.#update({ funding: undefined });
     }
     // The faucet's own payment is not part of the measurement.
     this.#startedAt = performance.now();
-    return undefined;
+    return true;
   }
 
-  async #followFaucet(signal: AbortSignal): Promise<void> {
+  async #followFaucet(nextBlock: bigint, signal: AbortSignal): Promise<void> {
     this.#update({ funding: "block" });
-    const nextBlock = await readBlockCount();
     await poll(async () => (await readBlockCount()) > nextBlock || undefined, signal);
     if (!signal.aborted) this.#update({ funding: "ingest" });
     await poll(async () => (await isIngested(nextBlock)) || undefined, signal);
@@ -155,8 +159,8 @@ export class TracedPayment {
     this.#update({ isPaid: true });
   }
 
-  /** Repeats a wallet call for as long as it returns undefined or fails because of a service. Throws any other error. */
-  async #retry<T>(call: () => Promise<T | undefined>): Promise<T> {
+  /** Repeats a wallet call for as long as it fails because of a service. Throws any other error. */
+  async #retry<T>(call: () => Promise<T>): Promise<T> {
     const result = await poll(async () => {
       try {
         return await call();
