@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { stopDevnet } from "./control/command-devnet.ts";
 import { Devnet } from "./devnet.ts";
-import { settledUrls } from "./fog/service-urls.ts";
+import { portOf, settledUrls } from "./fog/service-urls.ts";
 import { findBasePort, listPorts, moveToBasePort } from "./plan/base-port.ts";
 import { DEVNET_BLOCK_VERSION } from "./plan/choose-plan.ts";
 import type * as networkPlan from "./plan/network-plan.ts";
@@ -130,4 +130,23 @@ test("a base port moves every port, unless one is unusable or Fog addresses woul
   await expect(moveToBasePort(plan, 9700)).rejects.toThrow("port 9715 is in use");
   expect(() => listPorts(5990, 1)).toThrow("port 6000");
   expect(() => listPorts(65_530, 1)).toThrow("invalid base port");
+});
+
+test("without Fog, the home page says why there is no tour, until the network stops", async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), "devnet-no-fog-"));
+  onTestFinished(() => rmSync(dataDir, { recursive: true }));
+  // This range is below the one that `freePorts` uses.
+  const basePort = 9900;
+  const { app } = await settledUrls(undefined, { basePort, anyPorts: false, webApps: true });
+  {
+    await using _ = await Devnet.start(dataDir, {
+      topology: "single",
+      fog: false,
+      basePort,
+      webApps: dataDir,
+    });
+    expect(await (await fetch(app)).text()).toContain("started with <code>--no-fog</code>");
+    expect((await fetch(`${app}/network.json`)).status).toBe(404);
+  }
+  expect(await isFree(portOf(app))).toBe(true);
 });

@@ -20,7 +20,7 @@ import type { DevnetOptions } from "./devnet-options.ts";
 import { DevnetError } from "./error.ts";
 import type { DevnetFog } from "./fog/devnet-fog.ts";
 import { fogAccessOf, fogUrisOf, openFog, readFogTrust } from "./fog/fog-access.ts";
-import { settledUrls } from "./fog/service-urls.ts";
+import { portOf, settledUrls } from "./fog/service-urls.ts";
 import { openDatabase } from "./fog/start-fog.ts";
 import type { Faucet } from "./gateway/faucet.ts";
 import { syncLedgers, writeOriginBlocks } from "./ledger/devnet-ledger.ts";
@@ -177,15 +177,15 @@ export class Devnet implements AsyncDisposable {
     let plan = await startNodes(nodes, settled);
     finishRevert(dataDir);
     const ledger = parts.use(await NetworkAccess.open(plan));
+    const wanted = {
+      basePort: basePort ?? findBasePort(chosen),
+      anyPorts,
+      walletService: options.walletService,
+      webApps: options.webApps !== undefined,
+    };
     let services: Services | undefined;
     if (database !== undefined) {
       options.onProgress?.("Starting Fog and the services for apps");
-      const wanted = {
-        basePort: basePort ?? findBasePort(chosen),
-        anyPorts,
-        walletService: options.walletService,
-        webApps: options.webApps !== undefined,
-      };
       const urls = await settledUrls(plan.services, wanted);
       if (plan.services !== undefined && plan.services.fogReport !== urls.fogReport) {
         options.onWarning?.(
@@ -203,6 +203,11 @@ export class Devnet implements AsyncDisposable {
         options,
         async () => opening.devnet?.status() ?? [],
       );
+    } else if (wanted.webApps) {
+      const { app } = await settledUrls(plan.services, wanted);
+      const { serveNoFogPage } = await import("./gateway/no-fog-page.ts");
+      // The page is only an explanation, so the network starts even if another process has just taken its port.
+      parts.use(await serveNoFogPage(portOf(app)).catch(() => undefined));
     }
     opening.devnet = new Devnet({ plan, ledger }, services, options, nodes, parts.move());
     return opening.devnet;

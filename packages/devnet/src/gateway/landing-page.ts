@@ -36,16 +36,7 @@ const WEB_APPS = `
  * @param response The faucet's response, if the form was submitted.
  */
 export function landingPage(options: LandingPageOptions, response?: FaucetResponse): string {
-  return `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>Local MobileCoin network</title>
-<style>${STYLE}</style>
-<main>
-<h1>Local MobileCoin network</h1>
-<p>This network runs only on this machine, and its coins have no value.</p>
-<p>${describeTour(options)}</p>
+  return wrapPage(`<p>${describeTour(options)}</p>
 <dl>${options.hasWebApps ? WEB_APPS : ""}
 <dt><a href="/network.json">network.json</a></dt><dd>The configuration that apps need to connect</dd>
 </dl>
@@ -55,7 +46,25 @@ ${response === undefined ? "" : `<p role="status">${statusMessage(response)}</p>
 <label for="address">Address</label><input id="address" name="address" autocomplete="off" required>
 <label for="amount">Amount</label><input id="amount" name="amount" inputmode="decimal" autocomplete="off" value="100">
 <button>Get coins</button>
-</form>
+</form>`);
+}
+
+/** The home page of a network without Fog. */
+export const NO_FOG_PAGE =
+  wrapPage(`<p>The live tour is not available, because this network was started with <code>--no-fog</code>.
+Such a network also has no web wallet, explorer, faucet or <code>network.json</code>. To use them, restart the devnet without that flag.</p>`);
+
+function wrapPage(content: string): string {
+  return `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>Local MobileCoin network</title>
+<style>${STYLE}</style>
+<main>
+<h1>Local MobileCoin network</h1>
+<p>This network runs only on this machine, and its coins have no value.</p>
+${content}
 </main>
 </html>
 `;
