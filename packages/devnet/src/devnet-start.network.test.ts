@@ -137,7 +137,12 @@ test("without Fog, the home page says why there is no tour, until the network st
   onTestFinished(() => rmSync(dataDir, { recursive: true }));
   // This range is below the one that `freePorts` uses.
   const basePort = 9900;
-  const { app } = await settledUrls(undefined, { basePort, anyPorts: false, webApps: true });
+  const { app } = await settledUrls(undefined, {
+    basePort,
+    anyPorts: false,
+    walletService: false,
+    webApps: true,
+  });
   {
     await using _ = await Devnet.start(dataDir, {
       topology: "single",
