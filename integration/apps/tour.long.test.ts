@@ -75,6 +75,16 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     expect(await tour.finish()).toBe("12.5 MOB");
   });
 
+  test("reports a failing faucet on Alice's phone, and blames no validator", async () => {
+    await using tour = await open();
+    await tour.page.route("**/faucet", (route) => route.abort());
+    await tour.button.click();
+    await tour.phone("Alice").getByText("Waiting for the faucet:").waitFor();
+    expect(await tour.readStates()).not.toContain("waiting");
+    await tour.page.unroute("**/faucet");
+    expect(await tour.finish()).toBe("12.5 MOB");
+  });
+
   test("waits for a Fog report that passes attestation", async () => {
     await using tour = await open();
     await tour.pay();
@@ -114,7 +124,7 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
 
     await stopDevnet(apps.dataDir);
     await tour.button.click();
-    await tour.page.getByText(/^Waiting for Fog \w+.*:/).waitFor();
+    await tour.page.getByText(/^Waiting for Fog \w+.*: the devnet is not responding/).waitFor();
     const flags = [
       "--fresh",
       "--nodes",

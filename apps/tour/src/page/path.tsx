@@ -22,7 +22,7 @@ export function Path(props: PathProps) {
 }
 
 function PathStep({ step, progress, session }: PathProps & { readonly step: Step }) {
-  const { name, role, privacy, service } = STEP_TEXTS[step];
+  const { name, role, privacy, service = name } = STEP_TEXTS[step];
   const state = findStepState(progress, step);
   const isDone = state.kind === "done" && progress !== undefined && session !== undefined;
   const blockIndex = step === "block" ? progress?.output?.blockIndex : undefined;

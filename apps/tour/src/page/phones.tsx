@@ -42,8 +42,9 @@ export function AlicePhone({ tour, payments }: PhoneProps) {
 function describeAlice(tour: Tour, latest: Progress | undefined): string {
   const balance = tour.session.value?.alice.balance.value;
   if (balance === undefined) return "Opening both wallets…";
-  if (latest?.funding !== undefined)
-    return `The faucet is paying Alice. Waiting for ${STEP_TEXTS[latest.funding].service}…`;
+  if (latest?.faucetError !== undefined) return `Waiting for the faucet: ${latest.faucetError}`;
+  const awaited = latest?.funding && STEP_TEXTS[latest.funding];
+  if (awaited) return `The faucet is paying Alice. Waiting for ${awaited.service ?? awaited.name}…`;
   if (balance < AMOUNT) return "The faucet gives Alice test coins when you press Send.";
   return "This phone builds and signs the payment. Its keys never leave it.";
 }

@@ -5,22 +5,20 @@ interface StepText {
   readonly role: string;
   /** What the party learns on SGX hardware, then the emphasized part. Both must agree with docs/fog-privacy.md. */
   readonly privacy: readonly [string, string];
-  /** The service that the step waits for. */
-  readonly service: string;
+  /** The service that the step waits for, if that is not its name. */
+  readonly service?: string;
 }
 
 export const STEP_TEXTS: Readonly<Record<Step, StepText>> = {
   report: {
     name: "Fog report",
-    role: "publishes the key of Bob’s Fog",
+    role: "publishes a key for a hint about Bob",
     privacy: ["The operator sees Alice’s IP address, but", "not which user she pays."],
-    service: "Fog report",
   },
   ledger: {
     name: "Fog ledger",
     role: "supplies decoys for her coin",
-    privacy: ["The operator learns her payment’s block, but", "not which coin she spends."],
-    service: "Fog ledger",
+    privacy: ["The operator later learns her payment’s block, but", "not which coin she spends."],
   },
   validators: {
     name: "Validators",
@@ -38,7 +36,6 @@ export const STEP_TEXTS: Readonly<Record<Step, StepText>> = {
     name: "Fog ingest",
     role: "stores a record that only Bob can find",
     privacy: ["Only the enclave learns the recipient, and it", "never learns the amount."],
-    service: "Fog ingest",
   },
   view: {
     name: "Fog view",

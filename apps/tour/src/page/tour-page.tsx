@@ -20,7 +20,8 @@ export function TourPage({ tour }: { readonly tour: Tour }) {
           <h1>MobileCoin: private payments in a chat</h1>
           <p class="quiet">
             Phones cannot scan the whole ledger, so Fog finds their payments for them. Press Send to see what
-            each server would learn on SGX hardware.
+            each server would learn if it ran in an enclave: sealed memory on Intel SGX hardware, whose code a
+            phone verifies (attests) first.
           </p>
           <nav aria-label="This network">
             <a href="/wallet/">Wallet</a>

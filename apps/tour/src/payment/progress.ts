@@ -20,6 +20,7 @@ export interface Progress {
   readonly times: Readonly<Partial<Record<Step, number | undefined>>>;
   /** The step that the faucet's payment to Alice is waiting for. Her own payment starts afterwards. */
   readonly funding?: Step | undefined;
+  readonly faucetError?: string | undefined;
   readonly problem?: Problem | undefined;
   readonly report?: Report & { readonly isCached: boolean };
   readonly ringBytes?: number;

@@ -42,12 +42,13 @@ export class Session {
     return this.#ending.signal;
   }
 
-  /** Ends the session if a wallet's error, or the devnet's description, shows that the chain has changed. */
-  async checkChain(error?: unknown): Promise<void> {
+  /** Ends the session if a wallet's error, or the devnet's description, shows that the chain has changed. Returns whether the devnet responds. */
+  async checkChain(error?: unknown): Promise<boolean> {
     const isReverted = error instanceof SdkError && error.code === "StoredState";
     // A devnet that does not respond may return with the same chain.
-    const { identity } = await readDescription().catch(() => this.description);
-    if (isReverted || identity !== this.description.identity) this.#ending.abort();
+    const current = await readDescription().catch(() => undefined);
+    if (isReverted || (current && current.identity !== this.description.identity)) this.#ending.abort();
+    return current !== undefined;
   }
 
   /** Keeps Bob on the SDK's ordinary schedule. Syncing because of a receipt would show Fog who expects a payment. */

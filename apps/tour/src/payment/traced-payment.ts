@@ -10,6 +10,7 @@ import type { Session } from "./session.ts";
 
 /** The balance below which Alice uses the faucet. It leaves 1 MOB for the fee. */
 const MIN_BALANCE = AMOUNT + 10n ** 12n;
+const STOPPED = "the devnet is not responding. If it has stopped, run npm run devnet again.";
 
 /** One payment from Alice to Bob. Each step is recorded when the event that completes it is observed. */
 export class TracedPayment {
@@ -78,13 +79,16 @@ export class TracedPayment {
     // This only names the service that delays the faucet, so its failure or cancellation is harmless.
     if (nextBlock !== undefined)
       this.#followFaucet(nextBlock, AbortSignal.any([paid.signal, this.#stopped])).catch(() => {});
+    const request = () =>
+      requestTestFunds(alice.wallet.address, { url: location.origin, signal: this.#stopped });
+    const showError = (error: unknown) => void this.#update({ faucetError: reasonOf(error) });
     try {
-      await requestTestFunds(alice.wallet.address, { url: location.origin, signal: this.#stopped });
+      await poll(() => request().then(() => true, showError), this.#stopped);
       // While Fog has an injected fault, the faucet responds before the wallet can find the coins.
       await poll(async () => (await alice.sync()) >= MIN_BALANCE || undefined, this.#stopped);
     } finally {
       paid.abort();
-      this.#update({ funding: undefined });
+      this.#update({ funding: undefined, faucetError: undefined });
     }
     // The faucet's own payment is not part of the measurement.
     this.#startedAt = performance.now();
@@ -167,8 +171,8 @@ export class TracedPayment {
       } catch (error) {
         const problem = findProblem(error);
         if (problem === undefined) throw error;
-        await this.#session.checkChain(error);
-        this.#update({ problem });
+        const isRunning = await this.#session.checkChain(error);
+        this.#update({ problem: isRunning ? problem : { ...problem, message: STOPPED } });
         return undefined;
       }
     }, this.#stopped);
@@ -183,8 +187,8 @@ export class TracedPayment {
         const result = await read();
         if (this.progress.value.problem?.step === step) this.#update({ problem: undefined });
         return result;
-      } catch (error) {
-        this.#update({ problem: { step, message: `the devnet is not responding (${reasonOf(error)})` } });
+      } catch {
+        this.#update({ problem: { step, message: STOPPED } });
         return undefined;
       }
     }, this.#stopped);

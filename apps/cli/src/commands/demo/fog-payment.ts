@@ -68,7 +68,7 @@ export async function showFogPayment(narrator: Narrator, devnet: Devnet, { phone
   );
   showAttestation(narrator, aliceChecks, "fogLedger");
   narrator.detail(
-    "The operator learns her payment's block, but not which coin she spends, because this Fog has oblivious outputs.",
+    "The operator later learns her payment's block, but not which coin she spends, because this Fog has oblivious outputs.",
   );
 
   const { value: payment, ms: submitting } = await timed(() => alice.submit(prepared));
