@@ -40,7 +40,7 @@ export function StepValues({ step, progress, session }: StepValuesProps) {
     report: <HexValue name="Ingress key" value={report?.ingressKey} />,
     ledger: <Value name={`Ring of ${RING_SIZE}`}>{rings}</Value>,
     validators: <HexValue name="Key image" value={transaction?.keyImages[0]} />,
-    ingest: <HexValue name="Fog hint that it decrypted" value={output?.fogHint} />,
+    ingest: <HexValue name="Encrypted Fog hint" value={output?.fogHint} />,
     view: <Value name="Decrypted by Bob">{received !== undefined && amount(received, MOB)}</Value>,
   }[step];
   const enclaves = { report: fogIngest, ledger: fogLedger, validators: consensus, view: fogView };
