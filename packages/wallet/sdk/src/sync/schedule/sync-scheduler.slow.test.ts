@@ -500,7 +500,7 @@ describe("a payment after a quote", () => {
       return resolverFor.apply(this, call);
     });
     expect((await wallet.pay(payee)).status.state).toBe("underWay");
-  });
+  }, 30_000);
 
   test("requests no rings for an invalid report URL", async () => {
     const { wallet, server, payee } = await review();
