@@ -43,6 +43,8 @@ function describeAlice(tour: Tour, latest: Progress | undefined): string {
   const balance = tour.session.value?.alice.balance.value;
   if (balance === undefined) return "Opening both wallets…";
   if (latest?.faucetError !== undefined) return `Waiting for the faucet: ${latest.faucetError}`;
+  if (latest?.problem !== undefined && latest.failure === undefined)
+    return `The payment is waiting: ${latest.problem.message}`;
   const awaited = latest?.funding && STEP_TEXTS[latest.funding];
   if (awaited) return `The faucet is paying Alice. Waiting for ${awaited.service ?? awaited.name}…`;
   if (balance < AMOUNT) return "The faucet gives Alice test coins when you press Send.";
