@@ -1,14 +1,13 @@
 import { join } from "node:path";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { LoadingMark, SupervisedPart } from "@mobilecoin-ts/fog-site/internal";
+import { growMaps, HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
+import { countRecentOutputs } from "@mobilecoin-ts/fog-site/internal/planning";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
-import { growMaps } from "../../apps/cli/src/commands/fog/run/grow-maps.ts";
-import { HostMaps } from "../../apps/cli/src/commands/fog/run/host-maps.ts";
 import { inThisProcess } from "../../apps/cli/src/commands/fog/run/parts.ts";
 import { initSite } from "../../apps/cli/src/commands/fog/setup/init-site.ts";
-import { countRecentOutputs } from "../../apps/cli/src/commands/fog/site/count-contents.ts";
 import { readMapCosts } from "../../apps/cli/src/commands/fog/site/map-costs.ts";
 import { prepareSite } from "../../apps/cli/src/commands/fog/testing/site-fixture.ts";
 import { selectGauge } from "../../apps/cli/src/health/chain-queries.ts";

@@ -1,6 +1,6 @@
+import { formatReport } from "@mobilecoin-ts/fog-site/internal";
 import { expect, test } from "vitest";
 import { Findings } from "../../apps/cli/src/commands/doctor/findings.ts";
-import { formatReport } from "../../apps/cli/src/commands/fog/run/health/health-report.ts";
 import { checkFailover } from "../../apps/cli/src/commands/fog/status/check-failover.ts";
 import { labelHost, THIS_HOST } from "../../apps/cli/src/commands/fog/status/check-host.ts";
 import {

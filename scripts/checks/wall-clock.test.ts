@@ -41,7 +41,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/consensus/src/node/worker/scp-log.ts": 1,
   "packages/node/explorer-api/src/network/poll-nodes.ts": 1,
   "packages/node/ledger-sync/src/sync/verified-chain.ts": 1,
-  "packages/node/ledger-sync/src/times/time-finder.ts": 1,
+  "packages/node/ledger-sync/src/times/claims.ts": 1,
   "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
   "packages/node/service/src/log-line.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
@@ -57,7 +57,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/operations/startup/serve-engine.ts": 1,
 
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
-  "apps/cli/src/commands/fog/run/host-maps.ts": 1,
+  "packages/fog/site/src/growth/host-maps.ts": 1,
   "apps/cli/src/commands/fog/setup/certificates.ts": 4,
   "apps/cli/src/commands/fog/site/shared-files.ts": 1,
   "apps/cli/src/commands/fog/status/show-status.ts": 1,

@@ -1,9 +1,6 @@
-import { CapacityPlanner } from "../../../apps/cli/src/commands/fog/site/capacities.ts";
-import { formatBytes } from "../../../apps/cli/src/commands/fog/site/format-size.ts";
-import { readMapCosts } from "../../../apps/cli/src/commands/fog/site/map-costs.ts";
+import { CapacityPlanner, calculateMapCosts, formatBytes } from "@mobilecoin-ts/fog-site/internal/planning";
 
-const simulated = { enclaveMode: "process" } as const;
-const COSTS = await readMapCosts({ ingest: simulated, view: simulated, ledger: simulated });
+const COSTS = await calculateMapCosts();
 const OUTPUTS = [1e3, 1e6, 4e6, 10e6, 20e6];
 
 /** Returns the table of the memory that `fog run` plans. */

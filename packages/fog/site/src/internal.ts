@@ -1,5 +1,14 @@
 export { createLoopbackUri, startLedger, startReport, startView } from "./client-servers.ts";
 export { SiteError } from "./error.ts";
+export {
+  fetchOwnReport,
+  formatReport,
+  type HealthReport,
+  healthReportSchema,
+  type Impairment,
+  isFit,
+  parseReport,
+} from "./health/health-report.ts";
 export { type ControlCommand, sendControl } from "./keys/control.ts";
 export { HostRegistry } from "./keys/host-registry.ts";
 export type { KeyStatus } from "./keys/key-status.ts";

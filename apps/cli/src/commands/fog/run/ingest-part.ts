@@ -1,16 +1,16 @@
 import { openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
-import { HostRegistry } from "@mobilecoin-ts/fog-site/internal";
+import { fetchOwnReport, HostRegistry } from "@mobilecoin-ts/fog-site/internal";
 import { startIngestPart } from "@mobilecoin-ts/fog-site/internal/keys";
 import { readNetworkHeight } from "../../../network/network-height.ts";
+import { replaceWildcard } from "../../../network/wildcard-host.ts";
 import { enclaveSite } from "../../../server/enclave-options.ts";
 import { exchangeFiles } from "../site/shared-files.ts";
 import { describeIngestEnclave } from "./enclave-upgrade.ts";
-import { fetchOwnReport } from "./health/health-report.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";
 
 export async function startIngest(context: PartContext): Promise<StartedPart> {
   const { settings, resources, openDatabase, logger, signal, onFatal } = context;
-  const { files, chain, enclaves, capacities } = settings;
+  const { files, admin, chain, enclaves, capacities } = settings;
   const database = await openDatabase("write");
   const blocks = resources.use(
     openLedgerBlocks({ ledgerFolder: files.ledger, watcherFolder: files.watcher }),
@@ -22,7 +22,7 @@ export async function startIngest(context: PartContext): Promise<StartedPart> {
       directory: files.keys,
       firstStartFile: files.firstStart,
       controlFile: files.control,
-      readHostMetrics: () => fetchOwnReport(settings.admin),
+      readHostMetrics: () => fetchOwnReport(`${replaceWildcard(admin.host)}:${admin.port}`),
       registry: settings.database && new HostRegistry(database, settings.database.token),
       server: {
         blocks,

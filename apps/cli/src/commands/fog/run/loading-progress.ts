@@ -1,8 +1,8 @@
+import { formatCount } from "@mobilecoin-ts/fog-site/internal/planning";
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
 import { selectGauge } from "../../../health/chain-queries.ts";
 import { Query } from "../../../health/query.ts";
 import { parseSamples } from "../../../health/samples.ts";
-import { formatCount } from "../site/format-size.ts";
 
 const { notReadyReason } = CHAIN_METRICS;
 const LOADING = Query.select(notReadyReason.name, { [notReadyReason.label]: "loading" }).apply("==", 1);

@@ -1,7 +1,8 @@
 import type { Part } from "@mobilecoin-ts/fog-site/internal";
+import type { Capacities } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
-import type { Capacities, SiteSettings } from "../site/site-settings.ts";
+import type { SiteSettings } from "../site/site-settings.ts";
 
 export interface PartSettings extends SiteSettings {
   readonly capacities: Capacities;

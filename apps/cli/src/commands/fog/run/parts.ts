@@ -1,4 +1,5 @@
 import { mergeMetrics, type StartPart, servePart } from "@mobilecoin-ts/fog-site/internal";
+import type { PartName } from "@mobilecoin-ts/fog-site/internal/host";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { createLogger, type Logger, MetricsRegistry } from "@mobilecoin-ts/service";
@@ -16,11 +17,9 @@ const PARTS = {
   view: ["fog_view_router", async () => (await import("./client-parts.ts")).startViewPart],
   ledger: ["ledger_router", async () => (await import("./client-parts.ts")).startLedgerPart],
 } as const satisfies Record<
-  string,
+  PartName,
   readonly [string, () => Promise<(context: PartContext) => Promise<StartedPart>>]
 >;
-
-export type PartName = keyof typeof PARTS;
 
 interface Host {
   readonly logger: Logger;

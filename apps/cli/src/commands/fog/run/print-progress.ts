@@ -1,7 +1,7 @@
+import type { PartName } from "@mobilecoin-ts/fog-site/internal/host";
+import { GROWING_PARTS } from "@mobilecoin-ts/fog-site/internal/planning";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { PeriodicTask } from "@mobilecoin-ts/service";
-import { GROWING_PARTS } from "../site/capacities.ts";
-import type { PartName } from "./parts.ts";
 import type { Run } from "./run-context.ts";
 
 const POLL_MS = 100;

@@ -1,6 +1,6 @@
+import type { HostParts } from "@mobilecoin-ts/fog-site/internal/host";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { SiteSettings } from "../site/site-settings.ts";
-import type { HostParts } from "./host-parts.ts";
 
 /** The state that the steps of `fog run` share. */
 export interface Run {

@@ -1,7 +1,9 @@
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { startPublicPort } from "@mobilecoin-ts/fog-site/internal";
+import { HostHealth, HostMaps, HostParts } from "@mobilecoin-ts/fog-site/internal/host";
 import { checkSealedKeys } from "@mobilecoin-ts/fog-site/internal/keys";
+import { countRecords } from "@mobilecoin-ts/fog-site/internal/planning";
 import { RecoveryDatabase, RecoveryError } from "@mobilecoin-ts/recovery";
 import { abortable, sleep } from "@mobilecoin-ts/runtime";
 import {
@@ -14,16 +16,13 @@ import {
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../../core/cli-error.ts";
 import { printLine, type Terminal } from "../../../terminal/terminal.ts";
-import { countRecords } from "../site/count-contents.ts";
 import { countOutputs } from "../site/count-outputs.ts";
 import { measureMemory, readMapCosts } from "../site/map-costs.ts";
 import { readSiteSettings } from "../site/read-settings.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
 import { describeIngestEnclave } from "./enclave-upgrade.ts";
-import { HostHealth } from "./health/host-health.ts";
 import { watchHealth } from "./health/watch-health.ts";
-import { HostMaps } from "./host-maps.ts";
-import { HostParts } from "./host-parts.ts";
+import { launchPart } from "./launch-part.ts";
 import { printReloads, waitForParts } from "./print-progress.ts";
 import type { Run } from "./run-context.ts";
 import { checkMemory, startServers } from "./start-servers.ts";
@@ -129,7 +128,7 @@ async function startHost(run: Run): Promise<void> {
     ),
   );
 
-  parts.start("chain", () => settings, undefined);
+  parts.start("chain", (log) => launchPart("chain", settings, log));
   await waitForParts(run, ["chain"], "Syncing the ledger");
   watchHealth(run, health, database);
   startServers(run, settings, maps, database);

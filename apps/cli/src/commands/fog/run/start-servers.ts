@@ -1,17 +1,20 @@
 import { openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
 import { LoadingMark } from "@mobilecoin-ts/fog-site/internal";
+import { growMaps, type HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
 import { IngestSlots } from "@mobilecoin-ts/fog-site/internal/keys";
+import {
+  type Capacities,
+  formatCount,
+  GROWING_PARTS,
+  type GrowingPart,
+} from "@mobilecoin-ts/fog-site/internal/planning";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { PeriodicTask } from "@mobilecoin-ts/service";
 import { CliError } from "../../../core/cli-error.ts";
 import { DAYS_UNTIL_FULL_METRIC } from "../../../health/fog-parts.ts";
 import { VISIBLE_RINGS } from "../../doctor/host-advice.ts";
-import { GROWING_PARTS, type GrowingPart } from "../site/capacities.ts";
-import { formatCount } from "../site/format-size.ts";
-import type { Capacities } from "../site/site-settings.ts";
-import { growMaps } from "./grow-maps.ts";
-import type { HostMaps } from "./host-maps.ts";
+import { launchPart } from "./launch-part.ts";
 import type { PartSettings } from "./part-context.ts";
 import type { Run } from "./run-context.ts";
 
@@ -47,18 +50,19 @@ export function startServers(
     openLedgerBlocks({ ledgerFolder: site.files.ledger, watcherFolder: site.files.watcher }),
   );
   const embedded = site.database === undefined ? database : undefined;
-  parts.start("report", () => settings, embedded);
-  parts.start("ingest", () => ({ ...site, capacities: maps.reserve("ingest") }), embedded);
+  parts.start("report", (log) => launchPart("report", settings, log, embedded));
+  parts.start("ingest", (log) =>
+    launchPart("ingest", { ...site, capacities: maps.reserve("ingest") }, log, embedded),
+  );
   for (const part of GROWING_PARTS) {
-    const plan = async () => {
+    parts.start(part, async (log) => {
       await maps.recount(blocks, database);
       const capacities = maps.reserve(part);
       const { mapCapacity } = capacities[part];
       if (mapCapacity !== settings.capacities[part].mapCapacity)
         print(`Fog ${part} starts with room for ${formatCount(mapCapacity)} outputs.`);
-      return { ...site, capacities };
-    };
-    parts.start(part, plan, embedded);
+      return launchPart(part, { ...site, capacities }, log, embedded);
+    });
   }
 
   parts.gauge({

@@ -1,9 +1,12 @@
+import {
+  CapacityPlanner,
+  countRecords,
+  formatBytes,
+  formatCount,
+} from "@mobilecoin-ts/fog-site/internal/planning";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { CapacityPlanner } from "../site/capacities.ts";
-import { countRecords } from "../site/count-contents.ts";
 import { type ChainSize, queryChainSize } from "../site/count-outputs.ts";
-import { formatBytes, formatCount } from "../site/format-size.ts";
 import { measureMemory, readMapCosts } from "../site/map-costs.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
 

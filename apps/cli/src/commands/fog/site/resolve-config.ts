@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { Network } from "@mobilecoin-ts/sdk";
 import type { CorsPolicy } from "@mobilecoin-ts/service";
 import { parseConnectionString } from "@mobilecoin-ts/service/internal";
@@ -8,7 +9,7 @@ import { formatAddress, isWildcard, parsePublicUrl, readAddresses } from "./addr
 import { type Setting, SettingError, type SiteConfig } from "./site-config.ts";
 import type { SiteFiles } from "./site-files.ts";
 import { isPublicNetwork } from "./site-network.ts";
-import type { FogProgram, SiteSettings } from "./site-settings.ts";
+import type { SiteSettings } from "./site-settings.ts";
 
 const MODES = ["process", "worker", "gramine-direct", "gramine"] as const;
 

@@ -1,8 +1,7 @@
+import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { CorsPolicy, TlsFiles } from "@mobilecoin-ts/service";
 import type { EnclaveOptions } from "../../../server/enclave-options.ts";
 import type { SiteFiles } from "./site-files.ts";
-
-export type FogProgram = "ingest" | "view" | "ledger";
 
 export interface Address {
   readonly host: string;
@@ -34,17 +33,4 @@ export interface SiteSettings {
     readonly archives: readonly string[];
   };
   readonly enclaves: Readonly<Record<FogProgram, EnclaveOptions>>;
-}
-
-interface MapSize {
-  readonly mapCapacity: number;
-  readonly partitions: number;
-  /** The number of entries that the part will load at its start. */
-  readonly expectedEntries: number;
-}
-
-export interface Capacities {
-  readonly ingest: { readonly userCapacity: number };
-  readonly view: MapSize;
-  readonly ledger: MapSize & { readonly obliviousOutputs: number };
 }

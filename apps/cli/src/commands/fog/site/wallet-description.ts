@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
+import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
 import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk/internal/network";
@@ -10,7 +11,7 @@ import { parsePublicUrl } from "./addresses.ts";
 import { identifyEnclave } from "./site-enclaves.ts";
 import { recordIdentity } from "./site-identity.ts";
 import { loadNetwork } from "./site-network.ts";
-import type { FogProgram, SiteSettings } from "./site-settings.ts";
+import type { SiteSettings } from "./site-settings.ts";
 
 /**
  * Writes wallets.json, and returns whether it changed. Fog enclaves stay trusted once they are listed, because hosts are

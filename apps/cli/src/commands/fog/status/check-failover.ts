@@ -1,7 +1,7 @@
+import { isFit } from "@mobilecoin-ts/fog-site/internal";
 import { ACTIVE_HOLDERS, HOLDER_COUNTS, READY_BACKUPS } from "../../../health/ingest-backups.ts";
 import type { Query } from "../../../health/query.ts";
 import type { Findings } from "../../doctor/findings.ts";
-import { isFit } from "../run/health/health-report.ts";
 import { type HostResult, THIS_HOST } from "./check-host.ts";
 import { listReports } from "./check-impairments.ts";
 import type { Answer } from "./site-status.ts";

@@ -1,6 +1,11 @@
 import { existsSync, realpathSync } from "node:fs";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
-import { type KeyStatus, sendControl } from "@mobilecoin-ts/fog-site/internal";
+import {
+  type HealthReport,
+  healthReportSchema,
+  type KeyStatus,
+  sendControl,
+} from "@mobilecoin-ts/fog-site/internal";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
@@ -13,7 +18,6 @@ import { VISIBLE_RINGS } from "../../doctor/host-advice.ts";
 import type { NetworkCheck } from "../../doctor/network-step.ts";
 import { openTransport } from "../../doctor/open-transport.ts";
 import type { ServerState } from "../../doctor/server-check.ts";
-import { type HealthReport, healthReportSchema } from "../run/health/health-report.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
 import type { SiteStatus } from "./site-status.ts";
 

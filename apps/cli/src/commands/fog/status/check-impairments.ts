@@ -1,6 +1,6 @@
+import { type HealthReport, parseReport } from "@mobilecoin-ts/fog-site/internal";
 import type { CodedFinding, Findings } from "../../doctor/findings.ts";
 import { RESTORE_CODES } from "../../doctor/host-advice.ts";
-import { type HealthReport, parseReport } from "../run/health/health-report.ts";
 import { type HostResult, THIS_HOST } from "./check-host.ts";
 import type { Answer } from "./site-status.ts";
 

@@ -1,9 +1,9 @@
+import type { Impairment } from "@mobilecoin-ts/fog-site/internal";
 import { selectFact } from "../../../../health/chain-queries.ts";
 import { FAULTS } from "../../../../health/faults.ts";
 import { TAKEOVER_METRIC } from "../../../../health/ingest-backups.ts";
 import { Query } from "../../../../health/query.ts";
 import type { Sample } from "../../../../health/samples.ts";
-import type { Impairment } from "./health-report.ts";
 
 /** How long the ledger may be behind without advancing. The sync reports a hanging download only after its timeout. */
 const STUCK_MS = 15_000;

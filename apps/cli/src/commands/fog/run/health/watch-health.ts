@@ -1,11 +1,10 @@
-import { fetchHostMetrics, HostRegistry } from "@mobilecoin-ts/fog-site/internal";
+import { fetchHostMetrics, HostRegistry, parseReport } from "@mobilecoin-ts/fog-site/internal";
+import type { HostHealth } from "@mobilecoin-ts/fog-site/internal/host";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { PeriodicTask } from "@mobilecoin-ts/service";
 import { parseSamples } from "../../../../health/samples.ts";
 import type { Run } from "../run-context.ts";
-import { parseReport } from "./health-report.ts";
-import type { HostHealth } from "./host-health.ts";
 import { ImpairmentDetector } from "./impairment-detector.ts";
 
 const CHECK_INTERVAL_MS = 2_000;

@@ -4,11 +4,9 @@ import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { z } from "zod";
-import { parseSamples } from "../../../../health/samples.ts";
-import { replaceWildcard } from "../../../../network/wildcard-host.ts";
-import type { Address } from "../../site/site-settings.ts";
 
 const METRIC = "fog_host_in_service";
+const SAMPLE = new RegExp(`^${METRIC}\\{impairment="(\\w+)"\\} ([01])$`, "m");
 const ADMIN_TIMEOUT_MS = 2_000;
 
 export const healthReportSchema = z.object({
@@ -26,8 +24,8 @@ export function isFit({ impairment, serving }: HealthReport): boolean {
 }
 
 /** Returns the supervisor's report as a metric. It must not be cached, because `HostHealth` relies on the order of events. */
-export async function fetchOwnReport({ host, port }: Address): Promise<string> {
-  const uri = ServiceUri.fromResponderId("admin", `${replaceWildcard(host)}:${port}`, false);
+export async function fetchOwnReport(adminAddress: string): Promise<string> {
+  const uri = ServiceUri.fromResponderId("admin", adminAddress, false);
   using transport = grpcTransport(uri, { timeoutMs: ADMIN_TIMEOUT_MS });
   try {
     const { configJson } = await createClient(AdminAPI, transport).getInfo({});
@@ -47,7 +45,6 @@ ${METRIC}{impairment="${impairment}"} ${Number(serving)}
 
 /** Returns the report in a private port's metrics, or undefined if the host is silent or runs release 0.8. */
 export function parseReport(metrics = ""): HealthReport | undefined {
-  const sample = parseSamples(metrics).find(({ name }) => name === METRIC);
-  return healthReportSchema.safeParse({ impairment: sample?.labels.impairment, serving: sample?.value === 1 })
-    .data;
+  const [, impairment, value] = SAMPLE.exec(metrics) ?? [];
+  return healthReportSchema.safeParse({ impairment, serving: value === "1" }).data;
 }

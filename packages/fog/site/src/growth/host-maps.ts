@@ -4,15 +4,16 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import {
   type Allocation,
+  type Capacities,
   CapacityPlanner,
   type Contents,
   estimateDailyGrowth,
   GROWING_PARTS,
   type GrowingPart,
-} from "../site/capacities.ts";
-import { countRecentOutputs, countRecords } from "../site/count-contents.ts";
-import type { HostMemory, MapCosts } from "../site/map-costs.ts";
-import type { Capacities, FogProgram } from "../site/site-settings.ts";
+} from "../planning/capacities.ts";
+import { countRecentOutputs, countRecords } from "../planning/count-contents.ts";
+import type { HostMemory } from "../planning/host-memory.ts";
+import type { FogProgram, MapCosts } from "../planning/map-costs.ts";
 
 export const DATABASE_TIMEOUT_MS = 3_000;
 

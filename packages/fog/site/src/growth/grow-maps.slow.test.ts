@@ -1,13 +1,12 @@
-import { LoadingMark } from "@mobilecoin-ts/fog-site/internal";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
-import { GROWING_PARTS, type GrowingPart } from "../site/capacities.ts";
-import { readMapCosts } from "../site/map-costs.ts";
+import { LoadingMark } from "../parts/loading-mark.ts";
+import { GROWING_PARTS, type GrowingPart } from "../planning/capacities.ts";
+import { calculateMapCosts } from "../planning/map-costs.ts";
 import { growMaps } from "./grow-maps.ts";
 import { HostMaps } from "./host-maps.ts";
 
-const simulated = { enclaveMode: "process" } as const;
-const COSTS = await readMapCosts({ ingest: simulated, view: simulated, ledger: simulated });
+const COSTS = await calculateMapCosts();
 
 test.each(GROWING_PARTS)("another host cannot start loading while only %s is still loading", async (last) => {
   await using database = await RecoveryDatabase.embedded();

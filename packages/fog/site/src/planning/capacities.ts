@@ -4,8 +4,8 @@
  */
 import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal";
 import { formatBytes, formatCount } from "./format-size.ts";
-import { CAPACITY_STEP, findLargest, type HostMemory, type MapCosts } from "./map-costs.ts";
-import type { Capacities, FogProgram } from "./site-settings.ts";
+import type { HostMemory } from "./host-memory.ts";
+import { CAPACITY_STEP, type FogProgram, findLargest, type MapCosts } from "./map-costs.ts";
 
 const HEADROOM = 1_000_000;
 /** The time in which the main network is assumed to add `HEADROOM` outputs. */
@@ -29,6 +29,19 @@ export interface Contents {
 
 /** The capacity of each part that has memory. */
 export type Allocation = Partial<Record<FogProgram, number | undefined>>;
+
+interface MapSize {
+  readonly mapCapacity: number;
+  readonly partitions: number;
+  /** The number of entries that the part will load at its start. */
+  readonly expectedEntries: number;
+}
+
+export interface Capacities {
+  readonly ingest: { readonly userCapacity: number };
+  readonly view: MapSize;
+  readonly ledger: MapSize & { readonly obliviousOutputs: number };
+}
 
 export interface Shortage {
   readonly message: string;

@@ -1,13 +1,12 @@
-import { writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
-import { prepareSite } from "../testing/site-fixture.ts";
+import { expect, onTestFinished, test } from "vitest";
 import { CapacityPlanner } from "./capacities.ts";
 import { countRecords } from "./count-contents.ts";
-import { readMapCosts } from "./map-costs.ts";
+import { calculateMapCosts } from "./map-costs.ts";
 
-const simulated = { enclaveMode: "process" } as const;
-const SIMULATED = await readMapCosts({ ingest: simulated, view: simulated, ledger: simulated });
+const SIMULATED = await calculateMapCosts();
 
 function plan(
   ledger: number,
@@ -28,18 +27,19 @@ function plan(
   };
 }
 
-async function sign(outputs: number, edmm: boolean) {
-  const { parent } = await prepareSite();
+function sign(outputs: number, edmm: boolean) {
+  const parent = mkdtempSync(join(tmpdir(), "fog-manifests-"));
+  onTestFinished(() => rmSync(parent, { recursive: true }));
   const write = (name: string, size: string, threads: number) => {
-    const gramineManifest = join(parent, name);
+    const file = join(parent, `${name}.manifest.sgx`);
     const environment = outputs > 0 ? `loader.env.MC_SIGNED_OUTPUT_CAPACITY = "${outputs}"` : "";
     writeFileSync(
-      `${gramineManifest}.manifest.sgx`,
+      file,
       `${environment}\nsgx = { enclave_size = "${size}", max_threads = ${threads}, edmm_enable = ${edmm} }`,
     );
-    return { enclaveMode: "gramine", gramineManifest } as const;
+    return { file, usesSgx: true };
   };
-  return readMapCosts({
+  return calculateMapCosts({
     ingest: write("ingest", "8G", 32),
     view: write("view", "8G", 32),
     ledger: write("ledger", "32G", 34),

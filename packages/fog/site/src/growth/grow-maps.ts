@@ -1,6 +1,6 @@
-import type { LoadingMark } from "@mobilecoin-ts/fog-site/internal";
 import { abortable } from "@mobilecoin-ts/runtime";
-import { GROWING_PARTS, type GrowingPart } from "../site/capacities.ts";
+import type { LoadingMark } from "../parts/loading-mark.ts";
+import { GROWING_PARTS, type GrowingPart } from "../planning/capacities.ts";
 import { DATABASE_TIMEOUT_MS, type HostMaps } from "./host-maps.ts";
 
 interface GrowingParts {

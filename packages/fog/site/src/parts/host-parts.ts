@@ -1,20 +1,9 @@
-import { withNodeMemorySettings } from "@mobilecoin-ts/consensus/memory";
-import {
-  inChildProcess,
-  mergeMetrics,
-  type StartPart,
-  SupervisedPart,
-} from "@mobilecoin-ts/fog-site/internal";
-import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { VERSION } from "@mobilecoin-ts/runtime/version";
-import { type Logger, logFilterOf, MetricsRegistry } from "@mobilecoin-ts/service";
-import type { PartSettings } from "./part-context.ts";
-import { inThisProcess, type PartName, type PartOrder } from "./parts.ts";
+import { type Logger, MetricsRegistry } from "@mobilecoin-ts/service";
+import { mergeMetrics } from "./merge-metrics.ts";
+import { type PartState, type StartPart, SupervisedPart } from "./supervised-part.ts";
 
-const PART_NAMES: readonly PartName[] = ["chain", "ingest", "report", "view", "ledger"];
-const FROZEN_SECONDS = 60;
-/** The ledger sync can block its process while it writes an index. */
-const FROZEN_CHAIN_SECONDS = 600;
+const PART_NAMES = ["chain", "ingest", "report", "view", "ledger"] as const;
+export type PartName = (typeof PART_NAMES)[number];
 
 /** The parts of one host. As a registry, it returns their metrics together with the supervisor's. */
 export class HostParts extends MetricsRegistry implements AsyncDisposable {
@@ -44,23 +33,15 @@ export class HostParts extends MetricsRegistry implements AsyncDisposable {
   }
 
   /**
-   * Starts a part. The report server, which has little work, and the users of an embedded database run in this process.
+   * Starts a part, and keeps it running.
    *
-   * @param plan Returns the settings for each start, or throws if the part cannot start.
+   * @param plan Prepares each start, or throws if the part cannot start.
    */
-  start(
-    name: PartName,
-    plan: () => PartSettings | Promise<PartSettings>,
-    embedded: RecoveryDatabase | undefined,
-  ): void {
+  start(name: PartName, plan: (logger: Logger) => StartPart | Promise<StartPart>): void {
     const logger = this.#logger.child({ module: name });
-    const isHere = name === "report" || (embedded !== undefined && (name === "ingest" || name === "view"));
     const start: StartPart = async (signal, onFatal) => {
-      const settings = await plan();
+      const startPlanned = await plan(logger);
       signal.throwIfAborted();
-      const startPlanned = isHere
-        ? inThisProcess(name, settings, { logger, isOwnProcess: false, embedded })
-        : forkPart(name, settings, logger);
       return startPlanned(signal, onFatal);
     };
     this.#parts.set(name, new SupervisedPart(start, logger));
@@ -71,7 +52,7 @@ export class HostParts extends MetricsRegistry implements AsyncDisposable {
     return this.#parts.get(name)?.restart(detail) ?? false;
   }
 
-  readState(name: PartName): ReturnType<SupervisedPart["readState"]> {
+  readState(name: PartName): PartState {
     return this.#parts.get(name)?.readState() ?? { isReady: false };
   }
 
@@ -92,19 +73,4 @@ export class HostParts extends MetricsRegistry implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all([...this.#parts.values()].map((part) => part[Symbol.asyncDispose]()));
   }
-}
-
-function forkPart(name: PartName, settings: PartSettings, logger: Logger): StartPart {
-  const inherited = {
-    execArgv: process.execArgv.filter((flag) => !flag.startsWith("--inspect")),
-    env: process.env,
-  };
-  const order: PartOrder = { version: VERSION, name, settings };
-  return inChildProcess({
-    ...(name === "chain" ? withNodeMemorySettings(inherited) : inherited),
-    command: [process.argv[1] ?? "", "fog", "part", name, logFilterOf(logger)],
-    settings: order,
-    frozenSeconds: name === "chain" ? FROZEN_CHAIN_SECONDS : FROZEN_SECONDS,
-    logger,
-  });
 }
