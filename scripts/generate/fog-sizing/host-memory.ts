@@ -3,11 +3,11 @@ import { CapacityPlanner, calculateMapCosts, formatBytes } from "@mobilecoin-ts/
 const COSTS = await calculateMapCosts();
 const OUTPUTS = [1e3, 1e6, 4e6, 10e6, 20e6];
 
-/** Returns the table of the memory that `fog run` plans. */
+/** Returns the table of the memory that `fog run` needs. */
 export function buildHostMemory(): [string[], ...string[][]] {
   const plan = (ledger: number, view: number) => {
     const planner = new CapacityPlanner(COSTS, { ledger, view, recentOutputs: 0 }, { ordinary: Infinity });
-    return formatBytes(planner.listNeeds(planner.allocate()).reduce((sum, { needed }) => sum + needed, 0));
+    return formatBytes(planner.listNeeds(planner.allocateMinimum()).reduce((sum, { needed }) => sum + needed, 0));
   };
   return [
     [

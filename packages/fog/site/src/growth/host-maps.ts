@@ -67,6 +67,7 @@ export class HostMaps {
   reserve(part: FogProgram): Capacities {
     const { planner } = this;
     delete this.#running[part];
+    const minimum = planner.allocateMinimum(this.#running);
     const allocation = planner.allocate(this.#running);
     const shortage = planner.findShortage(allocation, [part]);
     if (shortage !== undefined) throw new Error(`${shortage.message}; ${shortage.advice}`);
@@ -75,9 +76,10 @@ export class HostMaps {
     const capacities = planner.listCapacities(allocation);
     if (part === "ingest") return capacities;
     const { mapCapacity, expectedEntries } = capacities[part];
-    // Hosts choose different points, and leave a tenth of the headroom in which to wait for each other.
-    const share = randomInt(500, 900) / 1000;
-    this.#reloadPoints[part] = expectedEntries + share * (mapCapacity - expectedEntries);
+    // A part uses up its spare room first, because an earlier restart might not get a larger map.
+    const headroom = minimum[part]! - expectedEntries;
+    // Hosts choose different points, and leave a tenth of the minimum headroom in which to wait for each other.
+    this.#reloadPoints[part] = mapCapacity - (randomInt(101, 501) / 1000) * headroom;
     return capacities;
   }
 

@@ -49,11 +49,20 @@ function sign(outputs: number, edmm: boolean) {
 test("each map is sized for its contents and their growth", () => {
   expect(plan(1_000, 2e9).allocation).toEqual({ ingest: 65_536, view: 65_536, ledger: 65_536 });
   expect(plan(10e6, 16e9).allocation).toEqual({ ingest: 2e6, view: 1_048_576, ledger: 11_010_048 });
-  expect(plan(10e6, 64e9, { view: 5e6, recentOutputs: 3e6 }).allocation).toEqual({
+  expect(plan(10e6, 32e9, { view: 5e6, recentOutputs: 3e6 }).allocation).toEqual({
     ingest: 2e6,
     view: 8_060_928,
     ledger: 13_041_664,
   });
+});
+
+test("spare memory makes room for twice the contents, within half of the memory", () => {
+  expect(plan(10e6, 128e9).allocation).toEqual({ ingest: 2e6, view: 10_027_008, ledger: 20_054_016 });
+  expect(plan(10e6, 256e9, { view: 12e6 }).allocation.view).toBe(24_051_712);
+  expect(plan(20e6, 1e12).allocation.ledger).toBe(36e6);
+  expect(plan(10e6, 64e9).memory).toMatch(/^3(1\.\d|2\.0) GB/);
+  expect(plan(10e6, 24e9).allocation).toEqual(plan(10e6, 16e9).allocation);
+  expect(plan(2e6, 128e9, { recentOutputs: 3e6 }).allocation.ledger).toBe(5_046_272);
 });
 
 test("the headroom shrinks before a part is rejected, and ingest still fits then", () => {

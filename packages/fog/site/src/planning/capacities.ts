@@ -13,6 +13,8 @@ const HEADROOM_DAYS = 180;
 export const RECENT_DAYS = 30;
 /** The allowance for all processes, without their maps. */
 const PROCESS_BYTES = 1.5e9;
+/** The share of the memory up to which the maps get more than the minimum headroom. The rest is for PostgreSQL and the page cache. */
+const SPARE_SHARE = 0.5;
 
 export const GROWING_PARTS = ["view", "ledger"] as const;
 export type GrowingPart = (typeof GROWING_PARTS)[number];
@@ -74,11 +76,43 @@ export class CapacityPlanner {
     this.#memory = memory;
   }
 
+  /**
+   * Returns `running` with a capacity for each other part that fits. A part gets room for twice the contents, reduced
+   * until Fog takes at most half of the memory, but not below the minimum headroom.
+   */
+  allocate(running: Allocation = {}): Allocation {
+    const allocation = this.allocateMinimum(running);
+    const { ingest } = allocation;
+    const fitsShare = (capacities: Allocation) => this.#fits(capacities, SPARE_SHARE);
+    const wanted = Math.max(this.#contents.ledger, this.#contents.view);
+    const shared = findLargest(0, wanted, (room) => fitsShare({ ingest, ...this.#addHeadroom(room) }));
+    if (shared === undefined) return allocation;
+
+    const targets = this.#addHeadroom(shared);
+    for (const part of GROWING_PARTS) {
+      const minimum = allocation[part];
+      if (running[part] !== undefined || minimum === undefined) continue;
+      const fitsBeside = (capacity: number) => fitsShare({ ...allocation, [part]: capacity });
+      allocation[part] = findLargest(minimum, targets[part] ?? 0, fitsBeside) ?? minimum;
+    }
+    return allocation;
+  }
+
+  /** Returns `running` with the minimum headroom for each other part, or with less if that does not fit. */
+  allocateMinimum(running: Allocation = {}): Allocation {
+    return this.#allocateUpTo(
+      Math.max(chooseBaseHeadroom(this.#contents), this.#contents.recentOutputs),
+      running,
+    );
+  }
+
+  /** Returns the capacities beyond which view and ledger cannot grow. */
+  findLimits({ ingest }: Allocation): Allocation {
+    return this.#allocateUpTo(MAX_OUTPUT_CAPACITY, { ingest });
+  }
+
   /** Returns `running` with a capacity for each other part that fits. It reduces the headroom as far as necessary. */
-  allocate(
-    running: Allocation = {},
-    headroom = Math.max(chooseBaseHeadroom(this.#contents), this.#contents.recentOutputs),
-  ): Allocation {
+  #allocateUpTo(headroom: number, running: Allocation): Allocation {
     const ingest = running.ingest ?? this.#allocateIngest(running);
     const shared = findLargest(0, headroom, (room) => this.#fits({ ingest, ...this.#addHeadroom(room) }));
     const targets = this.#addHeadroom(shared ?? 0);
@@ -90,11 +124,6 @@ export class CapacityPlanner {
       );
     }
     return allocation;
-  }
-
-  /** Returns the capacities beyond which view and ledger cannot grow. */
-  findLimits({ ingest }: Allocation): Allocation {
-    return this.allocate({ ingest }, MAX_OUTPUT_CAPACITY);
   }
 
   /** Returns the servers' options. A part without memory has a capacity of 0, and must not start. */
@@ -177,8 +206,8 @@ export class CapacityPlanner {
     return allocation;
   }
 
-  #fits(allocation: Allocation): boolean {
-    return this.listNeeds(allocation).every(({ needed, available }) => needed <= available);
+  #fits(allocation: Allocation, share = 1): boolean {
+    return this.listNeeds(allocation).every(({ needed, available }) => needed <= share * available);
   }
 
   /** Returns the needed and the available bytes of each kind of memory. */
