@@ -47,7 +47,7 @@ async function describeMemory(site: SiteSettings, outputs: number, isRealChain: 
   const costs = await readMapCosts(site.enclaves);
   const planner = new CapacityPlanner(costs, contents, measureMemory(site.enclaves));
   const wanted = planner.describeMemory(
-    new CapacityPlanner(costs, contents, { ordinary: Infinity }).allocate(),
+    new CapacityPlanner(costs, contents, { ordinary: Infinity }).allocateMinimum(),
   );
   const shortage = isRealChain ? planner.findShortage(planner.allocate()) : undefined;
   return shortage === undefined ? wanted : `${wanted}\nWarning: ${shortage.message}; ${shortage.advice}`;
