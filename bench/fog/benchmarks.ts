@@ -53,6 +53,10 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
       name: `outputs.${count}.`,
       measure: async () => (await import("./output-figures.ts")).outputFigures(count),
     })),
+    ...[2.5, 100].map((size) => ({
+      name: `feed.${size}.`,
+      measure: async () => (await import("./feed-figures.ts")).feedFigures(size, isQuick ? 20_000 : 200_000),
+    })),
     {
       name: "throughput.partitions.",
       measure: async () =>

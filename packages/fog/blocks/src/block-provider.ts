@@ -38,6 +38,13 @@ export interface ProvidedKeyImages {
   readonly latestBlock: Block;
 }
 
+export interface ProvidedTxOuts {
+  /** The blocks in request order, with undefined for each block that the ledger does not have. */
+  readonly blocks: readonly (Pick<ProvidedBlock, "txOuts"> | undefined)[];
+  /** The latest block, read before the requested blocks. */
+  readonly latestBlock: Block;
+}
+
 export interface ProvenTxOut {
   readonly txOut: TxOut;
   readonly proof: TxOutMembershipProof;
@@ -75,6 +82,8 @@ export interface BlockProvider extends AsyncDisposable {
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks>;
   /** Returns only the key images and timestamps of blocks. Implement it if that is faster than `blocks`. */
   keyImages?(indices: readonly bigint[]): Promise<ProvidedKeyImages>;
+  /** @internal Returns only the outputs of blocks. Implement it if that is faster than `blocks`. */
+  txOuts?(indices: readonly bigint[]): Promise<ProvidedTxOuts>;
   timestamp(blockIndex: BlockIndex): Promise<BlockTimestamp>;
   /** Returns outputs by global index, with proofs that share one root. Unknown indices yield undefined. */
   provenTxOuts(indices: readonly bigint[]): Promise<readonly (ProvenTxOut | undefined)[]>;

@@ -11,6 +11,7 @@ import type {
   ProvenTxOut,
   ProvidedBlocks,
   ProvidedKeyImages,
+  ProvidedTxOuts,
   TxOutLocation,
   TxOutLocations,
 } from "./block-provider.ts";
@@ -105,6 +106,10 @@ class LedgerBlocks implements BlockProvider {
 
   async keyImages(indices: readonly bigint[]): Promise<ProvidedKeyImages> {
     return this.#readEach(indices, (index) => this.#keyImagesOf(index));
+  }
+
+  async txOuts(indices: readonly bigint[]): Promise<ProvidedTxOuts> {
+    return this.#readEach(indices, (index) => ({ txOuts: this.#ledger.encodedTxOutsOfBlock(index) }));
   }
 
   #readEach<Parts>(indices: readonly bigint[], read: (index: bigint) => Parts) {

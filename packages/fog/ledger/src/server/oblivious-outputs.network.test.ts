@@ -85,7 +85,7 @@ test("a router loads the outputs of a new block before it advertises them", asyn
 test("a long load reads about 512 outputs at a time", async () => {
   await using site = await createSite();
   const { provider, metrics } = await site.start("combined server", 1000);
-  const reads = vi.spyOn(provider, "blocks");
+  const reads = vi.spyOn(provider, "txOuts");
   site.ledger.grow(180);
   await expect.poll(() => metrics.text()).toContain('fog_ledger_gauge{op="output_map_entries"} 552');
   expect(reads.mock.calls.map(([indices]) => indices.length)).toEqual([171, 9]);

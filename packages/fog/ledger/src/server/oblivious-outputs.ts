@@ -185,14 +185,14 @@ export class ObliviousOutputs implements AsyncDisposable {
 
   /** Yields the outputs of whole blocks, up to the ledger's height at the latest read. */
   async *#readAvailable(): AsyncGenerator<OutputBatch> {
+    const { provider } = this.#options;
     for (let start = this.#blockCount; start < this.#sourceBlocks; ) {
       this.#closing.signal.throwIfAborted();
       const size = Math.min(this.#readSize, Number(this.#sourceBlocks - start));
       // If the read fails, the next one is smaller, in case the response was too large.
       this.#readSize = Math.ceil(size / 4);
-      const { blocks } = await this.#options.provider.blocks(
-        Array.from({ length: size }, (_, i) => start + BigInt(i)),
-      );
+      const indices = Array.from({ length: size }, (_, i) => start + BigInt(i));
+      const { blocks, latestBlock } = await (provider.txOuts?.(indices) ?? provider.blocks(indices));
       const outputCount = blocks.reduce((sum, found) => sum + (found?.txOuts.length ?? 0), 0);
       this.#readSize = Math.min(MAX_READ_SIZE, Math.ceil((size * OUTPUTS_PER_READ) / outputCount));
 
@@ -200,9 +200,9 @@ export class ObliviousOutputs implements AsyncDisposable {
       for (const [i, found] of blocks.entries()) {
         if (found === undefined) throw new RangeError("the ledger lacks a block below its height");
         for (const txOut of found.txOuts) txOuts.push(txOut);
+        start++;
         if (txOuts.length < this.#status.batchSize && i < blocks.length - 1) continue;
-        start = found.block.index + 1n;
-        yield { txOuts, blockCount: start, latestBlockVersion: found.block.version };
+        yield { txOuts, blockCount: start, latestBlockVersion: latestBlock.version };
         txOuts = [];
       }
     }
