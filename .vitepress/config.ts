@@ -32,6 +32,7 @@ export default defineConfig({
       { text: "Build an app", link: "/packages/wallet/sdk/" },
       { text: "Accept payments", link: "/docs/wallet-service/accept-payments" },
       { text: "Operate", link: "/docs/operators/" },
+      { text: "Fog", link: "/docs/operators/fog-manual" },
       { text: "Reference", link: "/docs/sdk/api/" },
     ],
     sidebar,

@@ -70,28 +70,10 @@ export const SECTIONS: readonly Section[] = [
         entries: [
           "docs/operators/consensus.md",
           "docs/operators/archives.md",
-          "docs/operators/fog.md",
           "docs/operators/platforms.md",
           "docs/operators/sizing.md",
-          "docs/operators/fog-sizing.md",
-          {
-            title: "Reference",
-            entries: [
-              "docs/operators/fog-configuration.md",
-              "docs/operators/postgresql.md",
-              "docs/operators/phone-sdks.md",
-              "docs/operators/helm-chart.md",
-              "docs/operators/flags.md",
-            ],
-          },
-          {
-            title: "Separate Fog servers",
-            entries: [
-              "docs/operators/deployment-fog.md",
-              "docs/operators/tasks/02-certificates.md",
-              "docs/operators/tasks/08-scale.md",
-            ],
-          },
+          "docs/operators/helm-chart.md",
+          "docs/operators/flags.md",
         ],
       },
       {
@@ -100,9 +82,6 @@ export const SECTIONS: readonly Section[] = [
           {
             title: "Setup",
             entries: [
-              "docs/operators/fog-quick-start.md",
-              "docs/operators/fog-backup.md",
-              "docs/operators/load-balancing.md",
               "docs/operators/first-hour.md",
               "docs/operators/deployment.md",
               "docs/operators/migration.md",
@@ -120,7 +99,6 @@ export const SECTIONS: readonly Section[] = [
           {
             title: "Routine",
             entries: [
-              "docs/operators/fog-maintenance.md",
               "docs/operators/maintenance.md",
               "docs/operators/tasks/mint.md",
               "docs/upgrading.md",
@@ -132,11 +110,7 @@ export const SECTIONS: readonly Section[] = [
           },
           {
             title: "Emergency",
-            entries: [
-              "docs/operators/fog-recovery.md",
-              "docs/operators/restarts.md",
-              "docs/wallet-service/backup.md",
-            ],
+            entries: ["docs/operators/restarts.md", "docs/wallet-service/backup.md"],
           },
         ],
       },
@@ -156,6 +130,45 @@ export const SECTIONS: readonly Section[] = [
         ],
       },
       "docs/operators/**",
+    ],
+  },
+  {
+    title: "Operate Fog",
+    entries: [
+      ["docs/operators/fog-manual.md", "About this manual"],
+      {
+        title: "Overview",
+        entries: [
+          "docs/operators/fog.md",
+          "docs/operators/fog-sizing.md",
+          "docs/operators/fog-configuration.md",
+          "docs/operators/postgresql.md",
+          ["docs/operators/phone-sdks.md", "Android and iOS SDKs"],
+        ],
+      },
+      {
+        title: "Tasks",
+        entries: [
+          "docs/operators/fog-quick-start.md",
+          "docs/operators/fog-go-live.md",
+          "docs/operators/fog-backup.md",
+          "docs/operators/fog-maintenance.md",
+          "docs/operators/fog-recovery.md",
+          {
+            title: "Large sites",
+            entries: [
+              "docs/operators/deployment-fog.md",
+              "docs/operators/tasks/02-certificates.md",
+              "docs/operators/tasks/08-scale.md",
+              "docs/operators/load-balancing.md",
+            ],
+          },
+        ],
+      },
+      {
+        title: "Errors and alerts",
+        entries: ["docs/operators/fog-alerts.md", "docs/operators/fog-messages.md"],
+      },
     ],
   },
   {

@@ -22,19 +22,22 @@ export const ALERTS: readonly AlertGroup[] = [
 /** The base URL of the manual. Operators can override it with `manual` in Prometheus's `external_labels`. */
 const MANUAL = "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}";
 
+const GENERAL_PAGE = "alerts.md";
+const FOG_PAGE = "fog-alerts.md";
+
 /** Returns the contents of the Prometheus alerting rules file. */
 export function alertRules(): object {
   return {
-    groups: ALERTS.map(({ name, alerts }) => ({
-      name: `mobilecoin-${name}`,
-      rules: alerts.map((alert) => ({
+    groups: ALERTS.map((group) => ({
+      name: `mobilecoin-${group.name}`,
+      rules: group.alerts.map((alert) => ({
         alert: alert.name,
         expr: alert.when,
         for: alert.lasting,
         labels: { severity: alert.severity },
         annotations: {
           summary: `${preferServerLabels(alert.summary)}${alert.details ?? ""}`,
-          runbook_url: `${MANUAL}/alerts.md#${alert.name.toLowerCase()}`,
+          runbook_url: `${MANUAL}/${group === fogAlerts ? FOG_PAGE : GENERAL_PAGE}#${alert.name.toLowerCase()}`,
         },
       })),
     })),
@@ -84,13 +87,7 @@ function buildTest(
 const INTRODUCTION = `# Alerts
 
 This page is the runbook for the Prometheus rules in [\`alerts.yaml\`](../../deploy/monitoring/alerts.yaml). See [Monitoring](monitoring.md) to
-load them. The thresholds assume a block every few seconds, so adjust them for your network.
-
-**On a Fog host, first run [\`mobilecoin fog status\`](fog-maintenance.md#check-a-host), and follow its advice.** An entry has a separate response
-for hosts only if their procedure differs. \`DATABASE_URL\`, \`--pccs-url\` and \`--sources-path\` correspond to \`database\`, \`pccs_url\` and \`archives\` in \`fog.toml\`.
-
-In addition to the alerts, run \`mobilecoin fog-report-cli\` with a user's address every hour. If it fails, your users cannot be paid, so check the
-report server and then ingest. If you run an overseer, also confirm with \`GET /status\` that it is enabled.
+load them. The thresholds assume a block every few seconds, so adjust them for your network. On a Fog host, start with [Fog alerts](fog-alerts.md).
 
 ## Find the component at fault
 
@@ -107,17 +104,43 @@ ${Object.entries(COMPONENT_ACTIONS)
 A server without the \`chain_\` metrics, such as the reference, names no component, so read its log.
 `;
 
-/** Returns the runbook page that the alerts link to. */
-export function alertsPage(): string {
-  const groups = ALERTS.map(({ title, alerts }) => `## ${title}\n\n${alerts.map(formatEntry).join("\n")}`);
-  return [INTRODUCTION, ...groups].join("\n");
+const FOG_INTRODUCTION = `# Fog alerts
+
+Fog also raises the [alerts of all servers](alerts.md#all-servers), such as [\`ServerIsDown\`](alerts.md#serverisdown).
+
+> [!NOTE]
+> On a Fog host, first run [\`mobilecoin fog status\`](fog-maintenance.md#check-a-host), and follow its advice. In \`fog.toml\`,
+> \`DATABASE_URL\`, \`--pccs-url\` and \`--sources-path\` are \`database\`, \`pccs_url\` and \`archives\`.
+
+Also run \`mobilecoin fog-report-cli\` with a user's address every hour. If it fails, your users cannot be paid, so check the
+report server and then ingest. If you run an overseer, confirm with \`GET /status\` that it is enabled.
+
+## Alerts
+`;
+
+/** Returns the runbook pages that the alerts link to, keyed by their paths in the repository. */
+export function alertPages(): ReadonlyMap<string, string> {
+  // Installed rules of earlier releases link to Fog's alerts on the general page, so their anchors remain there.
+  const groups = ALERTS.map((group) => {
+    const entries = group.alerts.map(group === fogAlerts ? formatFogLink : formatEntry);
+    return `## ${group.title}\n\n${entries.join("\n")}`;
+  });
+  return new Map([
+    [`docs/operators/${GENERAL_PAGE}`, [INTRODUCTION, ...groups].join("\n")],
+    [`docs/operators/${FOG_PAGE}`, [FOG_INTRODUCTION, ...fogAlerts.alerts.map(formatEntry)].join("\n")],
+  ]);
+}
+
+function formatFogLink({ name }: Alert): string {
+  const anchor = name.toLowerCase();
+  return `<a id="${anchor}"></a>[${name}](${FOG_PAGE}#${anchor})\n`;
 }
 
 function formatEntry({ name, severity, lasting, summary, todo, fogHostTodo }: Alert): string {
   const delay = lasting === "0m" ? "fires immediately" : `fires after ${lasting}`;
   const opening = `### ${name}\n\n**${withPlaceholders(summary)}** (${severity}, ${delay}).`;
   if (fogHostTodo === undefined) return `${opening} ${todo}\n`;
-  return `${opening}\n\n**With \`mobilecoin fog\`:** ${fogHostTodo}\n\n**On other servers:** ${todo}\n`;
+  return `${opening}\n\n**Fog hosts:** ${fogHostTodo}\n\n**Other servers:** ${todo}\n`;
 }
 
 /** Returns the summary with its Prometheus template expressions replaced by readable placeholders. */

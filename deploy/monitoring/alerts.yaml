@@ -190,7 +190,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}no ingest server is active, so users cannot see new payments{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingestserverisactive"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#noingestserverisactive"
       - alert: NoIngressKeyIsPublished
         expr: max without (server) (fog_ingest_publishable_keys) == 0
         for: 1m
@@ -198,7 +198,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}every ingress key is retired or lost, so your users cannot be paid once the last report expires{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingresskeyispublished"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#noingresskeyispublished"
       - alert: TwoIngestServersAreActive
         expr: (sum by (network) (fog_ingest_gauge{op="mode_is_active"} unless on (network, job, instance) fog_part_up) or sum by (network, ingress_key) (((fog_ingest_key_held == 1) and on (network, job, instance, part) (fog_ingest_gauge{op="mode_is_active"} == 1)) and on (network, job, instance) fog_part_up)) > 1
         for: 5m
@@ -206,7 +206,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} ingest servers are active at the same time"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#twoingestserversareactive"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#twoingestserversareactive"
       - alert: IngressKeyIsMissing
         expr: (sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, job, instance, part) fog_ingest_key_held)) == 0
         for: 1m
@@ -214,7 +214,7 @@ groups:
           severity: critical
         annotations:
           summary: No ingest server holds the published ingress key {{ or $labels.exported_ingress_key $labels.ingress_key }}
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingresskeyismissing"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#ingresskeyismissing"
       - alert: NoIngestBackup
         expr: (((sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, job, instance, part) fog_ingest_key_held)) == 1) or ((((sum by (network, ingress_key) (fog_ingest_key_held) unless on (network) (fog_ingest_gauge{op="mode"} unless on (network, job, instance, part) fog_ingest_key_held)) > 1) and on (network, ingress_key) fog_ingest_can_take_over) unless on (network, ingress_key) ((fog_ingest_can_take_over == 1) or (((fog_ingest_key_held == 1) unless on (network, job, instance, part) fog_ingest_can_take_over) unless ((fog_ingest_key_held == 1) and on (network, job, instance, part) (fog_ingest_gauge{op="mode_is_active"} == 1)))))) or on (network) (sum by (network) (fog_ingest_gauge{op="mode_is_idle"}) == 0)
         for: 10m
@@ -222,7 +222,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}a published ingress key has no backup that could take over now{{ range printf "fog_ingest_can_take_over{network=%q,ingress_key=%q} == 0" $labels.network $labels.ingress_key | query | sortByLabel "instance" }}; {{ label "instance" . }}{{ with label "part" . }} {{ . }}{{ end }}: {{ or (label "exported_reason" .) (label "reason" .) }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#noingestbackup"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#noingestbackup"
       - alert: IngestInvocationsAreGrowing
         expr: max by (network) (fog_ingest_gauge{op="invocation_count"}) - min by (network) (min_over_time(fog_ingest_gauge{op="invocation_count"}[7d])) > 3
         for: 5m
@@ -230,7 +230,7 @@ groups:
           severity: warning
         annotations:
           summary: Ingest created {{ $value }} invocations within a week, and phones will query each one forever
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestinvocationsaregrowing"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#ingestinvocationsaregrowing"
       - alert: IngestIsBehind
         expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"})) > (((((chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"}) == last_over_time((chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"})[1m:30s] offset 5m)) > 0) * 0) or (((chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"}) * 0) + 5))) or (((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1)) > ((((max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1) == last_over_time(max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1)[1m:30s] offset 5m)) > 0) * 0) or ((max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1) * 0) + 5))) * on (network) group_right () max without (op) (fog_ingest_gauge{op="mode_is_active"} == 1)) or on (network) ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1)) > ((((max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1) == last_over_time(max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1)[1m:30s] offset 5m)) > 0) * 0) or ((max by (network) (fog_ingest_gauge{op="last_processed_block_index"} + 1) * 0) + 5)))) unless on (network) (chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"}))
         for: 2m
@@ -238,7 +238,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ingest is {{ $value }} blocks behind the network{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ else }}{{ with printf "chain_served_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q} >= chain_source_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ if eq (or $labels.exported_role $labels.role) "fog-ingest" }}ledger{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-view" }}ingest{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-view-router" }}stores{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-ledger" }}ledger{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-ledger-router" }}ledger{{ end }}{{ end }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#ingestisbehind"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#ingestisbehind"
       - alert: RecoveryDatabaseIsUnreachable
         expr: fog_recovery_db_reachable == 0
         for: 1m
@@ -246,7 +246,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot use the recovery database"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaseisunreachable"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#recoverydatabaseisunreachable"
       - alert: RecoveryDatabaseConnectionsAreLost
         expr: increase(fog_recovery_db_connections_lost[10m]) > 0
         for: 1m
@@ -254,7 +254,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} lost a connection to the recovery database"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaseconnectionsarelost"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#recoverydatabaseconnectionsarelost"
       - alert: RecoveryDatabaseReplicationIsUnsafe
         expr: fog_recovery_db_replication_unsafe == 1
         for: 5m
@@ -262,7 +262,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} reports that a database failover could make phones count a payment twice"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabasereplicationisunsafe"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#recoverydatabasereplicationisunsafe"
       - alert: RecoveryDatabaseStandbyIsBehind
         expr: fog_recovery_db_slot_wait_seconds >= 10 or ignoring (slot) fog_recovery_db_replication_wait_seconds >= 10
         for: 1m
@@ -270,7 +270,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} reports that a database standby{{ if $labels.slot }} on replication slot {{ or $labels.exported_slot $labels.slot }}{{ end }} is behind, so users see no new payments"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabasestandbyisbehind"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#recoverydatabasestandbyisbehind"
       - alert: RecoveryDatabaseLostBlocks
         expr: increase(fog_ingest{op="blocks_lost_count"}[1h]) > 0
         for: 1m
@@ -278,7 +278,7 @@ groups:
           severity: warning
         annotations:
           summary: The recovery database lost blocks that {{ $labels.instance }} had stored
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#recoverydatabaselostblocks"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#recoverydatabaselostblocks"
       - alert: ReportsRunOut
         expr: ((((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks))) < 5) unless (((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks))) >= 2) and on (network) ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () ((chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"}) or (fog_ingest_gauge{op="last_processed_block_index"} + 1))) <= 2))) * on (network) group_right () max without (op) (fog_ingest_gauge{op="mode_is_active"} == 1)) or on (network) (((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks))) < 5) unless (((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks))) >= 2) and on (network) ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () ((chain_served_blocks{role=~"fog-ingest",exported_role=""} or chain_served_blocks{exported_role=~"fog-ingest"}) or (fog_ingest_gauge{op="last_processed_block_index"} + 1))) <= 2)))
         for: 2m
@@ -286,7 +286,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the published ingress key has {{ $value }} blocks left, and your users cannot be paid at 0 or below{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#reportsrunout"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#reportsrunout"
       - alert: ServedReportHasExpired
         expr: ((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () fog_report_served_expiry) >= 0) and on (network) ((max by (network) (fog_ingest_gauge{op="last_published_pubkey_expiry"}) - max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks))) >= 2)
         for: 2m
@@ -294,7 +294,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the report server has no valid report although ingest publishes one, so your users cannot be paid{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#servedreporthasexpired"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#servedreporthasexpired"
       - alert: ViewIsStuck
         expr: (((((chain_range_end_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_range_end_blocks{exported_role=~"fog-view|fog-view-router"}) - (chain_served_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-view|fog-view-router"})) < (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-view|fog-view-router"}))) or (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-view|fog-view-router"}))) > (((((chain_served_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-view|fog-view-router"}) == last_over_time((chain_served_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-view|fog-view-router"})[1m:30s] offset 5m)) > 0) * 0) or (((chain_served_blocks{role=~"fog-view|fog-view-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-view|fog-view-router"}) * 0) + 5))) or ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () fog_view_gauge{op="highest_processed_block_count"}) > ((((fog_view_gauge{op="highest_processed_block_count"} == last_over_time(fog_view_gauge{op="highest_processed_block_count"}[1m:30s] offset 5m)) > 0) * 0) or ((fog_view_gauge{op="highest_processed_block_count"} * 0) + 5))) unless on (network, job, instance, part) chain_served_blocks) unless on (network, job, instance, part) (fog_view_gauge{op="range_is_complete"} == 1))
         for: 2m
@@ -302,7 +302,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog view is {{ $value }} blocks behind, so users see payments late{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ else }}{{ with printf "chain_served_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q} >= chain_source_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ if eq (or $labels.exported_role $labels.role) "fog-ingest" }}ledger{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-view" }}ingest{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-view-router" }}stores{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-ledger" }}ledger{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-ledger-router" }}ledger{{ end }}{{ end }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewisstuck"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#viewisstuck"
       - alert: FogLedgerIsBehind
         expr: ((((chain_range_end_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_range_end_blocks{exported_role=~"fog-ledger|fog-ledger-router"}) - (chain_served_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-ledger|fog-ledger-router"})) < (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-ledger|fog-ledger-router"}))) or (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_served_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-ledger|fog-ledger-router"}))) > (((((chain_served_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-ledger|fog-ledger-router"}) == last_over_time((chain_served_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-ledger|fog-ledger-router"})[1m:30s] offset 5m)) > 0) * 0) or (((chain_served_blocks{role=~"fog-ledger|fog-ledger-router",exported_role=""} or chain_served_blocks{exported_role=~"fog-ledger|fog-ledger-router"}) * 0) + 5))
         for: 2m
@@ -310,7 +310,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}Fog ledger is {{ $value }} blocks behind, so wallets show old balances or cannot sync{{ with printf "chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label "exported_reason") (. | first | label "reason") }}{{ end }}{{ with printf "chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label "exported_component") (. | first | label "component") }}{{ else }}{{ with printf "chain_served_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q} >= chain_source_blocks{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ if eq (or $labels.exported_role $labels.role) "fog-ingest" }}ledger{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-view" }}ingest{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-view-router" }}stores{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-ledger" }}ledger{{ end }}{{ if eq (or $labels.exported_role $labels.role) "fog-ledger-router" }}ledger{{ end }}{{ end }}{{ end }}'
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogledgerisbehind"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#fogledgerisbehind"
       - alert: LastBlockRangeEndsSoon
         expr: ((((max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router",exported_role=""} or chain_range_end_blocks{exported_role=~"fog-view-router|fog-ledger-router"})) * -1) <= ((chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router",exported_role=""} or chain_range_end_blocks{exported_role=~"fog-view-router|fog-ledger-router"}) * 0.25)) <= 20000) >= 0
         for: 2m
@@ -318,7 +318,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ends in {{ $value }} blocks{{ with printf \"chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}\" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label \"exported_reason\") (. | first | label \"reason\") }}{{ end }}{{ with printf \"chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}\" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label \"exported_component\") (. | first | label \"component\") }}{{ end }}"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#lastblockrangeendssoon"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#lastblockrangeendssoon"
       - alert: LastBlockRangeHasEnded
         expr: (max by (network) (ledger_db_gauge{op="num_blocks"} or (((chain_source_blocks > (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or (chain_network_blocks{role=~"ledger-sync|wallet-service",exported_role=""} or chain_network_blocks{exported_role=~"ledger-sync|wallet-service"})) or chain_source_blocks)) - on (network) group_right () (chain_range_end_blocks{role=~"fog-view-router|fog-ledger-router",exported_role=""} or chain_range_end_blocks{exported_role=~"fog-view-router|fog-ledger-router"})) > 0
         for: 1m
@@ -326,7 +326,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ if $labels.instance }}{{ $labels.instance }}: {{ end }}the router's last block range ended {{ $value }} blocks ago, so wallets miss new payments or cannot sync{{ with printf \"chain_not_ready{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}\" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; not ready: {{ or (. | first | label \"exported_reason\") (. | first | label \"reason\") }}{{ end }}{{ with printf \"chain_waiting{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}\" $labels.network $labels.job $labels.instance $labels.role $labels.exported_role $labels.part | query }}; waiting for: {{ or (. | first | label \"exported_component\") (. | first | label \"component\") }}{{ end }}"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#lastblockrangehasended"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#lastblockrangehasended"
       - alert: ViewRecordsAreQueued
         expr: min_over_time(fog_view_gauge{op="db_fetcher_num_queued_records"}[10m]) > 0
         for: 5m
@@ -334,7 +334,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#viewrecordsarequeued"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#viewrecordsarequeued"
       - alert: FogStoreIsNearlyFull
         expr: (fog_view_gauge{op="map_entries"} / ignoring (op) fog_view_gauge{op="map_capacity"} >= 0.8 unless ignoring (op) fog_view_gauge{op="range_is_complete"} == 1 unless on (network, job, instance) fog_part_days_until_full) or (fog_ledger_gauge{op="map_entries"} / ignoring (op) fog_ledger_gauge{op="map_capacity"} >= 0.8 unless ignoring (op) fog_ledger_gauge{op="range_is_complete"} == 1 unless on (network, job, instance) fog_part_days_until_full) or label_replace(((max without (op) (fog_ledger_gauge{op="output_map_entries"}) / max without (op) (fog_ledger_gauge{op="output_map_capacity"})) >= 0.8) unless on (network, job, instance) fog_part_days_until_full, "map", "outputs", "", "")
         for: 15m
@@ -342,7 +342,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoreisnearlyfull"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#fogstoreisnearlyfull"
       - alert: FogHostCannotGrow
         expr: fog_part_days_until_full < 30
         for: 15m
@@ -350,7 +350,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} can enlarge its maps for only about {{ $value }} more days"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#foghostcannotgrow"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#foghostcannotgrow"
       - alert: FogStoreIsFull
         expr: (fog_view_gauge{op="loading_has_stopped"} == 1) or (fog_ledger_gauge{op="loading_has_stopped"} == 1) or label_replace(max without (op) (fog_ledger_gauge{op="output_loading_has_stopped"}) == 1, "map", "outputs", "", "")
         for: 1m
@@ -358,7 +358,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has stopped loading blocks and is not ready{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoreisfull"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#fogstoreisfull"
       - alert: FogStoreDoesNotAnswer
         expr: rate({__name__=~"fog_(view|ledger)_router_bulk_query_retry"}[5m]) > 0.1
         for: 5m
@@ -366,7 +366,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is repeatedly retrying queries to its stores"
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#fogstoredoesnotanswer"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#fogstoredoesnotanswer"
       - alert: OverseerIsDisabled
         expr: fog_overseer_enabled == 0
         for: 15m
@@ -374,7 +374,7 @@ groups:
           severity: warning
         annotations:
           summary: The overseer {{ $labels.instance }} is disabled, so ingest does not fail over automatically
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#overseerisdisabled"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#overseerisdisabled"
       - alert: OverseerIsBlind
         expr: increase(fog_overseer{op="unresponsive_node_count"}[5m]) > 10
         for: 2m
@@ -382,7 +382,7 @@ groups:
           severity: warning
         annotations:
           summary: An ingest server is not responding to the overseer, so automatic failover is suspended
-          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/alerts.md#overseerisblind"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#overseerisblind"
   - name: mobilecoin-archives
     rules:
       - alert: LedgerSyncIsStalled

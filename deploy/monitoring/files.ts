@@ -1,5 +1,5 @@
 import { toYaml } from "../yaml.ts";
-import { alertRules, alertsPage } from "./alerts.ts";
+import { alertPages, alertRules } from "./alerts.ts";
 import { grafanaDashboard } from "./dashboard.ts";
 import { DASHBOARDS } from "./dashboards.ts";
 import { scrapeConfig } from "./scrape-config.ts";
@@ -18,6 +18,6 @@ export function monitoringFiles(): ReadonlyMap<string, string> {
           `${JSON.stringify(grafanaDashboard(dashboard), undefined, 2)}\n`,
         ] as const,
     ),
-    ["docs/operators/alerts.md", alertsPage()],
+    ...alertPages(),
   ]);
 }

@@ -119,7 +119,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("IngestIsBehind"),
-      todo: "Check the [component at fault](#find-the-component-at-fault). If the alert names none, read the server's [log](messages.md#ingest-servers).",
+      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If the alert names none, read the server's [log](fog-messages.md#ingest-servers).",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_processed_block_index", ',instance="a"')]: "90x30",
@@ -202,7 +202,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ViewIsStuck"),
-      todo: "Check the [component at fault](#find-the-component-at-fault). If ingest is current, view is [`blocked on an ingress key`](messages.md#view-and-ledger-servers), or reads another database or a lagging replica. Silence this alert for a store of the reference that has loaded its entire range, which it does not report.",
+      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If ingest is current, view is [`blocked on an ingress key`](fog-messages.md#view-and-ledger-servers), or reads another database or a lagging replica. Silence this alert for a store of the reference that has loaded its entire range, which it does not report.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",
@@ -210,7 +210,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("FogLedgerIsBehind"),
-      todo: "Check the [component at fault](#find-the-component-at-fault). If the alert names none, look for `FogStoreIsFull`, and read the log. Wallets miss spent outputs, and phones fail to sync once Fog view is far ahead.",
+      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If the alert names none, look for `FogStoreIsFull`, and read the log. Wallets miss spent outputs, and phones fail to sync once Fog view is far ahead.",
       example: {
         'chain_source_blocks{instance="a",role="fog-ledger"}': "100+1x30",
         'chain_served_blocks{instance="a",role="fog-ledger"}': "90x30",
@@ -336,7 +336,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "2m",
       severity: "warning",
       summary: "An ingest server is not responding to the overseer, so automatic failover is suspended",
-      todo: "The overseer's log identifies the server. Repair it, or remove it from `--ingest-cluster-uris` and restart the overseer. The overseer starts disabled, so enable it again and confirm with `GET /status`.",
+      todo: "The overseer's log identifies the server. Repair it, or remove it from `--ingest-cluster-uris` and restart and [enable the overseer](fog.md#overseer).",
       example: { 'fog_overseer{op="unresponsive_node_count",instance="o"}': "0+12x30" },
     },
   ],

@@ -36,12 +36,9 @@ function takes(help: string, name: string): boolean {
   return name.startsWith("--") ? help.includes(` ${name} `) : new RegExp(`env: ${name}\\b`).test(help);
 }
 
-test("the runbook contains no Prometheus template expressions", () => {
-  expect(
-    deploymentFiles()
-      .get("docs/operators/alerts.md")
-      ?.match(/\{\{.*?\}\}/g),
-  ).toBeNull();
+test.each(["alerts.md", "fog-alerts.md"])("%s contains no Prometheus template expressions", (page) => {
+  const text = deploymentFiles().get(`docs/operators/${page}`);
+  expect(text?.match(/\{\{.*?\}\}/g)).toBeNull();
 });
 
 test("the generated files are up to date (regenerate them with: npm run generate)", () => {

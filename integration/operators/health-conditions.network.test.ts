@@ -402,7 +402,10 @@ describe.skipIf(!hasPromtool())("alerts and doctor", () => {
     });
     const alert = {
       exp_labels: { instance: "a", role: "fog-ledger", severity: "critical" },
-      exp_annotations: { summary: `a: ${what}`, runbook_url: "docs/operators/alerts.md#fogledgerisbehind" },
+      exp_annotations: {
+        summary: `a: ${what}`,
+        runbook_url: "docs/operators/fog-alerts.md#fogledgerisbehind",
+      },
     };
     const check = { alertname: "FogLedgerIsBehind", eval_time: "5m", exp_alerts: [alert] };
     expectRuleTestsPass({

@@ -8,6 +8,8 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 /** The source files of the servers' log messages. */
 const SOURCES = ["packages/{fog,node,wallet}/*/src/**/*.ts", "apps/cli/src/**/*.ts"];
 
+const PAGES = ["docs/operators/messages.md", "docs/operators/fog-messages.md"];
+
 /** The manual lists only the start of longer messages. */
 const SHOWN_LENGTH = 50;
 
@@ -40,7 +42,7 @@ function endOfCall(source: string, start: number): number {
 }
 
 test("the manual lists every server log message that does not state its fix", () => {
-  const manual = readFileSync(join(root, "docs/operators/messages.md"), "utf8");
+  const manual = PAGES.map((page) => readFileSync(join(root, page), "utf8")).join("\n");
   const messages = globSync(SOURCES, { cwd: root })
     .map((path) => path.replaceAll("\\", "/"))
     .filter((path) => !/\.test\.ts$|\/testing\//.test(path))

@@ -26,7 +26,7 @@ export const GENERATORS: readonly Generator[] = [
   {
     name: "ingest-errors",
     script: "scripts/generate/write-ingest-errors.ts",
-    files: ["docs/operators/messages.md"],
+    files: ["docs/operators/fog-messages.md"],
   },
   {
     name: "fog-sizing",
@@ -45,7 +45,7 @@ export const GENERATORS: readonly Generator[] = [
       "deploy/systemd/*.{service,conf}",
       "deploy/monitoring/**/*.{yaml,json}",
       RENDERED,
-      "docs/operators/alerts.md",
+      "docs/operators/{alerts,fog-alerts}.md",
     ],
     findOmission: () =>
       hasHelm()
