@@ -12,7 +12,7 @@ Fog lets phone wallets find their payments without downloading the ledger. This 
 (fog.toml), the certificates, and the description that wallets need (wallets.json). It never overwrites a key.
 
 For a trial, start mobilecoin devnet --no-fog in the same directory, and run the first example. The main and test
-networks need PostgreSQL, SGX hardware and three signed manifests (see docs/operators/fog-configuration.md).`;
+networks need PostgreSQL, SGX hardware and three signed manifests (see docs/operators/fog-go-live.md).`;
 
 const JOIN_HELP = `
 The new host copies its configuration and certificates from the database, and options override the copied settings.

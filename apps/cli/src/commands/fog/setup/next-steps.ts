@@ -4,6 +4,9 @@ import { formatAddress, isLoopback, isWildcard, LOOPBACK, parsePublicUrl } from 
 import type { SiteSettings } from "../site/site-settings.ts";
 import { describeRequirements } from "./requirements.ts";
 
+/** The directory of mobilecoin-fog.service, whose user could not read the files of a host that root has run. */
+const SERVICE_DIRECTORY = "/var/lib/mobilecoin-fog";
+
 export interface SetupResult {
   /** The sentences that report what the command did. */
   readonly outcome: string;
@@ -48,9 +51,12 @@ It cannot be replaced, and you need it only once a year: mobilecoin fog renew --
       `Warning: some phone wallets need TLS on port 443, with a URL of exactly this form: fog://${host}`,
     );
 
-  const directory = /^[\w/.-]+$/.test(files.directory) ? files.directory : `"${files.directory}"`;
-  paragraphs.push(
-    `Next: mobilecoin fog run${files.directory === resolve("fog") ? "" : ` --dir ${directory}`}`,
-  );
-  return paragraphs.join("\n\n");
+  return [...paragraphs, `Next: ${formatStartCommand(files.directory)}`].join("\n\n");
+}
+
+function formatStartCommand(directory: string): string {
+  if (directory === SERVICE_DIRECTORY)
+    return `chown -R mobilecoin: ${directory} && systemctl enable --now mobilecoin-fog`;
+  if (directory === resolve("fog")) return "mobilecoin fog run";
+  return `mobilecoin fog run --dir ${/^[\w/.-]+$/.test(directory) ? directory : `"${directory}"`}`;
 }

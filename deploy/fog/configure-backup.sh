@@ -1,0 +1,54 @@
+#!/bin/sh
+# Configures pgBackRest to archive a Debian PostgreSQL cluster in /mnt/fog-backup. Run it as postgres, and then restart
+# the cluster. Every file that a restore needs is on that mount. See docs/operators/fog-backup.md.
+set -eu
+show() { psql --no-psqlrc --no-align --tuples-only --command "SHOW $1"; }
+pgbackrest=$(command -v pgbackrest) || {
+  echo "pgbackrest is not installed: run apt-get install pgbackrest as root" >&2
+  exit 1
+}
+data=$(show data_directory)
+config=$(show config_file)
+
+mkdir -p /mnt/fog-backup
+cat >/mnt/fog-backup/cluster.env <<END
+export PGDATA=$data
+export PGHOST=$(show unix_socket_directories | cut -d , -f 1)
+export PGPORT=$(show port)
+CONFIG_DIR=$(dirname "$config")
+CLUSTER=$(echo "$config" | awk -F / '{ print $(NF-2) "-" $(NF-1) }')
+END
+. /mnt/fog-backup/cluster.env
+
+cat >/mnt/fog-backup/pgbackrest.conf <<END
+[global]
+repo1-path=/mnt/fog-backup/repository
+repo1-retention-full=2
+repo1-bundle=y
+compress-type=zst
+start-fast=y
+log-level-file=off
+lock-path=$PGHOST/pgbackrest
+cmd=$pgbackrest
+
+[fog]
+pg1-path=$PGDATA
+pg1-socket-path=$PGHOST
+pg1-port=$PGPORT
+END
+pgbackrest --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog stanza-create
+
+# pgBackRest copies only the data directory, and Debian stores the configuration under /etc/postgresql.
+cat >/mnt/fog-backup/back-up.sh <<'END'
+set -eu
+. /mnt/fog-backup/cluster.env
+tar --create --file "$PGDATA/configuration.tar" --directory "$CONFIG_DIR" .
+pgbackrest --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog --type=full backup
+END
+
+# archive_timeout limits how long a commit can remain unarchived.
+psql --no-psqlrc --quiet --set ON_ERROR_STOP=1 <<END
+ALTER SYSTEM SET archive_mode = on;
+ALTER SYSTEM SET archive_timeout = '60s';
+ALTER SYSTEM SET archive_command = '$pgbackrest --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog archive-push %p';
+END

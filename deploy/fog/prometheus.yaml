@@ -1,0 +1,14 @@
+# Each machine scrapes both hosts through HAProxy, because the alerts compare them. envsubst fills in the addresses.
+global:
+  scrape_interval: 15s
+  evaluation_interval: 15s
+rule_files:
+  - alerts.yaml
+alerting:
+  alertmanagers:
+    - static_configs:
+        - targets: ["127.0.0.1:9093"]
+scrape_configs:
+  - job_name: fog
+    static_configs:
+      - targets: ["${FIRST}:8801", "${SECOND}:8801"]
