@@ -137,7 +137,7 @@ function formatFogLink({ name }: Alert): string {
 }
 
 function formatEntry({ name, severity, lasting, summary, todo, fogHostTodo }: Alert): string {
-  const delay = lasting === "0m" ? "fires immediately" : `fires after ${lasting}`;
+  const delay = lasting === "0m" ? "immediately" : `after ${lasting}`;
   const opening = `### ${name}\n\n**${withPlaceholders(summary)}** (${severity}, ${delay}).`;
   if (fogHostTodo === undefined) return `${opening} ${todo}\n`;
   return `${opening}\n\n**Fog hosts:** ${fogHostTodo}\n\n**Other servers:** ${todo}\n`;
