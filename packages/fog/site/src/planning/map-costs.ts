@@ -19,7 +19,7 @@ const PROGRAMS = {
   ledger: async () => (await import("@mobilecoin-ts/fog-ledger")).ledgerProgram,
 };
 
-export type FogProgram = keyof typeof PROGRAMS;
+export type FogProgram = "ingest" | "view" | "ledger";
 
 /** The manifest of an enclave that runs under Gramine. */
 export interface ManifestFile {
