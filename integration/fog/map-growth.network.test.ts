@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { LoadingMark, SupervisedPart } from "@mobilecoin-ts/fog-site/internal";
-import { growMaps, HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
+import { growMaps, Handover, HostHealth, HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
 import { countRecentOutputs } from "@mobilecoin-ts/fog-site/internal/planning";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { silentLogger } from "@mobilecoin-ts/service";
@@ -34,14 +34,24 @@ test("view restarts to grow if a larger map fits, and waits for a loading host u
       inThisProcess("view", { ...site, capacities: maps.reserve("view") }, host)(signal, onFatal),
     silentLogger,
   );
-  const mark = new LoadingMark(database, "a:1");
+  const handover = new Handover({
+    health: new HostHealth(() => part.isRunning),
+    mark: new LoadingMark(database, "a:1"),
+    others: { isAlone: true, isAnyFit: async () => false },
+    onEvent: () => expect.unreachable(),
+  });
   const other = new LoadingMark(database, "b:1");
   const waitForPart = () => expect.poll(() => part.isRunning, { timeout: 60_000 }).toBe(true);
   /** Adds outputs, runs one round of growth, and returns the server's capacity. */
   const grow = async (outputs: number) => {
     chain.addEmpty(outputs);
     await maps.recount(blocks, database);
-    await growMaps(maps, { isReady: () => part.isRunning, restart: () => part.restart("growing") }, mark);
+    await growMaps(
+      maps,
+      { isReady: () => part.isRunning, restart: () => part.restart("growing") },
+      handover,
+      new AbortController().signal,
+    );
     await waitForPart();
     return selectGauge("fog_view", "map_capacity").evaluate(parseSamples(await part.readMetrics()))[0]?.value;
   };
@@ -59,6 +69,7 @@ test("view restarts to grow if a larger map fits, and waits for a loading host u
   expect(await grow(11)).toBe(30);
   expect(maps.forecast()[0]).toEqual({
     part: "view",
+    isNearlyFull: true,
     isFull: true,
     daysUntilReload: undefined,
     daysUntilFull: 0,

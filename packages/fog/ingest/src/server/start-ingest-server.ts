@@ -55,6 +55,8 @@ export interface IngestServer extends AsyncDisposable {
   /** The current 32-byte public key to which senders encrypt hints. */
   readonly ingressPublicKey: Uint8Array;
   readonly isActive: boolean;
+  /** @internal Whether the server cannot take over, because its ledger and the database belong to different chains. */
+  readonly isOnWrongChain?: boolean;
   /** Activates the server, like the operator API's `Activate` call. @throws IngestError */
   activate(): Promise<void>;
   close(): Promise<void>;
@@ -239,6 +241,9 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     },
     get isActive() {
       return state.isActive;
+    },
+    get isOnWrongChain() {
+      return standby.obstacle === "wrongChain";
     },
     activate: () => controller.activate(),
     close,

@@ -61,6 +61,11 @@ export class KeyImageStore implements StoreConnection, AsyncDisposable {
     return this.#feed.chainStatus;
   }
 
+  /** The number of entries that the map has received. */
+  get entries(): number {
+    return this.#status.entries;
+  }
+
   /** Whether the source of blocks is failing or has stopped responding. */
   get isLedgerStalled(): boolean {
     return this.#feed.isLedgerStalled;

@@ -109,6 +109,11 @@ export class ObliviousOutputs implements AsyncDisposable {
     return new ObliviousOutputs(options, capacity);
   }
 
+  /** The number of entries that the map has received. */
+  get entries(): number {
+    return this.#status.entries;
+  }
+
   /** Returns a server's status, given its status without the outputs. */
   limitStatus(status: ChainStatus | undefined): ChainStatus {
     const notReadyReason = status?.notReadyReason ?? this.#notReadyReason;

@@ -52,6 +52,7 @@ export async function startFogLedger(options: FogLedgerOptions): Promise<ShardSe
       role: "fog-ledger",
       status: ({ store, outputs }) =>
         outputs?.limitStatus(findCombinedStatus(store)) ?? findCombinedStatus(store),
+      countEntries: ({ store, outputs }) => ({ output: outputs?.entries, keyImage: store.entries }),
     },
     routes: (rpc, running, checks) => addClientServices(rpc, { service: running, provider, checks, log }),
   });

@@ -60,6 +60,9 @@ export interface CombinedServerOptions extends ShardServerOptions, PartitionOpti
   readonly enclaves?: number;
 }
 
+/** The number of entries in each of a server's maps. */
+export type MapEntries = Readonly<Partial<Record<"view" | "output" | "keyImage", number | undefined>>>;
+
 /** A running router or store. */
 export interface ShardServer extends AsyncDisposable {
   /** The URI on which the server is listening. */
@@ -70,6 +73,8 @@ export interface ShardServer extends AsyncDisposable {
   readonly measurement: Measurement | undefined;
   /** Returns whether the server has caught up once and can answer queries. Health checks report the same status. */
   isReady(): boolean;
+  /** @internal Returns the progress of a combined server, or undefined unless it is loading its maps. */
+  readLoadingProgress?(): MapEntries | undefined;
   close(): Promise<void>;
 }
 
@@ -106,6 +111,7 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
   readonly chain?: {
     readonly role: ChainRole;
     readonly status: (service: Service) => ChainStatus | undefined;
+    readonly countEntries?: (service: Service) => MapEntries;
   };
   /** @internal The service under which the server holds requests until the next block. It needs `chain`. */
   readonly waitApi?: WaitApi;
@@ -209,6 +215,8 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
       responderId,
       measurement: enclave.measurement,
       isReady,
+      readLoadingProgress: () =>
+        chain?.status(service)?.notReadyReason === "loading" ? chain.countEntries?.(service) : undefined,
       close,
       [Symbol.asyncDispose]: close,
     },

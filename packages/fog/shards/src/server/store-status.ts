@@ -59,6 +59,11 @@ export class StoreStatus implements Disposable {
     this.#updateGauges();
   }
 
+  /** @internal The number of entries that the map has received. */
+  get entries(): number {
+    return this.#entries;
+  }
+
   /** Whether the initial load is complete. */
   get isLoaded(): boolean {
     return this.#phase === "loaded";

@@ -1,34 +1,51 @@
-import { abortable } from "@mobilecoin-ts/runtime";
-import type { LoadingMark } from "../parts/loading-mark.ts";
 import { GROWING_PARTS, type GrowingPart } from "../planning/capacities.ts";
-import { DATABASE_TIMEOUT_MS, type HostMaps } from "./host-maps.ts";
+import type { Handover } from "./handover.ts";
+import type { HostMaps } from "./host-maps.ts";
 
 interface GrowingParts {
   isReady(part: GrowingPart): boolean;
   restart(part: GrowingPart): void;
 }
 
-/** Restarts the parts that are due to grow, and records whether this host is loading. A trial has no `mark`. */
+/**
+ * Restarts the parts that are due to grow, and records whether this host is loading. Growth waits for another host to be
+ * fit unless a map is nearly full, and for the loading mark unless a map is full. A trial has no `handover`.
+ *
+ * @throws the signal's reason
+ */
 export async function growMaps(
-  maps: HostMaps,
+  maps: Pick<HostMaps, "forecast">,
   parts: GrowingParts,
-  mark: LoadingMark | undefined,
+  handover: Handover | undefined,
+  signal: AbortSignal,
 ): Promise<void> {
+  // The list is read again after each wait, during which a part may have restarted.
   const listDue = () =>
     maps
       .forecast()
       .filter(
         ({ part, isFull, daysUntilReload }) => daysUntilReload === 0 && (isFull || parts.isReady(part)),
       );
-  if (listDue().length > 0) {
-    const isOnlyLoader = mark === undefined || (await tryDatabase(mark.claim()));
-    // A part may have restarted during the claim.
-    for (const { part, isFull } of listDue()) if (isFull || isOnlyLoader) parts.restart(part);
-  }
-  if (mark !== undefined) await tryDatabase(mark.update(GROWING_PARTS.some((part) => !parts.isReady(part))));
-}
+  const restartDue = (hasMark: boolean) => {
+    signal.throwIfAborted();
+    for (const { part, isFull } of listDue()) if (isFull || hasMark) parts.restart(part);
+  };
+  if (handover === undefined) return restartDue(true);
 
-function tryDatabase<T>(query: Promise<T>): Promise<T | undefined> {
-  // A database outage has its own alert, and delays growth only until a map is full.
-  return abortable(query, AbortSignal.timeout(DATABASE_TIMEOUT_MS)).catch(() => undefined);
+  const isLoading = () => GROWING_PARTS.some((part) => !parts.isReady(part));
+  if (listDue().length > 0) {
+    const { others } = handover;
+    const isOtherFit = await others.isAnyFit();
+    if (isOtherFit || others.isAlone || listDue().some(({ isNearlyFull }) => isNearlyFull)) {
+      const hasMark = await handover.claimMark();
+      const willRestart = listDue().some(({ isFull }) => isFull || hasMark);
+      // A host with a loading or full map already fails its health check.
+      if (willRestart && isOtherFit && !isLoading())
+        await handover.drainToGrow(() => restartDue(hasMark), signal);
+      else restartDue(hasMark);
+    }
+  }
+  // A stop has taken over the mark.
+  signal.throwIfAborted();
+  await handover.updateMark(isLoading());
 }

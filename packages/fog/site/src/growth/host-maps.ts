@@ -16,9 +16,13 @@ import type { HostMemory } from "../planning/host-memory.ts";
 import type { FogProgram, MapCosts } from "../planning/map-costs.ts";
 
 export const DATABASE_TIMEOUT_MS = 3_000;
+/** The share of the minimum headroom that is left in a nearly full map. */
+const NEARLY_FULL_SHARE = 0.05;
 
 interface Forecast {
   readonly part: GrowingPart;
+  /** Whether the map has too little room to keep waiting for a fit host. It is also true of a full map. */
+  readonly isNearlyFull: boolean;
   readonly isFull: boolean;
   /** The time until the part restarts to grow. It is 0 if that is due, and undefined if no larger map fits. */
   readonly daysUntilReload: number | undefined;
@@ -33,6 +37,7 @@ export class HostMaps {
   readonly #running: Allocation = {};
   /** The number of entries at which each part restarts to grow. */
   readonly #reloadPoints = { view: Infinity, ledger: Infinity };
+  readonly #nearlyFullPoints = { view: Infinity, ledger: Infinity };
   #contents: Contents;
 
   constructor(costs: MapCosts, contents: Contents, measureMemory: () => HostMemory) {
@@ -80,6 +85,7 @@ export class HostMaps {
     const headroom = minimum[part]! - expectedEntries;
     // Hosts choose different points, and leave a tenth of the minimum headroom in which to wait for each other.
     this.#reloadPoints[part] = mapCapacity - (randomInt(101, 501) / 1000) * headroom;
+    this.#nearlyFullPoints[part] = mapCapacity - NEARLY_FULL_SHARE * headroom;
     return capacities;
   }
 
@@ -95,6 +101,7 @@ export class HostMaps {
       const next = (days === 0 ? planner.allocate(others) : limits)[part] ?? 0;
       return {
         part,
+        isNearlyFull: entries >= this.#nearlyFullPoints[part],
         isFull: entries >= capacity,
         daysUntilReload: capacity > 0 && next > capacity ? days : undefined,
         daysUntilFull: countDays(Math.max(capacity, limits[part] ?? 0)),

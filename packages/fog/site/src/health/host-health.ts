@@ -1,5 +1,6 @@
 /**
- * Decides whether a host should get users. A loaded host leaves service only while it is impaired and another host is fit.
+ * Decides whether a host should get users. A loaded host leaves service only while another host is fit, and it is
+ * either impaired or about to stop.
  *
  * A host reports its impairment immediately, and counts only the reports that it requested during that impairment. If two
  * hosts are impaired, the later one therefore never sees the earlier one as fit, so they cannot remove each other.
@@ -18,6 +19,8 @@ interface FitPeriod {
 }
 
 export class HostHealth {
+  /** Whether this host is sending its users away before a planned stop. */
+  isDraining = false;
   readonly #isLoaded: () => boolean;
   readonly #now: () => number;
   #impairment: Impairment = "none";
@@ -29,7 +32,10 @@ export class HostHealth {
   }
 
   get report(): HealthReport {
-    return { impairment: this.#impairment, serving: this.#isLoaded() && !this.isWithdrawn };
+    return {
+      impairment: this.#impairment,
+      serving: this.#isLoaded() && !this.isWithdrawn && !this.isDraining,
+    };
   }
 
   /** Whether this host leaves its users to another one. */

@@ -82,7 +82,11 @@ export async function startIngestPart(
   return {
     readState() {
       const [problem] = keeper.problems;
-      return { isReady: keeper.isReady, detail: problem && `${problem.message}; ${problem.advice}` };
+      return {
+        isReady: keeper.isReady,
+        detail: problem && `${problem.message}; ${problem.advice}`,
+        isOnWrongChain: [...keeper.slots.running.values()].some((server) => server.isOnWrongChain),
+      };
     },
     readMetrics: () => keeper.readMetrics(),
     [Symbol.asyncDispose]: () => running.disposeAsync(),

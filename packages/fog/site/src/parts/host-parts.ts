@@ -1,6 +1,7 @@
 import { type Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { mergeMetrics } from "./merge-metrics.ts";
-import { type PartState, type StartPart, SupervisedPart } from "./supervised-part.ts";
+import type { PartState } from "./part-state.ts";
+import { type StartPart, SupervisedPart } from "./supervised-part.ts";
 
 const PART_NAMES = ["chain", "ingest", "report", "view", "ledger"] as const;
 export type PartName = (typeof PART_NAMES)[number];
@@ -54,6 +55,10 @@ export class HostParts extends MetricsRegistry implements AsyncDisposable {
 
   readState(name: PartName): PartState {
     return this.#parts.get(name)?.readState() ?? { isReady: false };
+  }
+
+  listStates(): PartState[] {
+    return PART_NAMES.map((name) => this.readState(name));
   }
 
   /** Returns each part's state, for the admin API. */

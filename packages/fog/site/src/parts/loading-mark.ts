@@ -3,7 +3,7 @@ import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 const SUFFIX = "/loading";
 
 /**
- * Records that a host cannot serve wallets yet, so that the others postpone their reloads. The mark is a separate row,
+ * Records that a host cannot serve wallets, or is about to stop, so that the others postpone their reloads. The mark is a separate row,
  * because the host's announcement belongs to its ingest process. It expires unless it is renewed within 15 seconds.
  */
 export class LoadingMark {

@@ -5,7 +5,8 @@ import { abortable, sleep } from "@mobilecoin-ts/runtime";
 import { type Logger, logFilterOf, setLogFilter } from "@mobilecoin-ts/service";
 import { CHILD_SIGNAL_FLAGS } from "@mobilecoin-ts/service/internal";
 import { z } from "zod";
-import type { Part, PartState, StartPart } from "./supervised-part.ts";
+import { type PartState, partStateSchema } from "./part-state.ts";
+import type { Part, StartPart } from "./supervised-part.ts";
 
 const PING_INTERVAL_MS = 1_000;
 /** The number of unanswered pings after which a part is not ready. A count does not advance while the whole host is frozen. */
@@ -18,11 +19,7 @@ const replySchema = z.union([
   z.literal("listening"),
   z.object({ failure: z.string() }),
   z.object({ metrics: z.string() }),
-  z.object({
-    state: z
-      .object({ isReady: z.boolean(), port: z.number().optional(), detail: z.string().optional() })
-      .nullable(),
-  }),
+  z.object({ state: partStateSchema.nullable() }),
 ]);
 
 interface PartProcessOptions {

@@ -1,19 +1,12 @@
 import { abortable, growingPause, reasonOf, sleep } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
+import type { PartState } from "./part-state.ts";
 
 const FIRST_PAUSE_MS = 500;
 const MAX_PAUSE_MS = 30_000;
 /** A part that has run for this long restarts without the delay of its earlier failures. */
 const STABLE_MS = 60_000;
 const PLANNED_RESTART = Symbol("planned restart");
-
-export interface PartState {
-  readonly isReady: boolean;
-  /** The loopback port of the part's server, if it has one. */
-  readonly port?: number | undefined;
-  /** A description of the work or the problem that keeps the part from being ready. */
-  readonly detail?: string | undefined;
-}
 
 export interface Part extends AsyncDisposable {
   readState(): PartState;

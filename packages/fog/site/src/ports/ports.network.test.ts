@@ -1,6 +1,9 @@
+import { connect } from "node:http2";
+import { text } from "node:stream/consumers";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { addWaitService } from "@mobilecoin-ts/fog-shards/internal";
+import { sleep } from "@mobilecoin-ts/runtime";
 import {
   grpcTransport,
   MetricsRegistry,
@@ -86,6 +89,37 @@ test("the public port relays wallets' calls and streams, and nothing else", asyn
   expect(await codeOf(createClient(AdminAPI, transport).getInfo({}))).toBe("Unimplemented");
   expect((await fetch(`http://${listen.address}/health`)).status).toBe(503);
   expect((await fetch(`http://${listen.address}/metrics`)).status).toBe(404);
+});
+
+test("a host that fails its health check ends connections after their requests", async () => {
+  const listen = createLoopbackUri("fogReport", await findFreePort());
+  const none = () => undefined;
+  let isReady = true;
+  await using _ = await startPublicPort({
+    listen,
+    view: none,
+    ledger: none,
+    report: none,
+    chainId: "local",
+    clientSecret: undefined,
+    isReady: () => isReady,
+  });
+  const url = `http://${listen.address}`;
+  const session = connect(url);
+  const requestOverHttp1 = async () => {
+    const response = await fetch(`${url}/health`);
+    return [await response.text(), response.headers.get("connection")];
+  };
+  const requestOverHttp2 = () => text(session.request({ ":path": "/health" }));
+  expect(await requestOverHttp1()).toEqual(["ready\n", "keep-alive"]);
+  expect(await requestOverHttp2()).toBe("ready\n");
+
+  isReady = false;
+  expect(await requestOverHttp1()).toEqual(["not ready\n", "close"]);
+  while (!session.closed && !session.destroyed) {
+    expect(await requestOverHttp2()).toBe("not ready\n");
+    await sleep(200);
+  }
 });
 
 test("the private port needs the password, selects a server, and cannot replace a key", async () => {

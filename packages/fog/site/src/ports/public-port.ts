@@ -61,6 +61,7 @@ export async function startPublicPort(options: PublicPortOptions): Promise<Async
   const listener = await startServer({
     ...server,
     holdsRequests: true,
+    isDraining: () => !isReady(),
     pages: new Map([["/health", health]]),
     routes(router) {
       relay.add(router, ReportAPI.methods, report);

@@ -34,7 +34,11 @@ export async function startFogView(options: FogViewOptions): Promise<ShardServer
       });
       return { store, queries, [Symbol.asyncDispose]: () => store.close() };
     },
-    chain: { role: "fog-view", status: ({ store }) => store.chainStatus },
+    chain: {
+      role: "fog-view",
+      status: ({ store }) => store.chainStatus,
+      countEntries: ({ store }) => ({ view: store.entries }),
+    },
     routes: (rpc, running, checks) =>
       addClientService(rpc, { queries: () => running().queries, checks, log }),
   });

@@ -89,6 +89,11 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     return this.#loader.chainStatus;
   }
 
+  /** The number of entries that the map has received. */
+  get entries(): number {
+    return this.#status.entries;
+  }
+
   async auth(request: Uint8Array): Promise<Uint8Array> {
     return (await this.#options.enclave.frontendAccept(request)).response;
   }

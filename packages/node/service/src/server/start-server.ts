@@ -78,6 +78,8 @@ export interface ServerOptions {
   readonly maxCalls?: number;
   /** @internal Whether the routes include held requests, which then get their own limit and additional connections. */
   readonly holdsRequests?: boolean;
+  /** @internal Returns whether to close connections after their current requests, so that a load balancer can move their clients. */
+  readonly isDraining?: () => boolean;
   readonly maxHeaderBytes?: number;
   /** The timeout for the TLS handshake, the HTTP/2 settings, and the HTTP/1.1 request line and headers. */
   readonly handshakeTimeoutMs?: number;
@@ -108,6 +110,8 @@ const CONNECTION_WINDOW = DEFAULT_MAX_REQUEST_BYTES;
 
 const HTTP2_PREFACE = "PRI * HTTP/2.0\r\n";
 const DEFAULT_GRACE_MS = 5_000;
+/** The age at which a draining server closes an HTTP/2 connection. Each closure refuses the calls that are on their way. */
+const MIN_SESSION_MS = 3_000;
 
 /**
  * Serves gRPC, gRPC-web and Connect on one port. HTTP/2 and HTTP/1.1 are distinguished by ALPN with TLS, and by the
@@ -185,7 +189,7 @@ class RpcServer implements RunningServer {
           lastResponses.delete(socket);
           this.#expectHeaders(socket);
         });
-        if (this.#closing !== undefined) response.setHeader("connection", "close");
+        if (this.#closing !== undefined || options.isDraining?.()) response.setHeader("connection", "close");
         onRequest(request, response);
       },
     );
@@ -370,6 +374,12 @@ class RpcServer implements RunningServer {
       return;
     }
     this.#sessions.add(session);
+    const openedAt = performance.now();
+    if (options.isDraining !== undefined) {
+      session.on("stream", () => {
+        if (performance.now() - openedAt >= MIN_SESSION_MS && options.isDraining?.()) session.close();
+      });
+    }
     holdNativeSession(session);
     deferDestroy(session);
     session.setLocalWindowSize(CONNECTION_WINDOW);

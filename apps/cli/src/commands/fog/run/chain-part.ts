@@ -1,5 +1,5 @@
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { followLedger, observeLedger } from "@mobilecoin-ts/ledger-sync";
+import { followLedger, observeLedger, type SyncStall } from "@mobilecoin-ts/ledger-sync";
 import { BACKFILL_TASK, SYNC_TASK, TimeRecorder } from "@mobilecoin-ts/ledger-sync/internal";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { describeProgress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
@@ -31,9 +31,17 @@ export async function startChain(context: PartContext): Promise<StartedPart> {
 
   const stop = new AbortController();
   const { db } = watcher;
-  const times = new TimeRecorder({ db, store, archives: db.urls, log, signal: stop.signal });
+  const times = new TimeRecorder({
+    db,
+    store,
+    archives: db.urls,
+    log,
+    signal: stop.signal,
+    trustsMajority: true,
+  });
   const backfilling = times.backfill().catch(onFatal);
   let indexedShare: number | undefined;
+  let stall: SyncStall | undefined;
   const meter = new ProgressMeter(systemClock, { log, task: SYNC_TASK });
   const task = { store, network, peers, archives, log, metrics, meter, times };
   const following = followLedger({
@@ -43,6 +51,9 @@ export async function startChain(context: PartContext): Promise<StartedPart> {
     pollIntervalMs: POLL_SECONDS * 1_000,
     observeIndexing(share) {
       indexedShare = share;
+    },
+    onStall(current) {
+      stall = current;
     },
     onStored() {
       indexedShare = undefined;
@@ -68,7 +79,13 @@ export async function startChain(context: PartContext): Promise<StartedPart> {
       const detail =
         syncDetail ?? (times.isBackfilling ? describeTask(BACKFILL_TASK, times.meter) : undefined);
       isReady ||= detail === undefined;
-      return { isReady, detail };
+      const highest = network.highestBlockIndex();
+      const sync = {
+        downloadedBlocks: Number(store.blockCount() + store.deferred.count()),
+        networkBlocks: highest === undefined ? undefined : Number(highest) + 1,
+        isStalled: stall !== undefined,
+      };
+      return { isReady, detail, sync, isOnWrongChain: stall?.cause === "ledgerMismatch" };
     },
   };
 }

@@ -3,12 +3,10 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { ShardServer } from "@mobilecoin-ts/fog-shards";
 import { startLedger, startReport, startView } from "@mobilecoin-ts/fog-site/internal";
-import { anonymousAuthenticator, PeriodicTask, tokenAuthenticator } from "@mobilecoin-ts/service";
+import { anonymousAuthenticator, tokenAuthenticator } from "@mobilecoin-ts/service";
 import { enclaveSite } from "../../../server/enclave-options.ts";
 import { describeLoading } from "./loading-progress.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";
-
-const PROGRESS_INTERVAL_MS = 1_000;
 
 export async function startReportPart(context: PartContext): Promise<StartedPart> {
   const {
@@ -66,23 +64,16 @@ async function describeServer(
   };
 }
 
-function keepServer(
-  { resources, metrics, logger }: PartContext,
-  expectedEntries: number,
-  server: ShardServer,
-): StartedPart {
+function keepServer({ resources }: PartContext, expectedEntries: number, server: ShardServer): StartedPart {
   resources.use(server);
-  let progress: string | undefined;
-  const readProgress = async () => {
-    progress = server.isReady() ? undefined : describeLoading(await metrics.text(), expectedEntries);
-  };
-  resources.use(
-    new PeriodicTask(readProgress, { name: "loading progress", intervalMs: PROGRESS_INTERVAL_MS, logger }),
-  );
   return {
     readState() {
-      const isReady = server.isReady();
-      return { isReady, port: server.uri.port, detail: isReady ? undefined : progress };
+      const progress = server.readLoadingProgress?.();
+      return {
+        isReady: server.isReady(),
+        port: server.uri.port,
+        detail: progress && describeLoading(progress, expectedEntries),
+      };
     },
   };
 }

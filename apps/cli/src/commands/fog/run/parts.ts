@@ -38,6 +38,7 @@ export function inThisProcess(
     const [program, load] = PARTS[name];
     const metrics = new MetricsRegistry({ program, processMetrics: isOwnProcess, labels: { part: name } });
     await using resources = new AsyncDisposableStack();
+    const databases: RecoveryDatabase[] = [];
     const openDatabase = async (access: "read" | "write"): Promise<RecoveryDatabase> => {
       if (embedded !== undefined) return embedded;
       if (settings.database === undefined)
@@ -48,7 +49,9 @@ export function inThisProcess(
         writable: access === "write",
         maxConnections: CONNECTIONS[access],
       };
-      return resources.use(recovery.RecoveryDatabase.onServer({ ...pool, logger, metrics }));
+      const database = resources.use(recovery.RecoveryDatabase.onServer({ ...pool, logger, metrics }));
+      databases.push(database);
+      return database;
     };
     const part = await (await load())({
       settings,
@@ -61,7 +64,10 @@ export function inThisProcess(
     });
     const running = resources.move();
     return {
-      readState: () => part.readState(),
+      readState: () => ({
+        ...part.readState(),
+        isDatabaseUnreachable: databases.some(({ isReachable }) => !isReachable),
+      }),
       readMetrics: async () => mergeMetrics([await metrics.text(), (await part.readMetrics?.()) ?? ""]),
       [Symbol.asyncDispose]: () => running.disposeAsync(),
     };

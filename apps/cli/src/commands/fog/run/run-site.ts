@@ -21,7 +21,6 @@ import { measureMemory, readMapCosts } from "../site/map-costs.ts";
 import { readSiteSettings } from "../site/read-settings.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
 import { describeIngestEnclave } from "./enclave-upgrade.ts";
-import { watchHealth } from "./health/watch-health.ts";
 import { launchPart } from "./launch-part.ts";
 import { printReloads, waitForParts } from "./print-progress.ts";
 import type { Run } from "./run-context.ts";
@@ -130,8 +129,7 @@ async function startHost(run: Run): Promise<void> {
 
   parts.start("chain", (log) => launchPart("chain", settings, log));
   await waitForParts(run, ["chain"], "Syncing the ledger");
-  watchHealth(run, health, database);
-  startServers(run, settings, maps, database);
+  startServers(run, settings, health, maps, database);
   await waitForParts(run, SERVERS, "Starting the servers");
   print(
     `Fog is ready at ${url}, and ${files.wallets} describes it to wallets. Check it with fog status (Ctrl-C to stop).`,

@@ -1,16 +1,14 @@
 import { openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
-import { LoadingMark } from "@mobilecoin-ts/fog-site/internal";
-import { growMaps, type HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
-import { IngestSlots } from "@mobilecoin-ts/fog-site/internal/keys";
 import {
-  type Capacities,
-  formatCount,
-  GROWING_PARTS,
-  type GrowingPart,
-} from "@mobilecoin-ts/fog-site/internal/planning";
+  DRAIN_SECONDS,
+  type HandoverEvent,
+  type HostHealth,
+  type HostMaps,
+  superviseHost,
+} from "@mobilecoin-ts/fog-site/internal/host";
+import { IngestSlots } from "@mobilecoin-ts/fog-site/internal/keys";
+import { type Capacities, formatCount, GROWING_PARTS } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { abortable } from "@mobilecoin-ts/runtime";
-import { PeriodicTask } from "@mobilecoin-ts/service";
 import { CliError } from "../../../core/cli-error.ts";
 import { DAYS_UNTIL_FULL_METRIC } from "../../../health/fog-parts.ts";
 import { VISIBLE_RINGS } from "../../doctor/host-advice.ts";
@@ -18,7 +16,12 @@ import { launchPart } from "./launch-part.ts";
 import type { PartSettings } from "./part-context.ts";
 import type { Run } from "./run-context.ts";
 
-const GROWTH_INTERVAL_MS = 5_000;
+const DRAINING = `Leaving wallets to another host for ${DRAIN_SECONDS} seconds`;
+const EVENTS: Readonly<Record<HandoverEvent, string>> = {
+  drainingToStop: `${DRAINING}, and then stopping (Ctrl-C again to stop now).`,
+  drainingToGrow: `${DRAINING}, before a restart with a larger map.`,
+  growthPostponed: "Postponed the restart, because no other host can serve wallets now.",
+};
 
 /** Prints and returns the first plan. @throws CliError if ingest does not fit, or any part of a host without keys */
 export function checkMemory({ site, print }: Run, { planner, hasOutputMap }: HostMaps): Capacities {
@@ -39,10 +42,11 @@ export function checkMemory({ site, print }: Run, { planner, hasOutputMap }: Hos
   return capacities;
 }
 
-/** Starts the servers with a new plan for each start, and restarts view and ledger to grow. */
+/** Starts the servers with a new plan for each start, and supervises them until shutdown. */
 export function startServers(
   { site, parts, keep, print, logger }: Run,
   settings: PartSettings,
+  health: HostHealth,
   maps: HostMaps,
   database: RecoveryDatabase,
 ): void {
@@ -74,16 +78,19 @@ export function startServers(
     },
   });
 
-  const mark = site.database && new LoadingMark(database, site.peerAddress);
-  const isReady = (part: GrowingPart) => parts.readState(part).isReady;
-  const restart = (part: GrowingPart) => {
-    if (parts.restart(part, "restarting with a larger map"))
-      print(`Restarting ${part} with a larger map. This host cannot serve wallets until it has loaded.`);
-  };
-  const grow = async () => {
-    await maps.recount(blocks, database);
-    await growMaps(maps, { isReady, restart }, mark);
-  };
-  const work = (signal: AbortSignal) => abortable(grow(), signal);
-  keep(new PeriodicTask(work, { name: "map growth", intervalMs: GROWTH_INTERVAL_MS, logger }));
+  keep(
+    superviseHost({
+      parts,
+      health,
+      maps,
+      blocks,
+      database,
+      address: site.peerAddress,
+      token: site.database?.token,
+      onEvent: (event) => print(EVENTS[event]),
+      onRestart: (part) =>
+        print(`Restarting ${part} with a larger map. This host cannot serve wallets until it has loaded.`),
+      logger,
+    }),
+  );
 }
