@@ -65,7 +65,7 @@ test.skipIf(!isInstalled("haproxy"))("HAProxy relays only metrics and Certbot's 
   const config = render("haproxy.cfg")
     .replace(/ +user .*\n +group .*/, "  maxconn 100")
     .replaceAll("bind :", "bind 127.0.0.1:")
-    .replaceAll(/:(\d+)$/gm, (_, port: string) => `:${findPort(Number(port))}`);
+    .replaceAll(/(?<=127\.0\.0\.\d):(\d+)/g, (_, port: string) => `:${findPort(Number(port))}`);
   writeFileSync(join(directory.path, "haproxy.cfg"), config);
 
   await using _admin = await startEcho("127.0.0.1", findPort(8800));
