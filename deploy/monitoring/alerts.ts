@@ -109,8 +109,8 @@ const FOG_INTRODUCTION = `# Fog alerts
 Fog also raises the [alerts of all servers](alerts.md#all-servers), such as [\`ServerIsDown\`](alerts.md#serverisdown).
 
 > [!NOTE]
-> On a Fog host, first run [\`mobilecoin fog status\`](fog-maintenance.md#check-a-host), and follow its advice. In \`fog.toml\`,
-> \`DATABASE_URL\`, \`--pccs-url\` and \`--sources-path\` are \`database\`, \`pccs_url\` and \`archives\`.
+> On a Fog host, first run [\`mobilecoin fog status\`](fog-maintenance.md#check-a-host), and follow its advice.
+> \`DATABASE_URL\`, \`--pccs-url\` and \`--sources-path\` correspond to \`database\`, \`pccs_url\` and \`archives\` in \`fog.toml\`.
 
 Also run \`mobilecoin fog-report-cli\` with a user's address every hour. If it fails, your users cannot be paid, so check the
 report server and then ingest. If you run an overseer, confirm with \`GET /status\` that it is enabled.
