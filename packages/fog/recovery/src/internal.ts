@@ -11,3 +11,4 @@ export {
   type KeyRequest,
 } from "./key-rules.ts";
 export type { Lease, LeaseRecord } from "./leases.ts";
+export { PARTIAL_DUMP, readSchemaState } from "./schema-state.ts";

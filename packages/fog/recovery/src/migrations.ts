@@ -1,5 +1,6 @@
 import { RecoveryError } from "./error.ts";
 import { ensureIngestTables } from "./ingest-tables.ts";
+import { PARTIAL_DUMP, readSchemaState } from "./schema-state.ts";
 import { type Queries, type Sql, textOf } from "./sql.ts";
 
 interface Migration {
@@ -105,7 +106,8 @@ const KNOWN = new Set(MIGRATIONS.map(({ version }) => version));
 /**
  * Applies pending migrations and returns how many were applied. Concurrent callers wait for each other.
  *
- * @throws RecoveryError `Schema` if the schema is newer than this software supports; `Connection`
+ * @throws RecoveryError `Schema` if a dump was loaded only in part, or the schema is newer than this software supports;
+ *   `Connection`
  */
 export function migrate(sql: Sql): Promise<number> {
   return sql.transaction(async (queries) => {
@@ -122,6 +124,8 @@ export function migrate(sql: Sql): Promise<number> {
         `the recovery database has a newer schema version (${unknown}); upgrade this software`,
       );
     }
+    if ((await readSchemaState(queries)) === "partial")
+      throw new RecoveryError("Schema", `${PARTIAL_DUMP.problem}; ${PARTIAL_DUMP.fix}`);
     const pending = MIGRATIONS.filter(({ version }) => !applied.has(version));
     for (const { version, statements } of pending) {
       for (const statement of statements) await queries.query(statement);

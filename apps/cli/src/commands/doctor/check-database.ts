@@ -1,6 +1,7 @@
 import { findAwaitedStandbys, findReplicationRisks, readReplication } from "@mobilecoin-ts/recovery";
+import { PARTIAL_DUMP, readSchemaState } from "@mobilecoin-ts/recovery/internal";
 import { abortable, reasonOf, sleep } from "@mobilecoin-ts/runtime";
-import { PostgresError, type PostgresRow, PostgresServer } from "@mobilecoin-ts/service/postgres";
+import { PostgresError, PostgresServer } from "@mobilecoin-ts/service/postgres";
 import type { Findings } from "./findings.ts";
 
 /** The commands that only read the database. */
@@ -11,10 +12,13 @@ const SELECTS_STANDBY = /target_session_attrs\s*=\s*'?(?:read-only|standby)/;
 
 const REPLICATION_POLL_MS = 100;
 
-// A dump ends with the foreign keys, sorted by table, so the two of `user_events` are its last statements.
-const FIND_TABLES = `SELECT pg_catalog.to_regclass('ingress_keys') IS NOT NULL AS has_fog_tables,
-  (SELECT count(*) >= 2 FROM pg_catalog.pg_constraint WHERE conrelid = pg_catalog.to_regclass('user_events') AND contype = 'f') AS has_last_keys,
-  EXISTS (SELECT FROM pg_catalog.pg_tables WHERE schemaname = ANY (pg_catalog.current_schemas(false))) AS has_tables`;
+const FIND_TABLE =
+  "SELECT FROM pg_catalog.pg_tables WHERE schemaname = ANY (pg_catalog.current_schemas(false)) LIMIT 1";
+
+interface Tables {
+  readonly fog: Awaited<ReturnType<typeof readSchemaState>>;
+  readonly hasAny: boolean;
+}
 
 /**
  * Connects to a PostgreSQL database as a server does, and checks that it has tables and accepts writes. Findings never
@@ -33,15 +37,15 @@ export async function checkDatabase(
   if (server === undefined) return;
   const about = `database ${server.description}`;
   findings.checked(about);
-  let tables: PostgresRow | undefined;
+  let tables: Tables;
   try {
     tables = await findTables(server, timeoutMs);
   } catch (error) {
     reportConnectionFailure(findings, about, error);
     return;
   }
-  if (tables?.has_fog_tables !== true && !CREATORS.has(command ?? "")) {
-    if (command === undefined && tables?.has_tables === true) {
+  if (tables.fog === "absent" && !CREATORS.has(command ?? "")) {
+    if (command === undefined && tables.hasAny) {
       findings.skip(`the tables of ${about}, because it is not a Fog recovery database`);
     } else {
       findings.problem(
@@ -51,14 +55,8 @@ export async function checkDatabase(
       );
     }
   }
-  if (tables?.has_fog_tables === true) {
-    if (tables.has_last_keys !== true) {
-      findings.problem(
-        about,
-        "Fog's tables lack some of their keys, so a dump was loaded only in part",
-        "wait if the dump is still loading; otherwise, load a complete dump into a new database (see docs/operators/fog-recovery.md)",
-      );
-    }
+  if (tables.fog === "partial") findings.problem(about, PARTIAL_DUMP.problem, PARTIAL_DUMP.fix);
+  if (tables.fog !== "absent") {
     await checkReplication(findings, about, server, timeoutMs).catch((error: unknown) => {
       findings.problem(
         about,
@@ -112,13 +110,20 @@ async function checkReplication(
   );
 }
 
-/** Checks only that a database accepts a new connection for writing. */
+/** Checks only that a database accepts a new connection for writing, and is not a partly loaded dump. */
 export async function checkDatabaseLogin(findings: Findings, url: string, timeoutMs: number): Promise<void> {
   try {
-    await findTables(new PostgresServer(url, { writable: true, connectTimeoutMs: timeoutMs }), timeoutMs);
+    if (await isPartialDump(url, timeoutMs))
+      findings.problem("database", PARTIAL_DUMP.problem, PARTIAL_DUMP.fix);
   } catch (error) {
     reportConnectionFailure(findings, "database", error);
   }
+}
+
+/** Returns whether a dump was loaded only in part. Throws if the database does not accept a connection for writing. */
+export async function isPartialDump(url: string, timeoutMs: number): Promise<boolean> {
+  const server = new PostgresServer(url, { writable: true, connectTimeoutMs: timeoutMs });
+  return (await findTables(server, timeoutMs)).fog === "partial";
 }
 
 function reportConnectionFailure(findings: Findings, about: string, error: unknown): void {
@@ -132,7 +137,9 @@ function reportConnectionFailure(findings: Findings, about: string, error: unkno
   );
 }
 
-async function findTables(server: PostgresServer, timeoutMs: number): Promise<PostgresRow | undefined> {
+async function findTables(server: PostgresServer, timeoutMs: number): Promise<Tables> {
   await using session = await server.connect();
-  return (await abortable(session.query(FIND_TABLES), AbortSignal.timeout(timeoutMs)))[0];
+  const deadline = AbortSignal.timeout(timeoutMs);
+  const query = (statement: string) => abortable(session.query(statement), deadline);
+  return { fog: await readSchemaState({ query }), hasAny: (await query(FIND_TABLE)).length > 0 };
 }
