@@ -1,11 +1,11 @@
 export { createLoopbackUri, startLedger, startReport, startView } from "./client-servers.ts";
 export { SiteError } from "./error.ts";
+export { CLOCK_METRIC } from "./health/clock-metric.ts";
 export {
   fetchOwnReport,
   formatReport,
   type HealthReport,
   healthReportSchema,
-  type Impairment,
   isFit,
   parseReport,
 } from "./health/health-report.ts";

@@ -14,6 +14,7 @@ import { type Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { createLoopbackUri } from "../client-servers.ts";
 import { SiteError } from "../error.ts";
+import { formatClock } from "../health/clock-metric.ts";
 import { fetchMetrics } from "../parts/fetch-metrics.ts";
 import { mergeMetrics } from "../parts/merge-metrics.ts";
 import { createPrivateUri, nameIngestServer, startPrivatePort } from "../ports/private-port.ts";
@@ -111,7 +112,7 @@ export class KeyKeeper implements AsyncDisposable {
       const previous = createLoopbackUri("admin", this.options.previousAdminPort);
       texts.push((await fetchMetrics(previous, METRICS_TIMEOUT_MS)) ?? "");
     }
-    return mergeMetrics(texts);
+    return mergeMetrics([...texts, formatClock()]);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

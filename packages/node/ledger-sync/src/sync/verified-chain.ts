@@ -181,7 +181,7 @@ export class VerifiedChain {
       typeof archive === "string" ? archiveSource(archive, { ...options, attempts: 1 }) : archive,
     );
     // A search of the only archive would repeat the download.
-    const times = new TimeFinder(archives.length > 1 ? archives : [], clock);
+    const times = new TimeFinder(archives.length > 1 ? archives : [], { clock });
     return { contents: new SourceRotation(sources, clock), times };
   }
 

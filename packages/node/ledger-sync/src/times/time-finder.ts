@@ -1,22 +1,34 @@
 /**
  * A signature does not cover its time, so a time is only an archive's claim. A claim that is close to the preceding block's
  * time is accepted without a request, unless it is recent and looks slow. Any other block starts a bounded search of the
- * archives. The finder stores nothing, so it works with or without a ledger.
+ * archives. A claim that is ahead of the clock is ignored, unless the finder trusts a majority of the archives over the
+ * clock. The finder stores nothing, so it works with or without a ledger.
  */
-import { blockSignatureTimeCodec } from "@mobilecoin-ts/ledger";
-import { type Clock, systemClock, wallClock } from "@mobilecoin-ts/runtime";
+import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { ContentsSource } from "../sources/contents-source.ts";
+import { listDistinctArchives } from "../sources/distinct-archives.ts";
+import {
+  type Claim,
+  decodeClaim,
+  dropIfAhead,
+  findMajority,
+  findMedian,
+  isAhead,
+  mayOutvoteClock,
+  readSeconds,
+} from "./claims.ts";
 import { type BlockCopy, FILE_BLOCKS, SignatureReader } from "./signature-reader.ts";
 
 /** The largest difference between two times that confirm each other. */
 const CLOSE_SECONDS = 3_600n;
-const CLOCK_SKEW_SECONDS = 600n;
 /** The age up to which a time can decide an open invoice, and the precision that it then needs. */
 const RECENT = { ageSeconds: 86_400n, toleranceSeconds: 60n };
 /** The largest download of a sync that is following the network. */
 const NEW_BLOCKS = 10;
 /** How long a search without a result waits for archives that fail or lack the block. */
 const WAIT_MS = 10_000;
+/** How long it waits instead if those archives could still outvote the clock. */
+const VOTE_WAIT_MS = 30_000;
 const RETRY_MS = 500;
 /** How long searches do not wait again for an archive that has exceeded `WAIT_MS`. */
 const NO_WAIT_MS = 300_000;
@@ -25,12 +37,6 @@ const FAILED_RETRY_MS = 30_000;
 /** The number of consecutive blocks without a time after which only one block per merged file is searched. */
 const SAMPLE_AFTER_BLOCKS = 20;
 
-interface Claim {
-  /** The encoded signature. */
-  readonly signature: Uint8Array;
-  readonly signedAt: bigint;
-}
-
 /** The result for one block. Times are in Unix seconds. */
 export interface BlockTime {
   readonly index: bigint;
@@ -38,6 +44,14 @@ export interface BlockTime {
   readonly found: Claim | undefined;
   /** The time of the nearest earlier block that has one. */
   readonly earlier: bigint | undefined;
+  /** Whether the accepted time is ahead of the clock or, if there is none, an archive's claim was. */
+  readonly isAheadOfClock: boolean;
+}
+
+export interface TimeOptions {
+  readonly clock?: Clock;
+  /** Whether a time ahead of the clock wins if most archives, and at least two, report it within a minute. */
+  readonly trustsMajority?: boolean;
 }
 
 /** Finds the times of one sequence of blocks. Concurrent long scans each need their own finder. */
@@ -45,13 +59,20 @@ export class TimeFinder {
   /** The archives, starting with those that most recently supplied a time. */
   #readers: readonly SignatureReader[];
   readonly #clock: Clock;
+  readonly #trustsMajority: boolean;
   /** The archives that have exceeded `WAIT_MS`, each with the block that it lacked. */
   readonly #overdue = new Map<SignatureReader, { block: BlockCopy; until: number }>();
   /** The number of consecutive blocks without a time. */
   #misses = 0;
+  /** The last searched block for which a claim was ahead of the clock. */
+  #aheadIndex: bigint | undefined;
 
-  constructor(archives: readonly (string | ContentsSource)[], clock: Clock = systemClock) {
-    this.#readers = archives.map((archive) => new SignatureReader(archive, clock));
+  constructor(
+    archives: readonly (string | ContentsSource)[],
+    { clock = systemClock, trustsMajority = false }: TimeOptions = {},
+  ) {
+    this.#readers = listDistinctArchives(archives).map((archive) => new SignatureReader(archive, clock));
+    this.#trustsMajority = trustsMajority;
     this.#clock = clock;
   }
 
@@ -80,7 +101,7 @@ export class TimeFinder {
       if (found === undefined) {
         const gap = listGap(blocks, position, earlier);
         // A jump in time is usually a pause of the network, after which the downloaded times are usable again.
-        const isUnusable = wasReplaced || readClaim(block) === undefined;
+        const isUnusable = wasReplaced || this.#readCandidate(block) === undefined;
         if (isUnusable && earlier !== undefined && this.#misses === 0 && !replacements.has(index)) {
           const reader = this.#readers.find(({ failedAt }) => failedAt === undefined);
           // The first block of a gap shows which archive has signed it.
@@ -96,19 +117,34 @@ export class TimeFinder {
         }
         if (!isSampled || index > sample.index || sample.isSigned || readClaim(block) !== undefined)
           found ??= await this.#search(block, earlier, readClaim(blocks[position + 1])?.signedAt, signal);
-        wasReplaced = acceptIfClose(block, found?.signedAt) === undefined;
-        if (found && !acceptIfClose(replacements.get(index), found.signedAt)) replacements.clear();
+        wasReplaced = !this.#agrees(block, found);
+        if (found && !this.#agrees(replacements.get(index), found)) replacements.clear();
       } else {
         wasReplaced = found.signature !== block.signature;
       }
 
-      const expected = blocks.length + following <= NEW_BLOCKS ? readSeconds() : earlier;
+      const isNew = blocks.length + following <= NEW_BLOCKS;
+      const expected = isNew && !isAhead(earlier) ? readSeconds() : earlier;
       if (found && mayBeSlow(found, expected)) found = await this.#outvote(block, found, signal);
 
-      yield { index, found, earlier };
+      yield {
+        index,
+        found,
+        earlier,
+        isAheadOfClock: found ? isAhead(found.signedAt) : this.#aheadIndex === index,
+      };
       earlier = found?.signedAt ?? earlier;
       this.#misses = found === undefined ? this.#misses + 1 : 0;
     }
+  }
+
+  /** Returns a copy's claim if this finder could accept its time. */
+  #readCandidate(copy: BlockCopy | undefined): Claim | undefined {
+    return this.#trustsMajority ? decodeClaim(copy) : readClaim(copy);
+  }
+
+  #agrees(copy: BlockCopy | undefined, found: Claim | undefined): boolean {
+    return found !== undefined && isClose(found.signedAt, this.#readCandidate(copy)?.signedAt);
   }
 
   /** Returns the median of the working archives' claims if it is later than `claim`, and otherwise `claim`. */
@@ -118,13 +154,17 @@ export class TimeFinder {
     let pending = this.#readers.filter((reader) => !this.#hasJustFailed(reader));
     for (const deadline = this.#clock.now() + WAIT_MS; ; await this.#clock.sleep(RETRY_MS, signal)) {
       const copies = await Promise.all(pending.map((reader) => reader.read([block], signal)));
-      claims.push(...copies.flatMap((copy) => readClaim(copy.get(block.index)) ?? []));
+      claims.push(...copies.flatMap((copy) => this.#readCandidate(copy.get(block.index)) ?? []));
       pending = pending.filter((reader, i) => copies[i]?.size === 0 && !this.#isOverdue(reader));
       if (claims.length > 1 || pending.length === 0) break;
       if (this.#clock.now() >= deadline) this.#markOverdue(pending, block);
     }
-    claims.sort((a, b) => Number(a.signedAt - b.signedAt));
-    const median = claims[claims.length >> 1];
+
+    if (claims.some(({ signedAt }) => isAhead(signedAt))) {
+      const voted = await this.#search(block, claim.signedAt, undefined, signal, true);
+      if (voted !== undefined && isAhead(voted.signedAt)) return voted;
+    }
+    const median = findMedian(claims.flatMap((other) => dropIfAhead(other) ?? []));
     return median !== undefined && median.signedAt > claim.signedAt ? median : claim;
   }
 
@@ -148,24 +188,36 @@ export class TimeFinder {
     return failedAt !== undefined && this.#clock.now() - failedAt < FAILED_RETRY_MS;
   }
 
-  /** Requests a block from more and more archives until its time is confirmed. Falls back to an unconfirmed time. */
+  /**
+   * Requests a block from more and more archives until its time is confirmed. Falls back to an unconfirmed time.
+   *
+   * @param isContested Whether the clock is already in doubt, so that a majority decides even before a claim is ahead of it.
+   */
   async #search(
     block: BlockCopy,
     earlier: bigint | undefined,
     later: bigint | undefined,
     signal: AbortSignal,
+    isContested = isAhead(earlier),
   ): Promise<Claim | undefined> {
     await this.#recheckOverdue(signal);
     const clock = this.#clock;
     const responses = new Map<SignatureReader, Claim | undefined>();
+    const listClaims = () => [...responses.values()].filter((claim) => claim !== undefined);
     const listPending = () => this.#readers.filter((reader) => !responses.has(reader));
-    const findFallback = () => chooseUnconfirmed([...responses.values(), readClaim(block)], earlier, later);
+    const findFallback = () =>
+      chooseUnconfirmed([...listClaims(), decodeClaim(block)].map(dropIfAhead), earlier, later);
+    const hasAheadClaim = () =>
+      [...listClaims(), decodeClaim(block)].some((claim) => isAhead(claim?.signedAt));
+    const isVote = () => this.#trustsMajority && (isContested || hasAheadClaim());
+    const isVoteOpen = (voters: readonly SignatureReader[]) =>
+      isVote() && mayOutvoteClock(listClaims(), this.#readers.length, voters.length);
     const isAwaited = (reader: SignatureReader) => findFallback() === undefined && !this.#isOverdue(reader);
     const request = async (reader: SignatureReader): Promise<void> => {
       if (this.#hasJustFailed(reader) && !isAwaited(reader)) return;
       const copy = (await reader.read([block], signal)).get(block.index);
       if (copy === undefined) return;
-      responses.set(reader, readClaim(copy));
+      responses.set(reader, decodeClaim(copy));
       this.#overdue.delete(reader);
     };
     const accept = (claim: Claim): Claim => {
@@ -174,35 +226,46 @@ export class TimeFinder {
       return claim;
     };
 
-    for (let deadline = clock.now() + WAIT_MS; ; await clock.sleep(RETRY_MS, signal)) {
+    for (let startedAt = clock.now(); ; await clock.sleep(RETRY_MS, signal)) {
       const working = listPending().filter(({ failedAt }) => failedAt === undefined);
       const failing = listPending().filter(({ failedAt }) => failedAt !== undefined);
       for (const group of [working.slice(0, 2), working.slice(2), failing]) {
         await Promise.all(group.map(request));
-        const confirmed = this.#chooseConfirmed([...responses.values()], earlier);
+        const majority = isVote() ? findMajority(listClaims(), this.#readers.length) : undefined;
+        const confirmed =
+          majority ?? (isVoteOpen(listPending()) ? undefined : this.#chooseConfirmed(listClaims(), earlier));
         if (confirmed !== undefined) return accept(confirmed);
       }
-      const fallback = findFallback();
-      if (fallback !== undefined) return accept(fallback);
+
+      const fallback = this.#chooseConfirmed(listClaims(), earlier) ?? findFallback();
+      if (fallback !== undefined) {
+        // A usable time is not delayed for archives that fail.
+        const lagging = listPending().filter(
+          (reader) => reader.failedAt === undefined && !this.#isOverdue(reader),
+        );
+        if (!isVoteOpen(lagging)) return accept(fallback);
+        if (clock.now() < startedAt + WAIT_MS) continue;
+        this.#markOverdue(lagging, block);
+        return accept(fallback);
+      }
 
       // An outage of this machine's network is not evidence that the block is unsigned.
       if (this.#readers.every(({ failedAt }) => failedAt !== undefined)) {
         this.#overdue.clear();
-        deadline = clock.now() + WAIT_MS;
+        startedAt = clock.now();
       }
       const awaited = listPending().filter(isAwaited);
-      if (awaited.length > 0 && clock.now() < deadline) continue;
+      if (awaited.length > 0 && clock.now() < startedAt + (isVoteOpen(awaited) ? VOTE_WAIT_MS : WAIT_MS))
+        continue;
       this.#markOverdue(awaited, block);
+      if (hasAheadClaim()) this.#aheadIndex = block.index;
       return undefined;
     }
   }
 
   /** Returns a claim that is close to the preceding time or to another archive's claim. */
-  #chooseConfirmed(
-    responses: readonly (Claim | undefined)[],
-    earlier: bigint | undefined,
-  ): Claim | undefined {
-    const claims = responses.filter((claim) => claim !== undefined);
+  #chooseConfirmed(responses: readonly Claim[], earlier: bigint | undefined): Claim | undefined {
+    const claims = responses.filter(({ signedAt }) => !isAhead(signedAt));
     const agreed = claims.filter((a) => claims.some((b) => a !== b && isClose(a.signedAt, b.signedAt)));
     return (
       claims.find(({ signedAt }) => isClose(signedAt, earlier)) ??
@@ -238,14 +301,7 @@ function listGap(blocks: readonly BlockCopy[], position: number, earlier: bigint
 
 /** Returns a copy's claim, unless its time is unset or in the future. */
 function readClaim(copy: BlockCopy | undefined): Claim | undefined {
-  if (copy?.signature === undefined) return undefined;
-  const { signedAt } = blockSignatureTimeCodec.decode(copy.signature);
-  const latest = readSeconds() + CLOCK_SKEW_SECONDS;
-  return signedAt === 0n || signedAt > latest ? undefined : { signature: copy.signature, signedAt };
-}
-
-function readSeconds(): bigint {
-  return BigInt(Math.floor(wallClock.now() / 1_000));
+  return dropIfAhead(decodeClaim(copy));
 }
 
 /** Returns whether a recent claim is so much earlier than expected that its node's clock may be slow. */

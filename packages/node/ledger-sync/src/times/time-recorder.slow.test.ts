@@ -38,7 +38,11 @@ function alter(first: number, last: number, signedAt?: bigint) {
   );
 }
 
-function setUp(archives: readonly ContentsSource[], clock = VirtualClock.automatic()) {
+function setUp(
+  archives: readonly ContentsSource[],
+  clock = VirtualClock.automatic(),
+  trustsMajority = false,
+) {
   const directory = mkdtempSync(join(tmpdir(), "block-times-"));
   const store = LedgerStore.open(join(directory, "ledger"), { create: true });
   const db = new WatcherDb(join(directory, "watcher"), ["a"]);
@@ -57,7 +61,10 @@ function setUp(archives: readonly ContentsSource[], clock = VirtualClock.automat
     }),
   );
   const shared = { store, clock, log: silentLogger, signal: new AbortController().signal };
-  const open = (signal = shared.signal) => new TimeRecorder({ ...shared, db, archives: counted, signal });
+  const warn = vi.fn();
+  const log = { ...silentLogger, warn };
+  const open = (signal = shared.signal) =>
+    new TimeRecorder({ ...shared, db, archives: counted, log, signal, trustsMajority });
   const sync = (times?: Pick<TimeRecorder, "record">, blocks: readonly BlockData[] = chain) =>
     catchUp({
       ...shared,
@@ -72,7 +79,7 @@ function setUp(archives: readonly ContentsSource[], clock = VirtualClock.automat
   const record = (blocks: ReturnType<typeof alter>) =>
     open().record(blocks.map((data) => prepareBlock(data)));
   const readTimes = () => TIMES.map((_, i) => db.blockTimestamp(BigInt(i + 1)).timestamp);
-  return { store, db, clock, fetched, open, sync, record, readTimes };
+  return { store, db, clock, fetched, warn, open, sync, record, readTimes };
 }
 
 const honest = ["b", "c", "d"].map((name) => fakeArchive(name, chain));
@@ -211,6 +218,84 @@ test.each([
   await record(slow.slice(0, first));
   await record(slow.slice(first));
   expect(db.blockTimestamp(59n).timestamp).toBe(now);
+});
+
+/** An archive's time for the newest block, in seconds ahead of this machine's clock, and when it publishes the block. */
+type Vote = number | "dead" | "unsigned" | { ahead: number; afterMs: number };
+
+/** Records a new block, downloaded from the first archive, and returns its time relative to this machine's clock. */
+async function vote(votes: readonly Vote[], trustsMajority = true) {
+  const now = BigInt(Math.floor(Date.now() / 1_000));
+  const clock = VirtualClock.automatic();
+  const copies = votes.map((vote) => {
+    const ahead = typeof vote === "object" ? vote.ahead : vote;
+    return alter(1, 58, now - 60n).with(
+      59,
+      alter(59, 59, typeof ahead === "number" ? now + BigInt(ahead) : undefined)[59]!,
+    );
+  });
+  const archives = votes.map((vote, i) =>
+    vote === "dead"
+      ? { ...dead }
+      : fakeArchive(`${i}`, copies[i]!, async (data) =>
+          data?.block.index === 59n && typeof vote === "object" && clock.now() < vote.afterMs
+            ? undefined
+            : data,
+        ),
+  );
+  const { db, warn, record } = setUp(archives, clock, trustsMajority);
+  await record(copies[0]!.slice(0, 59));
+  await record(copies[0]!.slice(59));
+  const { result, timestamp } = db.blockTimestamp(59n);
+  const ahead = result === "TimestampFound" ? Number(timestamp - now) : undefined;
+  return { ahead, waitedMs: clock.now(), warnings: warn.mock.calls.map(([, message]) => String(message)) };
+}
+
+const late = (afterMs: number) => ({ ahead: 720, afterMs });
+
+test.each<[string, Vote[]]>([
+  ["two of two", [720, 720]],
+  ["times that are a minute apart", [660, 720, "dead"]],
+  ["archives that publish later", [720, late(3_000), late(25_000), "dead", "unsigned"]],
+  ["an unsigned download", ["unsigned", 720, 720]],
+  ["one archive that is further ahead", [9_000, 720, 720]],
+  ["one archive that agrees with the clock", [720, 0, late(3_000)]],
+  ["a download from an archive that is further behind", [-900, 720, late(3_000)]],
+])("most archives outvote this machine's slow clock with %s", async (_, votes) => {
+  const { ahead, warnings } = await vote(votes);
+  expect(ahead).toBe(720);
+  expect(warnings).toEqual([expect.stringContaining("clock is behind most archives")]);
+});
+
+test.each<[string, Vote[], number, boolean?]>([
+  ["a single archive", [720], 0],
+  ["half of the archives", [720, 720, "unsigned", "unsigned"], 0],
+  ["the only working archives", [720, 720, "dead", "dead"], 30_000],
+  ["archives that disagree", [720, 781, 842], 0],
+  ["all archives of a wallet service", [720, 720, 720], 0, false],
+])("a time ahead of the clock is not accepted from %s", async (_, votes, waitedMs, trustsMajority) => {
+  expect(await vote(votes, trustsMajority)).toEqual({
+    ahead: undefined,
+    waitedMs,
+    warnings: [expect.stringContaining("ahead of this machine's clock")],
+  });
+});
+
+test.each<[Vote[], number]>([
+  [[720, 0, 0], 0],
+  [[720, 0, "dead"], 0],
+  [[720, 0, late(60_000)], 10_000],
+])("one archive cannot outvote a correct clock, or delay it for long: %j", async (votes, waitedMs) => {
+  expect(await vote(votes)).toEqual({ ahead: 0, waitedMs, warnings: [] });
+});
+
+test("a backfill with a slow clock finds every time, with a few requests per block", async () => {
+  using _ = vi.spyOn(Date, "now").mockReturnValue(Number(timeOf(30)) * 1_000);
+  const { open, sync, fetched, readTimes } = setUp(honest, undefined, true);
+  await sync();
+  await open().backfill();
+  expect(readTimes()).toEqual(TIMES);
+  expect(fetched.mock.calls.length).toBeLessThan(120);
 });
 
 test("backfills from merged files what a watcher has not read, after an interruption and an outage", async () => {

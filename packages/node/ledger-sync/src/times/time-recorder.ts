@@ -1,25 +1,24 @@
 import { setImmediate } from "node:timers/promises";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { type Clock, pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
+import { pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
 import { ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { ContentsSource } from "../sources/contents-source.ts";
 import type { WatcherDb } from "../watcher/watcher-db.ts";
 import type { BlockCopy } from "./signature-reader.ts";
-import { type BlockTime, TimeFinder } from "./time-finder.ts";
+import { type BlockTime, TimeFinder, type TimeOptions } from "./time-finder.ts";
 
 /** The name of a backfill in progress messages. */
 export const BACKFILL_TASK = "reading missing block times";
 const BACKFILL_BLOCKS = 1_000n;
 const RETRY_MS = 1_000;
 
-interface Options {
+interface Options extends TimeOptions {
   readonly db: WatcherDb;
   readonly store: LedgerStore;
   readonly archives: readonly (string | ContentsSource)[];
   readonly log: Logger;
   readonly signal: AbortSignal;
-  readonly clock?: Clock;
 }
 
 /** Stores one result per ledger block in a watcher database: a plausible signature, or the fact that there is none. */
@@ -31,10 +30,10 @@ export class TimeRecorder {
   readonly #backfillEnd: bigint;
 
   constructor(options: Options) {
-    this.#options = { clock: systemClock, ...options };
+    this.#options = { clock: systemClock, trustsMajority: false, ...options };
     const { archives, clock, log, store } = this.#options;
     this.meter = new ProgressMeter(clock, { log, task: BACKFILL_TASK });
-    this.#finder = new TimeFinder(archives, clock);
+    this.#finder = new TimeFinder(archives, this.#options);
     this.#backfillEnd = store.deferred.storedCount();
   }
 
@@ -56,7 +55,7 @@ export class TimeRecorder {
   /** Finds the times that the ledger's existing blocks lack. Retries after errors, and resolves if the signal aborts. */
   async backfill(): Promise<void> {
     const { store, archives, clock, log, signal } = this.#options;
-    const finder = new TimeFinder(archives, clock);
+    const finder = new TimeFinder(archives, this.#options);
     while (!signal.aborted && this.isBackfilling) {
       try {
         const first = this.#firstUnchecked;
@@ -107,11 +106,18 @@ export class TimeRecorder {
       const checked = this.#firstUnchecked;
       if (times.length === missing.length && first <= checked && checked < end) db.writeTimedCount(end);
     });
-    const unknown = times.filter(({ found }) => found === undefined);
-    if (unknown.length === 0) return;
-    log.warn(
-      { firstBlock: `${unknown[0]!.index}`, blocks: unknown.length },
-      "no archive has a plausible time for some blocks; continuing without their timestamps",
-    );
+    for (const [message, blocks] of Map.groupBy(times, findWarning))
+      if (message !== undefined)
+        log.warn({ firstBlock: `${blocks[0]!.index}`, blocks: blocks.length }, message);
   }
+}
+
+function findWarning({ found, isAheadOfClock }: BlockTime): string | undefined {
+  if (found !== undefined)
+    return isAheadOfClock
+      ? "this machine's clock is behind most archives; using their block times"
+      : undefined;
+  return isAheadOfClock
+    ? "some block times are ahead of this machine's clock, which may be slow; continuing without their timestamps"
+    : "no archive has a plausible time for some blocks; continuing without their timestamps";
 }

@@ -19,6 +19,8 @@ import type { NetworkCheck } from "../../doctor/network-step.ts";
 import { openTransport } from "../../doctor/open-transport.ts";
 import type { ServerState } from "../../doctor/server-check.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
+import { findClocks } from "./check-clocks.ts";
+import type { ClockOffset } from "./read-clocks.ts";
 import type { SiteStatus } from "./site-status.ts";
 
 export const THIS_HOST = "this host";
@@ -40,6 +42,8 @@ export interface HostResult {
   readonly isServing: boolean;
   readonly health?: HealthReport | undefined;
   readonly keyStatus?: KeyStatus | undefined;
+  /** The clock of each host that reports it, by name. */
+  readonly clocks?: ReadonlyMap<string, ClockOffset>;
   readonly reloads?: SiteStatus["reloads"];
 }
 
@@ -102,6 +106,7 @@ export async function checkHost(site: SiteSettings, check: NetworkCheck): Promis
     isServing,
     health: admin.health,
     keyStatus,
+    clocks: findClocks(samples),
     reloads: admin.reloads,
   };
 }

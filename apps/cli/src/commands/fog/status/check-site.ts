@@ -14,10 +14,12 @@ import { adviseHost } from "../../doctor/host-advice.ts";
 import type { CheckedServer, NetworkCheck } from "../../doctor/network-step.ts";
 import type { ServerResult } from "../../doctor/server-check.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
+import { checkClock } from "./check-clocks.ts";
 import { checkFailover } from "./check-failover.ts";
 import { checkHost, type HostResult, THIS_HOST } from "./check-host.ts";
 import { checkImpairments, postponeRestore, qualifyAnswer } from "./check-impairments.ts";
 import { listExpiries, listUsage } from "./check-limits.ts";
+import { readReferenceClocks } from "./read-clocks.ts";
 import type { Answer, SiteStatus } from "./site-status.ts";
 
 type NodesResult = Pick<ServerResult, "state"> & { readonly hasNodes: boolean };
@@ -38,6 +40,7 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const login = new Findings();
   // The host's open connections outlive a change of the password.
   const loggingIn = site.database && checkDatabaseLogin(login, site.database.url, check.timeoutMs);
+  const readingClocks = readReferenceClocks(site, check);
   const { results, matches, blockCount } = await runChecks<Result>(
     [() => checkHost(site, check), () => queryNodes(site, check), ...uris.map((uri) => () => checkUri(uri))],
     check,
@@ -68,14 +71,19 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
     wallet.problem(site.url, sync.detail, "run mobilecoin fog status on each host");
 
   const findings = new Findings();
+  // These causes come first, because they explain other findings.
+  await loggingIn;
+  findings.merge(login);
+  const reference = await readingClocks;
+  // This command shares its clock with a host that is stopped or still starting.
+  const clocks = new Map([[THIS_HOST, Date.now() - performance.now()], ...(host.clocks ?? [])]);
+  for (const [name, clock] of clocks) checkClock(findings, name, clock, reference);
   const impaired = checkImpairments(findings, host);
   const advise = (finding: CodedFinding) => postponeRestore(adviseHost(finding), impaired);
   findings.merge(host.findings, advise);
   const hasNodes = results.some((result) => "hasNodes" in result && result.hasNodes);
   if (!hasNodes)
     findings.problem(THIS_HOST, NO_NODES, "check this host's connections to the network's nodes");
-  await loggingIn;
-  findings.merge(login);
   // If this host is not serving, its own findings have the cause, which every failed request would only repeat.
   if (host.isServing) findings.merge(wallet, (finding) => advise({ ...finding, about: site.url }));
   const failover = checkFailover(findings, host, site.database === undefined);
