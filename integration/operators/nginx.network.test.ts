@@ -27,8 +27,7 @@ import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { type FogServers, startFogServers } from "../../testkit/network/fog-servers.ts";
 import { createPrivateCa, hasOpenSsl } from "./certificate-steps.ts";
 
-const page = readFileSync(new URL("../../docs/operators/load-balancing.md", import.meta.url), "utf8");
-const [, documented = ""] = /```nginx\n([\s\S]*?)```/.exec(page) ?? [];
+const documented = readFileSync(new URL("../../deploy/fog/nginx.conf", import.meta.url), "utf8");
 const hasNginx = spawnSync("nginx", ["-v"]).status === 0;
 const responderId = "fog.example.com:443";
 
