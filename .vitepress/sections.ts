@@ -152,6 +152,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/operators/fog-quick-start.md",
           "docs/operators/fog-go-live.md",
           "docs/operators/fog-backup.md",
+          "docs/operators/load-balancing.md",
           "docs/operators/fog-maintenance.md",
           "docs/operators/fog-recovery.md",
           {
@@ -160,7 +161,6 @@ export const SECTIONS: readonly Section[] = [
               "docs/operators/deployment-fog.md",
               "docs/operators/tasks/02-certificates.md",
               "docs/operators/tasks/08-scale.md",
-              "docs/operators/load-balancing.md",
             ],
           },
         ],
