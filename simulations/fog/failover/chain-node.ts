@@ -4,7 +4,7 @@ import { addBlockchainService } from "../../../packages/node/consensus/src/node/
 import { BLOCK_VERSION, type PayingChain } from "./paying-chain.ts";
 
 /** Starts a consensus node that only serves the chain's height and block headers. */
-export function startNode({ ledger }: PayingChain) {
+export function startNode({ ledger }: Pick<PayingChain, "ledger">) {
   return startServer({
     listen: new ServiceUri("consensusClient", "insecure-mc://127.0.0.1:0/"),
     logger: silentLogger,
