@@ -27,8 +27,8 @@ The failover part kills and freezes ingest servers at each step of a takeover, a
   --sample N       run N scenarios, which the seed selects (default: all)
   --concurrency N  the number of scenarios that run at the same time (default: 3)
 
-The hosts part runs two hosts of mobilecoin fog run with TLS behind HAProxy. It kills and partitions each host and both, kills one part,
-rotates the key and restores a dump. It needs PostgreSQL's programs and HAProxy.
+The hosts part runs two hosts of mobilecoin fog run with TLS behind HAProxy. It restarts each host, kills and partitions each host
+and both, kills one part, rotates the key and restores a dump. It needs PostgreSQL's programs and HAProxy.
 `;
 
 const { values } = parseArgs({

@@ -13,8 +13,8 @@ export type ClientConnections = Readonly<Record<Claim["client"], FogServices>> &
 
 /** Our wallet and both phone models for one account. */
 export class Clients {
-  /** The reason that a sync last failed temporarily. */
-  lastError = "none";
+  /** The reasons of the failed syncs, until a caller removes them. */
+  readonly errors: string[] = [];
   readonly #account: AccountKey;
   readonly #wallet: Wallet;
   readonly #phones: readonly StrictPhone[];
@@ -55,7 +55,7 @@ export class Clients {
     const wallet = this.#wallet;
     // A sync may fail while servers are down, but the reported balance must still be correct.
     await wallet.sync().catch((error: unknown) => {
-      this.lastError = `wallet: ${error}`;
+      this.errors.push(`wallet: ${error}`);
     });
     const claims: Claim[] = [
       {
@@ -69,7 +69,7 @@ export class Clients {
     for (const phone of this.#phones) {
       const synced = await phone.sync(this.#fog[phone.sdk]).catch((error: unknown) => {
         if (error instanceof PhoneContractError) throw error;
-        this.lastError = `${phone.sdk}: ${error}`;
+        this.errors.push(`${phone.sdk}: ${error}`);
         return { blockCount: 0n, balance: 0n };
       });
       claims.push({ ...common, ...synced, client: phone.sdk, found: phone.received });

@@ -46,7 +46,10 @@ export class FogUsers implements AsyncDisposable {
   /** Describes how far the clients have synced, and why a sync last failed. */
   describeProgress(): string {
     return this.#clients
-      .map((clients) => `${this.#blockCounts.get(clients) ?? 0n} blocks (last error: ${clients.lastError})`)
+      .map(
+        (clients) =>
+          `${this.#blockCounts.get(clients) ?? 0n} blocks (last error: ${clients.errors.at(-1) ?? "none"})`,
+      )
       .join(", ");
   }
 
@@ -64,6 +67,11 @@ export class FogUsers implements AsyncDisposable {
     const longest = this.#longestOutageMs;
     this.#longestOutageMs = 0;
     return longest;
+  }
+
+  /** Returns the reasons of the syncs that have failed since the last call. */
+  takeErrors(): string[] {
+    return this.#clients.flatMap(({ errors }) => errors.splice(0));
   }
 
   #recordSync(clients: Clients, blockCount: bigint): void {

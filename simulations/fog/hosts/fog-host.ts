@@ -79,6 +79,15 @@ export class FogHost implements AsyncDisposable {
     this.#supervisor = startShell(`exec mobilecoin fog run --dir ${this.name}`, this.#site.shell);
   }
 
+  /** Stops the host with SIGTERM, as systemd does, and checks that it exits normally. */
+  async stop(): Promise<void> {
+    const supervisor = this.#supervisor;
+    if (supervisor?.pid === undefined) throw new Error(`host ${this.name} is not running`);
+    process.kill(supervisor.pid, "SIGTERM");
+    const { status } = await this.#site.waitForExit(`host ${this.name}`, supervisor);
+    this.#site.expect(`the exit status of host ${this.name}`, status, 0);
+  }
+
   /** Returns the output since the last start. */
   readLog(): string {
     return this.#supervisor?.readLog() ?? "";

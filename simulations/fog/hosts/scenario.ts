@@ -1,5 +1,6 @@
 /** Injects faults into two `mobilecoin fog run` hosts. The steps share one pair of hosts, because a start is expensive. */
 import { isOutstanding } from "@mobilecoin-ts/fog-ingest";
+import { PeriodicTask } from "@mobilecoin-ts/service";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { PROBLEMS_FOUND } from "../../../apps/cli/src/commands/doctor/findings.ts";
 import { eventually } from "../../../testkit/time/wait-until.ts";
@@ -25,6 +26,7 @@ const FULL_OUTAGES = new Set([start, partitionBoth, killEverything, restore]);
 /** Each step's name and action, and the number of ingress keys that exist after it. */
 const STEPS: readonly (readonly [string, (deployment: Deployment) => Promise<void>, number])[] = [
   ["start", start, 1],
+  ["restart each host", restartEach, 1],
   ["kill host a", (deployment) => killHost(deployment, deployment.hosts[0]), 1],
   ["kill host b", (deployment) => killHost(deployment, deployment.hosts[1]), 1],
   ["cut host a from the database", (deployment) => partition(deployment, deployment.hosts[0], "database"), 1],
@@ -77,7 +79,32 @@ async function start(deployment: Deployment): Promise<void> {
   await waitUntilHealthy(site, hosts[0]);
 }
 
-/** Host a creates the key and host b takes it over, so each host is scanning when it is killed. */
+/** The wallets are on the second host after the first restart, so at least one restart moves them. */
+async function restartEach(deployment: Deployment): Promise<void> {
+  const { site, hosts, network } = deployment;
+  await checkService(deployment);
+  site.users.takeErrors();
+  const errors: string[] = [];
+  // A sender fetches reports without a pause, so that a request is nearly always in flight.
+  const send = () =>
+    fetchKey(network, site.chain.accounts[0]!).then(
+      () => undefined,
+      (error: unknown) => void errors.push(`sender: ${error}`),
+    );
+  const sender = new PeriodicTask(send, { name: "sender", intervalMs: 0 });
+  try {
+    for (const host of hosts) {
+      await host.stop();
+      await startHosts([host]);
+      await checkService(deployment);
+    }
+  } finally {
+    await sender.close();
+  }
+  site.expect("errors during a rolling restart", [...errors, ...site.users.takeErrors()].join("; "), "");
+}
+
+/** A stopped host leaves the key to the other, so each host is scanning when it is killed. */
 async function killHost(deployment: Deployment, host: FogHost): Promise<void> {
   await host.kill();
   await checkService(deployment);
