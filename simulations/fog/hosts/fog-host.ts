@@ -85,7 +85,7 @@ export class FogHost implements AsyncDisposable {
     if (supervisor?.pid === undefined) throw new Error(`host ${this.name} is not running`);
     process.kill(supervisor.pid, "SIGTERM");
     const { status } = await this.#site.waitForExit(`host ${this.name}`, supervisor);
-    this.#site.expect(`the exit status of host ${this.name}`, status, 0);
+    this.#site.expect(`the exit status of host ${this.name}`, String(status), "0");
   }
 
   /** Returns the output since the last start. */
