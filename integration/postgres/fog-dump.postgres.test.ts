@@ -26,19 +26,9 @@ test.skipIf(!hasPostgres())("a host's commands explain a partly loaded dump and 
   chain.addEmpty(2);
   await using node = await startNode(chain);
   await using archive = await serveLedgerArchive(() => chain.ledger);
-  const { name, chainId, asOf, tokens, trust, developmentRoot } = parseNetwork(
-    readFileSync(options.network, "utf8"),
-  );
-  const servers = {
-    consensus: [node.uri.href],
-    archives: [`http://${archive.address}/`],
-    fogView: [],
-    fogLedger: [],
-  };
-  writeFileSync(
-    options.network,
-    formatNetwork({ name, chainId, asOf, tokens, trust, developmentRoot: developmentRoot!, ...servers }),
-  );
+  const network = parseNetwork(readFileSync(options.network, "utf8"));
+  const servers = { consensus: [node.uri.href], archives: [`http://${archive.address}/`] };
+  writeFileSync(options.network, formatNetwork({ ...network, ...servers }));
 
   const fog = async (command: string, ...words: string[]) => {
     const { status, out, err } = await mobilecoinHere(["fog", command, "--dir", options.dir, ...words]);

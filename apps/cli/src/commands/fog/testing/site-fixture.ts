@@ -13,7 +13,18 @@ export async function prepareSite() {
   const developmentRoot = join(parent, "attestation");
   const { root } = await loadOrCreateDevelopmentAuthority(developmentRoot);
   const network = join(parent, "network.json");
-  writeFileSync(network, formatNetwork({ ...testnet, chainId: "local", developmentRoot: root.der }));
+  // The preset's servers are left out, so that a host of this fixture cannot contact a public network.
+  const { name, asOf, tokens, trust } = testnet;
+  const servers = {
+    consensus: ["insecure-mc://127.0.0.1:1/"],
+    archives: ["http://127.0.0.1:1/"],
+    fogView: [],
+    fogLedger: [],
+  };
+  writeFileSync(
+    network,
+    formatNetwork({ name, chainId: "local", asOf, tokens, trust, developmentRoot: root.der, ...servers }),
+  );
   const options = {
     dir: join(parent, "fog"),
     url: "insecure-fog://localhost:8443",
