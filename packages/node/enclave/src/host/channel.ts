@@ -69,7 +69,7 @@ export function processChannel(file: string, events: ChannelEvents): EnclaveChan
   const stream = child.stdio[HOST_CHANNEL_FD];
   if (!(stream instanceof Duplex))
     throw new EnclaveError("StartFailed", "the enclave's channel could not be opened");
-  return childChannel(child, new FrameStream(stream, events.onFrame, () => undefined), events);
+  return childChannel(child, stream, events);
 }
 
 /**
@@ -121,7 +121,7 @@ export async function loopbackChannel(
         reject(new EnclaveError("StartFailed", `${program} exited with ${signal ?? `code ${code}`}`)),
       );
     });
-    return childChannel(child, new FrameStream(socket, events.onFrame, () => undefined), events);
+    return childChannel(child, socket, events);
   } catch (error) {
     child.kill("SIGKILL");
     throw error;
@@ -131,7 +131,23 @@ export async function loopbackChannel(
   }
 }
 
-function childChannel(child: ChildProcess, stream: FrameStream, { onEnd }: ChannelEvents): EnclaveChannel {
+/**
+ * Gives each received chunk a dedicated buffer, because `FrameStream` frees it. Node.js 24 uses the rest of a partly
+ * filled buffer for the next TLS read, which would then end the process.
+ */
+function unshareChunks(socket: Duplex): Duplex {
+  const push = socket.push.bind(socket);
+  socket.push = (chunk: Uint8Array | null) =>
+    push(chunk !== null && chunk.length < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk);
+  return socket;
+}
+
+function childChannel(
+  child: ChildProcess,
+  socket: Duplex,
+  { onFrame, onEnd }: ChannelEvents,
+): EnclaveChannel {
+  const stream = new FrameStream(unshareChunks(socket), onFrame, () => undefined);
   const ended = new Promise<void>((resolve) => {
     let reported = false;
     const report = (reason: string): void => {
