@@ -7,7 +7,7 @@ import { expect, test, vi } from "vitest";
 import { prepareSite } from "../../apps/cli/src/commands/fog/testing/site-fixture.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { TestChain } from "../../packages/fog/ingest/src/testing/test-chain.ts";
-import { startNode } from "../../simulations/fog/failover/chain-node.ts";
+import { serveNode } from "../../packages/node/ledger-sync/src/testing/node-server.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { serveLedgerArchive } from "../../testkit/ledger/serve-archive.ts";
 import {
@@ -24,10 +24,14 @@ test.skipIf(!hasPostgres())("a host's commands explain a partly loaded dump and 
   const { parent, options } = await prepareSite();
   await using chain = new TestChain(join(parent, "chain"));
   chain.addEmpty(2);
-  await using node = await startNode(chain);
+  const blocks = [0n, 1n].map((index) => chain.ledger.blockData(index));
+  await using node = await serveNode(blocks, { responderId: "node:8443", publicKey: new Uint8Array(32) });
   await using archive = await serveLedgerArchive(() => chain.ledger);
   const network = parseNetwork(readFileSync(options.network, "utf8"));
-  const servers = { consensus: [node.uri.href], archives: [`http://${archive.address}/`] };
+  const servers = {
+    consensus: [`insecure-mc://127.0.0.1:${node.port}/`],
+    archives: [`http://${archive.address}/`],
+  };
   writeFileSync(options.network, formatNetwork({ ...network, ...servers }));
 
   const fog = async (command: string, ...words: string[]) => {

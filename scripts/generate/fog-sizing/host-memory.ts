@@ -7,7 +7,9 @@ const OUTPUTS = [1e3, 1e6, 4e6, 10e6, 20e6];
 export function buildHostMemory(): [string[], ...string[][]] {
   const plan = (ledger: number, view: number) => {
     const planner = new CapacityPlanner(COSTS, { ledger, view, recentOutputs: 0 }, { ordinary: Infinity });
-    return formatBytes(planner.listNeeds(planner.allocateMinimum()).reduce((sum, { needed }) => sum + needed, 0));
+    return formatBytes(
+      planner.listNeeds(planner.allocateMinimum()).reduce((sum, { needed }) => sum + needed, 0),
+    );
   };
   return [
     [
