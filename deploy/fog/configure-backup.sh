@@ -2,11 +2,14 @@
 # Configures pgBackRest to archive a Debian PostgreSQL cluster in /mnt/fog-backup. Run it as postgres, and then restart
 # the cluster. Every file that a restore needs is on that mount. See docs/operators/fog-backup.md.
 set -eu
-show() { psql --no-psqlrc --no-align --tuples-only --command "SHOW $1"; }
-pgbackrest=$(command -v pgbackrest) || {
+command -v pgbackrest >/dev/null || {
   echo "pgbackrest is not installed: run apt-get install pgbackrest as root" >&2
   exit 1
 }
+
+# The guide quotes the remaining commands.
+show() { psql --no-psqlrc --no-align --tuples-only --command "SHOW $1"; }
+pgbackrest=$(command -v pgbackrest)
 data=$(show data_directory)
 config=$(show config_file)
 

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Creates Fog's role and database in Debian's PostgreSQL, for two hosts that connect with TLS. Run it as root, and then
-# restart PostgreSQL. A repeated run keeps the password and the certificate. See docs/operators/fog-go-live.md.
+# restart PostgreSQL. A repeated run keeps the password and the certificate, and admits a new SECOND without a restart.
+# See docs/operators/fog-go-live.md.
 set -eu
 : "${FIRST:?}" "${SECOND:?}"
 sql() { runuser -u postgres -- psql --no-psqlrc --quiet --no-align --tuples-only --set ON_ERROR_STOP=1; }
@@ -40,10 +41,11 @@ for host in "$FIRST" "$SECOND"; do
   rule="hostssl fog fog $host/32 scram-sha-256"
   grep -qxF "$rule" "$config/pg_hba.conf" || echo "$rule" >>"$config/pg_hba.conf"
 done
+echo 'SELECT pg_reload_conf()' | sql >/dev/null
 
 # PostgreSQL would otherwise start without the private address if it is assigned late in a boot.
 install -d /etc/systemd/system/postgresql@.service.d
 printf '[Unit]\nWants=network-online.target\nAfter=network-online.target\n' |
   install -m 644 /dev/stdin /etc/systemd/system/postgresql@.service.d/network.conf
 
-echo "Created the database. Its URL is in $url_file, and works once you restart PostgreSQL."
+echo "Created the database. Its URL is in $url_file, and works once PostgreSQL has been restarted after the first run."

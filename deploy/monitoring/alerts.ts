@@ -115,6 +115,8 @@ Fog also raises the [alerts of all servers](alerts.md#all-servers), such as [\`S
 Also run \`mobilecoin fog-report-cli\` with a user's address every hour. If it fails, your users cannot be paid, so check the
 report server and then ingest. If you run an overseer, confirm with \`GET /status\` that it is enabled.
 
+If \`FogBackupFailed\` fires, check the mount, and repeat [backup steps 4 and 6](fog-backup.md#archive-continuously) to see the error.
+
 ## Alerts
 `;
 

@@ -1,4 +1,3 @@
-import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { beforeEach, expect, test } from "vitest";
 import { stepsOf } from "../../testkit/cli/terminal.ts";
@@ -6,15 +5,12 @@ import { type DebianCluster, hasDebianBackupTools, startDebianCluster } from "./
 import { EXPIRY_WINDOW, FogSite, listUris, stop } from "./fog-site.ts";
 
 const GUIDE = fileURLToPath(new URL("../../docs/operators/fog-backup.md", import.meta.url));
-const SCRIPT = "deploy/fog/configure-backup.sh";
 
 /** Returns the guide's two procedures, with a temporary mount point and a shorter `archive_timeout`. */
 function readGuide({ directory }: DebianCluster) {
   const adapt = (commands: string) =>
     commands.replaceAll("/mnt/fog-backup", `${directory}/backup`).replace("'60s'", "'1s'");
-  const script = `${directory}/configure-backup.sh`;
-  writeFileSync(script, adapt(readFileSync(new URL(`../../${SCRIPT}`, import.meta.url), "utf8")));
-  const steps = stepsOf(GUIDE).map(({ commands }) => adapt(commands).replace(SCRIPT, script));
+  const steps = stepsOf(GUIDE).map(({ commands }) => adapt(commands));
   const restoreIndex = steps.findIndex((commands) => commands.includes("--stanza=fog restore"));
   return { backUp: steps.slice(0, restoreIndex).join(""), restore: steps.slice(restoreIndex).join("") };
 }

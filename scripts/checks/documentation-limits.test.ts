@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import { expect, test } from "vitest";
 import { PAGES, root } from "../../.vitepress/pages.ts";
@@ -13,6 +13,12 @@ test.each(INTRODUCTIONS)("%s has at most 1,500 words, including code", (pattern)
   const pages = PAGES.filter((page) => matchesGlob(page, pattern));
   expect(pages).not.toEqual([]);
   for (const page of pages) expect(read(page).split(/\s+/).length, page).toBeLessThanOrEqual(1500);
+});
+
+test("the operator manual has fewer than 58,500 words, including code", () => {
+  const files = globSync("docs/operators/**/*.md", { cwd: root });
+  expect(files).not.toEqual([]);
+  expect(files.map(read).join("\n").split(/\s+/).length).toBeLessThan(58_500);
 });
 
 test("only the pages about release history describe earlier releases", () => {

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { formatAddress, isLoopback, isWildcard, LOOPBACK, parsePublicUrl } from "../site/addresses.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
 import { describeRequirements } from "./requirements.ts";
+import { findTlsWarning } from "./tls-warning.ts";
 
 /** The directory of mobilecoin-fog.service, whose user could not read the files of a host that root has run. */
 const SERVICE_DIRECTORY = "/var/lib/mobilecoin-fog";
@@ -41,6 +42,8 @@ It cannot be replaced, and you need it only once a year: mobilecoin fog renew --
     reverse_proxy h2c://${isWildcard(listen.host) ? LOOPBACK : listen.host}:${listen.port}
   }`);
   }
+  const tlsWarning = listen.tls && findTlsWarning(listen.tls.chainFile, host);
+  if (tlsWarning !== undefined) paragraphs.push(tlsWarning);
   if (database !== undefined && !isLoopback(host) && peerAddress.startsWith(`${LOOPBACK}:`)) {
     paragraphs.push(
       "Other machines cannot reach the private port. To add hosts later, set peer_address before the first start.",
