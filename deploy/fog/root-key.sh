@@ -40,6 +40,7 @@ delete:1)
   [ "$count" -ge 2 ] || fail "The root key is on $count of 2 drives, so it was not deleted. Copy it to another drive first."
   shred --remove "$key"
   rm "$copies"
+  echo "Deleted the root key. The drives have the only copies."
   ;;
 *) fail "usage: sh root-key.sh copy DRIVE | delete" ;;
 esac

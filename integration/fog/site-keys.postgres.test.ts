@@ -80,7 +80,7 @@ async function createSite() {
       return {
         part,
         stop: () => part[Symbol.asyncDispose](),
-        ready: () => poll(() => part.readState()).toEqual({ isReady: true }),
+        ready: () => poll(() => part.readState()).toEqual({ isReady: true, isOnWrongChain: false }),
         send: (command: ControlCommand["name"], isConfirmed = false) =>
           sendControl(
             host.controlFile,
