@@ -90,6 +90,13 @@ export interface WalletOwner {
   readonly onOpen: (opened: AccountWallet) => Promise<void>;
 }
 
+/** The reason why an account's background scan is not advancing. The scan retries automatically. */
+export interface ScanFailure {
+  /** The block that the scan needs next. */
+  readonly blockIndex: bigint;
+  readonly error: unknown;
+}
+
 /** An account as the tables and the deposit feed see it. */
 export interface OpenedAccount extends AddressOwner {
   readonly assigned: AssignedAddresses;
@@ -118,6 +125,7 @@ export class AccountWallet {
   readonly #syncs = new TaskQueue();
   readonly #recoveries = new TaskQueue();
   #recoveryProgress: RecoveryProgress | undefined;
+  #scanFailure: ScanFailure | undefined;
   readonly #closing = new AbortController();
   /** Differs between accounts, so that they do not all save their states at the same block. */
   readonly #savePhase: bigint;
@@ -398,6 +406,16 @@ export class AccountWallet {
     this.#add({ totals: { outputSource: "replaced" } });
   }
 
+  /** Whether the background scan of old verified blocks has work. Syncs and payments continue meanwhile. */
+  get isScanning(): boolean {
+    return this.skipsBlocks;
+  }
+
+  /** The background scan's last failure, until the scan advances again. */
+  get scanFailure(): ScanFailure | undefined {
+    return this.#scanFailure;
+  }
+
   /** The position of the recovery scan, once it has read a block in this process. */
   get recoveryProgress(): RecoveryProgress | undefined {
     return this.#recoveryProgress;
@@ -417,10 +435,12 @@ export class AccountWallet {
         firstBlock,
         onProgress: ({ blocks, of }) => {
           this.#recoveryProgress = { scannedBlockCount: blocks, targetBlockCount: of };
+          this.#scanFailure = undefined;
         },
       });
       await this.#flush();
       this.#recoveryProgress = undefined;
+      this.#scanFailure = undefined;
       await onFinished();
     };
     void this.#recoveries.run(async () => {
@@ -428,7 +448,9 @@ export class AccountWallet {
         try {
           return await scan();
         } catch (error) {
-          if (!signal.aborted) onFailure(error);
+          const blockIndex = this.#recoveryProgress?.scannedBlockCount ?? this.owner.firstBlock;
+          if (this.isScanning) this.#scanFailure = { blockIndex, error };
+          else if (!signal.aborted) onFailure(error);
           await pause(clock, RECOVERY_RETRY_MS, signal);
         }
       }
