@@ -40,6 +40,14 @@ main:has(.check) #offline { display: none; }
 .qr { background: #fff; forced-color-adjust: none; border: 1px solid var(--line); border-radius: 10px; overflow: hidden; }
 .qr svg { display: block; width: 100%; shape-rendering: crispEdges; }
 .request { gap: 8px; }
+/* A camera must see only one code. */
+.request:has(#by-address[open]) > .qr { display: none; }
+#by-address summary { color: var(--ink); font-weight: 600; }
+#by-address dl { align-items: baseline; }
+#by-address dd { font-size: 1.125rem; font-weight: 600; }
+#by-address .qr { margin: 8px 0; }
+details + details { margin-top: -8px; }
+main:has(.reference) header > bdi { display: none; }
 button { background: none; border: 0; color: var(--green); cursor: pointer; font: inherit; min-height: 44px; padding: 0; }
 .button { border: 1px solid var(--line); border-radius: 10px; color: var(--ink); padding: 12px 16px; font-weight: 600; text-align: center; text-decoration: none; }
 .main { background: var(--green); border-color: var(--green); color: var(--ground); }
@@ -55,6 +63,7 @@ body:not(.live) .scripted, .desktop { display: none; }
 summary { cursor: pointer; padding: 11px 0; }
 code { grid-column: 1 / -1; font-size: 0.8125rem; user-select: all; }
 dl { display: grid; gap: 4px 16px; grid-template-columns: auto 1fr; text-align: left; }
+dt { overflow-wrap: normal; }
 dd { text-align: right; }
 /* A phone cannot scan its own screen, so the wallet links come before the code. */
 @media (max-width: 52.49em) { .request > a { order: -1; } }
@@ -114,6 +123,7 @@ async function refresh() {
       // A notice has a revision of one word, and a different layout.
       if (!find("status") || !revision.includes(" ")) return location.reload();
       const page = new DOMParser().parseFromString(await load("?lang=" + lang), "text/html");
+      page.getElementById("by-address")?.toggleAttribute("open", find("by-address")?.open === true);
       for (const id of ["status", "details"]) find(id).replaceChildren(...page.getElementById(id).childNodes);
       document.body.dataset.revision = page.body.dataset.revision;
       localize();

@@ -52,10 +52,9 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, con
   const text = MESSAGES[language];
   const { title, detail } = text.states[state];
   const { figure, unit } = describeAmount(invoice, amount.value, context);
-  const renderAmount = (name: string, value: bigint) =>
-    html`<dt>${name}</dt><dd translate="no">${describeAmount(invoice, value, context).figure} ${unit}</dd>`;
   const isPayable = state === "open" || state === "partly_paid";
   const isPaid = state === "paid" || state === "overpaid";
+  const isFunded = isPaid || state === "paid_late";
   const hasOtherToken = deposits.some((deposit) => deposit.amount.tokenId !== amount.tokenId);
   const content = html`
     <header>
@@ -69,8 +68,9 @@ export function renderCheckout(invoice: InvoiceStatus, state: CheckoutState, con
     <div id="details">
       ${hasOtherToken && html`<p class="warning">${text.otherToken}</p>`}
       <dl>
-        ${received > 0n && state !== "paid" && renderAmount(text.received, received)}
-        ${state === "partly_paid" && renderAmount(text.remaining, amount.value - received)}
+        ${isFunded && renderReceipt(invoice, context)}
+        ${!isFunded && received > 0n && renderAmount(text.received, invoice, received, context)}
+        ${state === "partly_paid" && renderAmount(text.remaining, invoice, amount.value - received, context)}
         ${!isPaid && state !== "cancelled" && renderExpiry(invoice, context)}
       </dl>
       ${isPayable && renderRequest(invoice, context)}
@@ -106,11 +106,49 @@ function describeAmount(
   return { plain: grouped.replaceAll(" ", ""), figure, unit };
 }
 
+function renderAmount(name: string, invoice: InvoiceStatus, value: bigint, context: PageContext): Html {
+  const { figure, unit } = describeAmount(invoice, value, context);
+  return html`<dt>${name}</dt><dd translate="no">${figure} ${unit}</dd>`;
+}
+
+/** Renders a time in Unix seconds as UTC. The page's script converts it to the payer's time zone. */
+function renderTime(seconds: number, language: Language): Html {
+  const time = new Date(seconds * 1000);
+  const inUtc = time.toLocaleString(language, { dateStyle: "medium", timeStyle: "short", timeZone: "UTC" });
+  return html`<time datetime="${time.toISOString()}">${inUtc} UTC</time>`;
+}
+
+/** Renders the amount, date and reference of a paid invoice. A block without a timestamp is shown by its index. */
+function renderReceipt(invoice: InvoiceStatus, context: PageContext): Html {
+  const { language } = context;
+  const text = MESSAGES[language];
+  const { received, reference } = invoice;
+  const { receivedAt, blockIndex } = findCompletingDeposit(invoice) ?? {};
+  return html`${renderAmount(text.amountPaid, invoice, received, context)}
+    ${receivedAt === undefined ? html`<dt>${text.block}</dt><dd>${blockIndex}</dd>` : html`<dt>${text.paidOn}</dt><dd>${renderTime(Number(receivedAt), language)}</dd>`}
+    ${reference !== "" && html`<dt>${text.reference}</dt><dd class="reference"><bdi translate="no">${reference}</bdi></dd>`}`;
+}
+
+/** Returns the deposit with which the payments reached the invoice's amount. */
+function findCompletingDeposit({ amount, deposits }: InvoiceStatus) {
+  let sum = 0n;
+  // The feed lists a deposit that was found late after newer ones.
+  for (const deposit of deposits.toSorted((a, b) => Number(a.blockIndex - b.blockIndex))) {
+    if (deposit.amount.tokenId === amount.tokenId) sum += deposit.amount.value;
+    if (sum >= amount.value) return deposit;
+  }
+  return undefined;
+}
+
+function renderQr(content: string, label: string): Html {
+  // The data is effectively random, so a fixed mask works as well as the best one and is much faster.
+  const qr = encodeQR(content, "svg", { ecc: "low", border: 4, mask: 0 });
+  return html`<div class="qr" role="img" aria-label="${label}">${raw(qr)}</div>`;
+}
+
 function renderExpiry({ expiresAt }: InvoiceStatus, { language, now }: PageContext): Html {
   const text = MESSAGES[language];
-  const expiry = new Date(expiresAt * 1000);
-  const inUtc = expiry.toLocaleString(language, { dateStyle: "medium", timeStyle: "short", timeZone: "UTC" });
-  const time = html`<time datetime="${expiry.toISOString()}">${inUtc} UTC</time>`;
+  const time = renderTime(expiresAt, language);
   if (now >= expiresAt) return html`<dt>${text.expiredOn}</dt><dd>${time}</dd>`;
   return html`<dt>${text.payBefore}</dt><dd>${time}</dd>
     <dt class="scripted">${text.timeLeft}</dt><dd class="scripted"><span id="countdown" role="timer" translate="no" data-seconds="${expiresAt - now}"></span></dd>`;
@@ -122,8 +160,7 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
   const remaining = invoice.amount.value - invoice.received;
   const code = encodeRequest(invoice, remaining);
   const link = formatMobUri(code);
-  // The data is effectively random, so a fixed mask works as well as the best one and is much faster.
-  const qr = encodeQR(link, "svg", { ecc: "low", border: 4, mask: 0 });
+  const address = printableAddress(invoice.address);
   const renderField = (id: "amount" | "address" | "code", value: string) => html`<div class="field">
     <span class="note" id="${id}-name">${text[id]}</span>
     <button class="scripted" data-copy="${id}" data-done="${text.copied}" aria-describedby="${id}-name" aria-live="polite">${text.copy}</button>
@@ -134,14 +171,20 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
   // The query is in the fragment, so the web wallet's server does not receive it. This page stays open to show the result.
   const webLink = walletUrl && new URL(`#/pay?${query}`, walletUrl);
   return html`<div class="request">
-    <div class="qr" role="img" aria-label="${text.qrCode}">${raw(qr)}</div>
+    ${renderQr(link, text.qrCode)}
     ${webLink && html`<a class="button main" href="${webLink.href}" target="_blank">${text.openWebWallet}</a>`}
     <a class="button app ${webLink ? "" : "main"}" href="${link}">${text.openApp}</a>
     <button class="button scripted" data-copy="code" data-done="${text.copied}" aria-live="polite">${text.copyCode}</button>
+    <details id="by-address">
+      <summary>${text.payByAddress}</summary>
+      <dl>${renderAmount(text.amountDue, invoice, remaining, context)}</dl>
+      ${renderQr(address, text.addressQrCode)}
+      <p class="note">${text.addressAdvice}</p>
+    </details>
     <details>
       <summary>${text.details}</summary>
       ${renderField("amount", describeAmount(invoice, remaining, context).plain)}
-      ${renderField("address", printableAddress(invoice.address))}
+      ${renderField("address", address)}
       ${renderField("code", code)}
       <a class="back desktop" href="${link}">${text.openApp}</a>
     </details>

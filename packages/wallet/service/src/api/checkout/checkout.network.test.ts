@@ -1,8 +1,10 @@
 import { decodePrintable } from "@mobilecoin-ts/account";
+import { encodeQR } from "qr";
 import { expect, test, vi } from "vitest";
 import { serveEngine } from "../../operations/startup/serve-engine.ts";
 import { synced } from "../../testing/test-engine.ts";
 import { EXPIRY, TestShop } from "../../testing/test-shop.ts";
+import { LANGUAGES, MESSAGES } from "./checkout-messages.ts";
 
 test("the page shows one invoice as text, and requests the remaining amount until it is paid or expired", async () => {
   await using shop = await TestShop.open();
@@ -19,9 +21,22 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   expect(await readRequest(invoice.id)).toEqual(decodePrintable(invoice.payment_request));
   await shop.pay(invoice, [30n]);
   expect(await readRequest(invoice.id)).toMatchObject({ request: { value: 70n } });
-  expect(await load(invoice.id)).not.toContain('class="check"');
+  const partlyPaid = await load(invoice.id);
+  expect(partlyPaid).not.toContain('class="check"');
+  expect(partlyPaid).toMatch(/Amount due<\/dt><dd translate="no">0\.000 ?000 ?000 ?07 MOB/);
+  const address = /id="address" translate="no">(\w+)/.exec(partlyPaid)?.[1] ?? "";
+  expect(decodePrintable(address).kind).toBe("publicAddress");
+  expect(partlyPaid).toContain(encodeQR(address, "svg", { ecc: "low", border: 4, mask: 0 }));
   await shop.pay(invoice, [70n]);
-  expect(await load(invoice.id)).toContain('class="check"');
+  for (const language of LANGUAGES) {
+    const paid = await load(`${invoice.id}?lang=${language}`);
+    const { amountPaid, paidOn, reference } = MESSAGES[language];
+    expect(paid).toContain('class="check"');
+    expect(paid).toMatch(
+      new RegExp(`${amountPaid}.*1 MOB.*${paidOn}</dt><dd><time.*${reference}.*&lt;b id=`, "s"),
+    );
+    for (const hidden of ["<b ", 'class="qr"']) expect(paid).not.toContain(hidden);
+  }
   expect(await load(`${invoice.id}/revision`)).toBe("paid 2");
   expect(await readRequest(invoice.id)).toBeUndefined();
 
