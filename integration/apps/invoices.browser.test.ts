@@ -49,6 +49,11 @@ test.skipIf(chromiumPath === undefined)(
       .poll(() => checkout.evaluate(async () => `mob:///b58/${await navigator.clipboard.readText()}`))
       .toBe(shop.invoice.link);
 
+    const byAddress = checkout.locator("#by-address summary");
+    await byAddress.click();
+    expect(await checkout.getByRole("img", { name: /QR/ }).getAttribute("aria-label")).toContain("address");
+    await byAddress.click();
+
     const open = checkout.getByRole("link", { name: "Pay with web wallet" });
     await checkout.setViewportSize({ width: 360, height: 640 });
     expect(await open.evaluate((link) => link.getBoundingClientRect().bottom + scrollY)).toBeLessThan(640);
@@ -61,7 +66,8 @@ test.skipIf(chromiumPath === undefined)(
     const wallet = new WalletPage(chromiumDriver(page));
     await page.getByText("Unlock your wallet to review it").waitFor();
     await wallet.unlock();
-    await wallet.submitForReview();
+    await page.getByText(`Their return link: ${new URL(checkout.url()).host}`).waitFor();
+    await wallet.waitForReview();
     await page.getByRole("button", { name: "Hold to send 2.5 MOB" }).waitFor();
     await wallet.confirm();
     await wallet.waitForStatus("confirmed");

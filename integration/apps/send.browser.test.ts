@@ -158,7 +158,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     const request = { address: own.address, value: 2n * 10n ** 12n, tokenId: 0n, memo: "", paymentId: 7n };
     await wallet.reviewRequest(encodePrintable({ kind: "paymentRequest", request }));
     await page.getByText("Payment request for 2 MOB").waitFor();
-    await page.goBack();
+    await page.getByRole("link", { name: "Back" }).click();
     expect(await amount.isEditable()).toBe(false);
     await button("Change amount").click();
     await amount.fill("1");
@@ -205,6 +205,72 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await wallet.go("/settings/rates");
     await page.getByRole("radio", { name: /^0\.25/ }).click();
     await page.getByText("1 MOB ≈ £0.25").waitFor();
+  });
+
+  test("a payment link survives a lock and a reload, and no history entry holds it after Confirm", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const devtools = await visitor.newCDPSession(page);
+    const listHistory = async () =>
+      (await devtools.send("Page.getNavigationHistory")).entries.map(({ url }) => url);
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    const address = AccountKey.random().defaultSubaddress;
+    const request = { address, value: 20n * 10n ** 12n, tokenId: 0n, memo: "<b>Order 7</b>", paymentId: 7n };
+    const code = encodePrintable({ kind: "paymentRequest", request });
+    const back = `return=${encodeURIComponent("https://shop.invalid/7")}`;
+    const returnLink = page.getByRole("link", { name: "Return to shop.invalid" });
+
+    // Without funds, it opens on the amount page. This visit stays in the history.
+    await wallet.go(`/pay?code=mob:///b58/${code}&${back}`);
+    await returnLink.waitFor();
+    expect(page.url()).toContain("#/pay/amount?");
+    await wallet.getTestFunds();
+    await wallet.go("/settings/lock");
+    await page.getByLabel("Require password for large payments").click();
+    await page.getByLabel("Large payment threshold").fill("10");
+    await page.getByRole("button", { name: "Save amount" }).click();
+    await page.getByRole("button", { name: "Save amount" }).waitFor({ state: "detached" });
+
+    await wallet.go(`/pay?code=${code}&${back}`);
+    for (const interrupt of [() => wallet.lock(), () => page.reload()]) {
+      await wallet.waitForReview();
+      await interrupt();
+      await page.getByText("Unlock your wallet to review it").waitFor();
+      await wallet.unlock();
+    }
+    await wallet.waitForReview();
+    expect(await page.locator(".request-claims").textContent()).toMatch(/<b>Order 7<\/b>.*shop\.invalid/);
+    expect(await page.locator("button:focus").count()).toBe(0);
+
+    // The amount page, the review after it and the password sheet each move through the history.
+    await page.getByRole("link", { name: "Back" }).click();
+    await wallet.submitForReview();
+    await page.goBack();
+    await wallet.submitForReview();
+    const whileSending = Promise.withResolvers<string[]>();
+    await visitor.route(/\/ClientTxPropose$/, async (route) => {
+      whileSending.resolve(await listHistory());
+      await route.fallback();
+    });
+    await wallet.confirm();
+    await wallet.enterPassword();
+    await page.keyboard.press("Enter");
+    const holding = (await whileSending.promise).filter((url) => url.includes(code));
+    expect(holding).toEqual([expect.stringContaining("code=mob")]);
+    await returnLink.waitFor();
+    const status = page.url();
+
+    await page.goForward();
+    await page.waitForURL(status);
+    await page.reload();
+    const { entries } = await devtools.send("Page.getNavigationHistory");
+    const earlier = entries.find(({ url }) => url.includes(code));
+    await devtools.send("Page.navigateToHistoryEntry", { entryId: earlier?.id ?? -1 });
+    await expect.poll(async () => (await listHistory()).filter((url) => url.includes(code))).toEqual([]);
+    await wallet.unlock();
+    await returnLink.waitFor();
+    expect(page.url()).toBe(status);
   });
 
   test("a payment that is stopped offline stays stopped in two tabs and across a reload, and is canceled later", async () => {

@@ -31,7 +31,7 @@ async function pay(checkout: Page): Promise<void> {
   await using page = await opening;
   const wallet = new WalletPage(chromiumDriver(page));
   await wallet.unlock();
-  await wallet.submitForReview();
+  await wallet.waitForReview();
   await wallet.confirm();
   await wallet.waitForStatus("confirmed");
 }

@@ -195,12 +195,17 @@ export class WalletPage {
   async reviewRequest(request: string): Promise<Confirm> {
     await this.go("/pay");
     await this.screen.fill(field(pay.to), request);
-    return this.submitForReview();
+    return this.waitForReview();
   }
 
   /** Submits the current form and waits until its review can be confirmed. */
   async submitForReview(): Promise<Confirm> {
     await this.screen.click(SUBMIT);
+    return this.waitForReview();
+  }
+
+  /** Waits until the review on the screen can be confirmed. */
+  async waitForReview(): Promise<Confirm> {
     await this.screen.first({ HOLD });
     return () => this.confirm();
   }

@@ -59,6 +59,20 @@ export function go(path: string, { replace = false }: { readonly replace?: boole
   }
 }
 
+/**
+ * Replaces the current route with `path`, and drops the history entries after it. Resolves once neither Back, Forward
+ * nor a reload can return to the current visit.
+ */
+export async function eraseRoute(path: string): Promise<void> {
+  if (location.hash === addressOf(path)) return;
+  await new Promise((resolve) => {
+    addEventListener("hashchange", resolve, { once: true });
+    go(path, { replace: true });
+  });
+  // Overlay entries keep the old URL, and only a new entry drops them. Back skips it like that of a closed overlay.
+  pushEntry();
+}
+
 /** One visit to a page. */
 interface Visit {
   /** The scroll position when the user left the page, in pixels. */
@@ -130,10 +144,12 @@ function isSettled(): boolean {
 
 function pushOverlayEntries(): void {
   if (queued !== undefined || !isSettled()) return;
-  while (entry.depth < overlays.length) {
-    entry = { ...entry, depth: entry.depth + 1 };
-    history.pushState(entry, "");
-  }
+  while (entry.depth < overlays.length) pushEntry();
+}
+
+function pushEntry(): void {
+  entry = { ...entry, depth: entry.depth + 1 };
+  history.pushState(entry, "");
 }
 
 /** Returns the state of the current history entry. Assigns `fallback`, or a new visit, if it has none. */

@@ -12,6 +12,8 @@ export interface PageProps {
   readonly hideTitle?: boolean | undefined;
   /** The parent route, such as `/people`. Omit it on top-level pages. */
   readonly back?: string | undefined;
+  /** Replaces the back link's own navigation. */
+  readonly onBack?: (() => void) | undefined;
   /** One or two quiet buttons shown next to the heading. */
   readonly actions?: ComponentChildren;
   readonly children: ComponentChildren;
@@ -25,7 +27,7 @@ export interface PageProps {
 const appName = globalThis.document?.title ?? "";
 
 /** Renders a page with a heading, a back link and a main column. The heading receives focus after navigation. */
-export function Page({ title, hideTitle, back, actions, children, aside, wide }: PageProps) {
+export function Page({ title, hideTitle, back, onBack, actions, children, aside, wide }: PageProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     document.title = title === appName ? title : `${title} · ${appName}`;
@@ -48,7 +50,11 @@ export function Page({ title, hideTitle, back, actions, children, aside, wide }:
           <a
             class="page-back"
             href={addressOf(back)}
-            onClick={(event) => isUnmodifiedClick(event) && wentBackTo(back) && event.preventDefault()}
+            onClick={(event) => {
+              if (!isUnmodifiedClick(event)) return;
+              if (onBack !== undefined || wentBackTo(back)) event.preventDefault();
+              onBack?.();
+            }}
           >
             <Icon name="back" />
             {messages.back}

@@ -1,6 +1,6 @@
 import type { NetworkGateway } from "@mobilecoin-ts/sdk";
 import { Notice } from "@mobilecoin-ts/ui";
-import { hostOf } from "../recipients/servers.ts";
+import { canReachFog } from "../recipients/reachable-fog.ts";
 import { messages } from "./messages.ts";
 
 interface GatewayNoticeProps {
@@ -11,7 +11,7 @@ interface GatewayNoticeProps {
 
 /** Explains that a recipient cannot be paid if the gateway does not relay to their Fog report server. */
 export function GatewayNotice({ gateway, fogHost }: GatewayNoticeProps) {
-  if (fogHost === undefined || gateway.reportServers.map(hostOf).includes(fogHost)) return null;
+  if (fogHost === undefined || canReachFog({ gateway }, fogHost)) return null;
   return (
     <Notice tone="failed" title={messages.unsupportedRecipient}>
       {messages.unsupportedRecipientDetail(fogHost)}

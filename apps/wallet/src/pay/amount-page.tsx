@@ -1,10 +1,10 @@
-import { amount as amountText, Button, Field, language, Notice, Page } from "@mobilecoin-ts/ui";
+import { Button, Field, language, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { isRequestedAmount } from "../recipients/payee.ts";
-import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { tokenOf, useSession } from "../session/index.ts";
 import { AmountField } from "./amount/amount-field.tsx";
 import { Available } from "./amount/available.tsx";
 import { useBalanceCheck, useMaxAmount } from "./amount/balance-check.ts";
@@ -12,9 +12,9 @@ import { useOwnTokens } from "./amount/own-tokens.ts";
 import { readAmount } from "./amount/read-amount.ts";
 import { SendAmountField } from "./amount/send-amount-field.tsx";
 import { messages } from "./messages.ts";
-import { OtherServer } from "./other-server.tsx";
 import type { Draft } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
+import { PayeeNotices } from "./payee-notices.tsx";
 import { RepeatWarning } from "./repeat-warning.tsx";
 import { ReturnLink } from "./return-link/return-link.tsx";
 import { SyncNotice } from "./sync-notice.tsx";
@@ -30,7 +30,6 @@ export interface AmountPageProps {
 export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const { payee, typed, tokenId, note, redemption, returnUrl } = draft;
   const { network } = useSession();
-  const { code } = useAccount();
   const token = tokenOf(network, tokenId);
   const tokens = useOwnTokens(payee.asked?.tokenId);
   const parsed = readAmount(typed, token, language.value);
@@ -50,15 +49,8 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   return (
     <Page title={payee.isBurn ? messages.burn : messages.send} back="/pay">
       <PayeeHead payee={payee} />
-      <OtherServer payee={payee} returnUrl={returnUrl} />
-      {payee.isBurn && (
-        <Notice tone="warning" title={messages.burnWarning}>
-          {messages.burnAdvice}
-        </Notice>
-      )}
-      <RequestNotice draft={draft} />
+      <PayeeNotices payee={payee} returnUrl={returnUrl} />
       <RepeatWarning payee={payee} />
-      {payee.address === code && <Notice title={messages.ownAddress}>{messages.ownAddressAdvice}</Notice>}
       <form
         class="stack"
         onSubmit={(event) => {
@@ -118,16 +110,4 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
       </form>
     </Page>
   );
-}
-
-/** Shows the amount and note of a payment request. */
-function RequestNotice({ draft: { payee } }: { readonly draft: Draft }) {
-  const { network } = useSession();
-  if (payee.asked === undefined) return null;
-  const { amount, tokenId, note } = payee.asked;
-  const title =
-    amount === undefined
-      ? messages.request
-      : messages.requestFor(amountText(amount, tokenOf(network, tokenId)));
-  return <Notice title={title}>{note === "" ? undefined : messages.requestNote(note)}</Notice>;
 }

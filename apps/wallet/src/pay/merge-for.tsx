@@ -10,13 +10,14 @@ export interface MergeForProps {
   readonly amount: bigint;
   readonly cost: Cost;
   readonly back: string;
+  readonly onBack?: () => void;
   /** The maximum number of outputs that may hold the amount. Defaults to the most that one payment can spend. */
   readonly outputs?: number | undefined;
   readonly onMerged: () => void;
 }
 
 /** Merges the account's outputs until an amount can be paid. Leaving the page stops merging after the current step. */
-export function MergeFor({ amount, cost, back, outputs, onMerged }: MergeForProps) {
+export function MergeFor({ amount, cost, back, onBack, outputs, onMerged }: MergeForProps) {
   const { wallet, isLedgerDevice } = useAccount();
   const { disclosures, network } = useSession();
   // Progress is counted against the quote, so a new quote starts a new merge.
@@ -47,6 +48,7 @@ export function MergeFor({ amount, cost, back, outputs, onMerged }: MergeForProp
       amount={amount}
       cost={cost}
       back={back}
+      onBack={onBack}
       maxWithoutMerging={maxWithoutMerging}
       state={merging.state.value}
       onMerge={merge}

@@ -16,6 +16,7 @@ export interface MergePageProps {
   readonly amount: bigint;
   readonly cost: Cost;
   readonly back: string;
+  readonly onBack?: (() => void) | undefined;
   readonly state: MergeState;
   /** The largest amount payable without merging, if known. */
   readonly maxWithoutMerging: bigint | undefined;
@@ -29,7 +30,7 @@ export interface MergePageProps {
 export function MergePage(props: MergePageProps) {
   const { cost, back, state, onStop, onContinue } = props;
   return (
-    <Page title={messages.mergeTitle} back={back}>
+    <Page title={messages.mergeTitle} back={back} onBack={props.onBack}>
       {state.is === "merging" ? (
         <MergeProgress state={state} onStop={onStop} />
       ) : (

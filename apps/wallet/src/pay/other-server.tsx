@@ -1,5 +1,5 @@
-import { Button, Notice } from "@mobilecoin-ts/ui";
-import { addReturnUrl } from "../codes/return-url.ts";
+import { Button, Notice, route } from "@mobilecoin-ts/ui";
+import { formatStep, readLinkedRequest } from "../codes/request-link.ts";
 import { GatewayNotice } from "../gateway/gateway-notice.tsx";
 import { addServer, mayConnect } from "../network/allow-connections.ts";
 import { useSession } from "../session/index.ts";
@@ -15,9 +15,12 @@ export function OtherServer({ payee: { fogHost, code }, returnUrl }: Pick<Draft,
   if (fogHost === undefined || mayConnect(fogHost)) return null;
   const allow = async () => {
     addServer(fogHost);
-    // The payment continues from this URL once the wallet is unlocked again.
-    const hash = addReturnUrl(`#/pay?code=${encodeURIComponent(code)}`, returnUrl);
-    await reloadPage({ prepare: session.lock, hash });
+    // The payment continues from its link once the wallet is unlocked again.
+    const isLinked = readLinkedRequest(route.value) !== undefined;
+    await reloadPage({
+      prepare: session.lock,
+      hash: isLinked ? undefined : formatStep("/pay", code, returnUrl),
+    });
   };
   return (
     <Notice

@@ -25,6 +25,8 @@ export interface Order extends Omit<Draft, "typed" | "isMax"> {
   readonly id: string;
   /** The amount in smallest units. */
   readonly amount: bigint;
+  /** Whether the review opened straight from a request, so that the user has not seen the amount page. */
+  readonly isDirect?: boolean;
 }
 
 /** Holds a payment's draft and order across pages, in memory only. */
@@ -51,9 +53,15 @@ export class PayFlow {
   }
 
   /** Turns the draft into a new order. */
-  review(amount: bigint): void {
+  review(amount: bigint, { isDirect = false } = {}): void {
     const draft = this.#draft.value;
-    this.#order.value = draft && { ...draft, id: createIdempotencyKey(), amount, note: draft.note.trim() };
+    this.#order.value = draft && {
+      ...draft,
+      id: createIdempotencyKey(),
+      amount,
+      isDirect,
+      note: draft.note.trim(),
+    };
   }
 
   leaveReview(): void {

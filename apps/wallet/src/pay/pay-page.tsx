@@ -1,16 +1,20 @@
-import { go, route } from "@mobilecoin-ts/ui";
+import { closeOnBack, eraseRoute, go, route, Waiting, wentBackTo } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
 import { codesIn } from "../codes/codes-in.ts";
 import { claimPath } from "../codes/gift-link.ts";
 import { offerPath } from "../codes/offer-text.ts";
-import { readReturnUrl } from "../codes/return-url.ts";
-import { BURN } from "../recipients/payee.ts";
-import { useAccount, useSession } from "../session/index.ts";
+import { formatStep, readLinkedRequest, retireLink } from "../codes/request-link.ts";
+import { addReturnUrl, readReturnUrl } from "../codes/return-url.ts";
+import { BURN, type Payee } from "../recipients/payee.ts";
+import { canReachFog } from "../recipients/reachable-fog.ts";
+import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { openStatus, useSpender, useSpendReview } from "../spend/use-spend-review.ts";
+import { useBalanceCheck } from "./amount/balance-check.ts";
 import { AmountPage } from "./amount-page.tsx";
+import { isConfirmedLink } from "./confirmed-links.ts";
 import { MergeFor } from "./merge-for.tsx";
 import { MorePage } from "./more-page.tsx";
-import type { Order, PayFlow } from "./pay-flow.ts";
+import type { Draft, Order, PayFlow } from "./pay-flow.ts";
 import { RecipientPage } from "./recipient-page.tsx";
 import { ReviewPage } from "./review-page.tsx";
 import { StatusPage } from "./status-page.tsx";
@@ -24,6 +28,7 @@ export function PayPage() {
   const { isWatched, isLedgerDevice } = useAccount();
   const [, step, id = ""] = route.value.parts;
   if (step === "status") return <StatusPage key={id} id={id} returnUrl={readReturnUrl(route.value)} />;
+  if (isConfirmedLink.value) return null;
   if (isWatched && !isLedgerDevice) return <ViewOnlyPage />;
   switch (step) {
     case "amount":
@@ -44,29 +49,61 @@ function burn(flow: PayFlow): void {
   go("/pay/amount");
 }
 
-/** Redirects to the first step from a page that has no state, such as after a reload. */
+/** Opens a step. A link's steps replace each other, so that one history entry holds the link. */
+function openStep(path: string, { returnUrl }: Pick<Draft, "returnUrl">): void {
+  const code = readLinkedRequest(route.value);
+  go(formatStep(path, code, returnUrl), { replace: code !== undefined });
+}
+
+function backToAmount(order: Order): void {
+  if (readLinkedRequest(route.value) !== undefined || !wentBackTo("/pay/amount"))
+    openStep("/pay/amount", order);
+}
+
+/** Returns whether a draft or an order belongs to the current history entry's link, if that has one. */
+function matchesLink({ payee, returnUrl }: Draft | Order): boolean {
+  const code = readLinkedRequest(route.value);
+  return code === undefined || (code === payee.code && readReturnUrl(route.value)?.href === returnUrl?.href);
+}
+
+/** Redirects from a page that has no state, such as after a reload, to its confirmed payment or to the first step. */
 function ToStart() {
-  useEffect(() => go("/pay", { replace: true }), []);
+  const current = route.value;
+  useEffect(() => {
+    const paymentId = current.query.get("payment");
+    const returnUrl = readReturnUrl(current);
+    if (paymentId !== undefined) openStatus(paymentId, returnUrl);
+    else go(formatStep("/pay", readLinkedRequest(current), returnUrl), { replace: true });
+  }, [current]);
   return null;
 }
 
 function Start({ flow }: { readonly flow: PayFlow }) {
-  const { people } = useSession();
+  const { people, network } = useSession();
   const { query, parts } = route.value;
   const person = people.all.value.find(({ id }) => id === query.get("person"));
   const text = person?.code ?? query.get("code");
   // Replace the history entry, so that going back does not redirect forward again.
   const replace = text !== undefined;
+  const begin = (payee: Payee, typed: string) => {
+    const { asked, code, fogHost } = payee;
+    const amount = asked?.amount;
+    // If the link's code is invalid, the user may choose an unrelated recipient.
+    const isLinked = codesIn(query.get("code") ?? "").includes(code);
+    const returnUrl = isLinked ? readReturnUrl(route.value) : undefined;
+    flow.begin(payee, typed);
+    flow.change({ returnUrl });
+
+    const isDirect = amount !== undefined && (fogHost === undefined || canReachFog(network, fogHost));
+    if (isDirect) flow.review(amount, { isDirect });
+    const keptCode = isLinked || asked !== undefined ? code : undefined;
+    go(formatStep(isDirect ? "/pay/check" : "/pay/amount", keptCode, returnUrl), { replace });
+  };
   return (
     <RecipientPage
       key={`${parts.length} ${text}`}
       text={text}
-      onPayee={(payee, typed) => {
-        flow.begin(payee, typed);
-        // If the link's code is invalid, the user may choose an unrelated recipient.
-        if (codesIn(text ?? "").includes(payee.code)) flow.change({ returnUrl: readReturnUrl(route.value) });
-        go("/pay/amount", { replace });
-      }}
+      onPayee={begin}
       onGift={(code) => go(claimPath(code), { replace })}
       onOffer={(bytes) => void offerPath(bytes).then((path) => go(path, { replace }))}
     />
@@ -75,14 +112,14 @@ function Start({ flow }: { readonly flow: PayFlow }) {
 
 function Amount({ flow }: { readonly flow: PayFlow }) {
   const draft = flow.draft.value;
-  if (draft === undefined) return <ToStart />;
+  if (draft === undefined || !matchesLink(draft)) return <ToStart />;
   return (
     <AmountPage
       draft={draft}
       onChange={(change) => flow.change(change)}
       onNext={(amount) => {
         flow.review(amount);
-        go("/pay/check");
+        openStep("/pay/check", draft);
       }}
     />
   );
@@ -91,17 +128,51 @@ function Amount({ flow }: { readonly flow: PayFlow }) {
 function Review({ flow }: { readonly flow: PayFlow }) {
   const order = flow.order.value;
   useEffect(() => () => flow.leaveReview(), [flow]);
-  return order === undefined ? <ToStart /> : <OrderReview key={order.id} flow={flow} order={order} />;
+  if (order === undefined || !matchesLink(order)) return <ToStart />;
+  return <OrderReview key={order.id} flow={flow} order={order} />;
+}
+
+/** Takes a confirmed order's link out of the URL and the history. The payment's id and the return URL replace it. */
+async function removeLink({ id, payee, returnUrl }: Order): Promise<void> {
+  retireLink(payee.code, id);
+  if (readLinkedRequest(route.value) === undefined && returnUrl === undefined) return;
+  await eraseRoute(addReturnUrl(`/pay/check?payment=${encodeURIComponent(id)}`, returnUrl));
 }
 
 function OrderReview({ flow, order }: { readonly flow: PayFlow; readonly order: Order }) {
+  const { network } = useSession();
   const spender = useSpender();
-  const review = useSpendReview(flow.createSpend(spender, order), (id) => openStatus(id, order.returnUrl));
+  const spend = { ...flow.createSpend(spender, order), onConfirm: () => removeLink(order) };
+  const review = useSpendReview(spend, (id) => openStatus(id, order.returnUrl));
   const { state } = review;
+  const onBack = () => backToAmount(order);
   useEffect(() => {
     // This only saves time later. Sending repeats any step that fails here, and reports its error.
     if (state.is === "ready") spender.wallet.warmUp().catch(() => {});
   }, [state.is]);
-  if (state.is !== "inPieces") return <ReviewPage order={order} review={review} />;
-  return <MergeFor amount={order.amount} cost={state.cost} back="/pay/amount" onMerged={review.quoteAgain} />;
+
+  // A link's amount page has no history entry of its own for the browser's Back button to return to.
+  const hidesAmountPage = !order.isDirect && readLinkedRequest(route.value) !== undefined;
+  useEffect(() => (hidesAmountPage ? closeOnBack(onBack) : undefined), [hidesAmountPage]);
+
+  // The balance may be stale after unlocking, so the quote decides whether a request can skip the amount page.
+  const isShort = useBalanceCheck(order.amount, tokenOf(network, order.tokenId)) !== undefined;
+  const isOpening = order.isDirect === true && !review.wasConfirmed;
+  const lacksFunds = state.is === "failed" && (isShort || state.reason === "notEnough");
+  const needsAmountPage = isOpening && (lacksFunds || state.is === "inPieces");
+  useEffect(() => {
+    if (needsAmountPage) onBack();
+  }, [needsAmountPage]);
+  if (needsAmountPage || (isOpening && isShort && state.is === "quoting")) return <Waiting />;
+
+  if (state.is !== "inPieces") return <ReviewPage order={order} review={review} onBack={onBack} />;
+  return (
+    <MergeFor
+      amount={order.amount}
+      cost={state.cost}
+      back="/pay/amount"
+      onBack={onBack}
+      onMerged={review.quoteAgain}
+    />
+  );
 }

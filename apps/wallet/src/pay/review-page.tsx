@@ -1,6 +1,7 @@
-import { amount as amountText, Fold, LinkButton, Money, Notice, Page } from "@mobilecoin-ts/ui";
+import { amount as amountText, Button, Fold, Money, Notice, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
+import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { isRequestedAmount } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
@@ -9,18 +10,22 @@ import type { ShownReview } from "../spend/use-spend-review.ts";
 import { messages } from "./messages.ts";
 import type { Order } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
+import { PayeeNotices } from "./payee-notices.tsx";
 import { PrivacySummary } from "./privacy-summary.tsx";
 import { RepeatWarning } from "./repeat-warning.tsx";
+import { SyncNotice } from "./sync-notice.tsx";
 import "./actions.css";
 import "./review-page.css";
 
 export interface ReviewPageProps {
   readonly order: Order;
   readonly review: ShownReview;
+  /** Opens the amount page. */
+  readonly onBack: () => void;
 }
 
 /** Shows all of a payment's details on one screen for review. */
-export function ReviewPage({ order, review }: ReviewPageProps) {
+export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
   const { state } = review;
   const { network } = useSession();
   const { code, isLedgerDevice } = useAccount();
@@ -35,43 +40,44 @@ export function ReviewPage({ order, review }: ReviewPageProps) {
       : {};
   const hold = isBurn ? messages.holdToBurn(amount) : messages.holdToSend(amount);
   return (
-    <Page title={messages.review} back="/pay/amount">
+    <Page title={messages.review} back="/pay/amount" onBack={onBack}>
       <div class="review-head" data-order-id={order.id} {...outcome}>
         <Money value={order.amount} token={token} size="balance" />
         <FiatValue value={order.amount} tokenId={order.tokenId} />
       </div>
       <PayeeHead payee={order.payee} />
-      {requested !== undefined &&
-        (isRequestedAmount(order.payee, order.amount, order.tokenId) ? (
-          <Notice title={messages.requestFor(requested)} />
-        ) : (
-          <Notice tone="warning" title={messages.amountChanged}>
-            {messages.amountChangedAdvice(requested, amount)}
-          </Notice>
-        ))}
+      <PayeeNotices payee={order.payee} returnUrl={order.returnUrl} />
+      {requested !== undefined && !isRequestedAmount(order.payee, order.amount, order.tokenId) && (
+        <Notice tone="warning" title={messages.amountChanged}>
+          {messages.amountChangedAdvice(requested, amount)}
+        </Notice>
+      )}
       {state.is !== "sending" && (
         <RepeatWarning
           payee={order.payee}
           order={{ id: order.id, value: order.amount, tokenId: order.tokenId }}
         />
       )}
-      {isBurn && <Notice tone="warning" title={messages.burnWarning} />}
       <ReviewFacts
         review={review}
         pays={{ value: order.amount, tokenId: order.tokenId, isToSelf: order.payee.address === code }}
         failed={(review.outcome ?? "unpaid") === "unpaid" ? deviceMessages.notSent : messages.actionFailed}
         facts={[
           order.redemption.trim() === "" ? undefined : { name: messages.redemption, value: order.redemption },
-          order.note === "" ? undefined : { name: messages.note, value: order.note },
+          order.note === "" || order.note === asked?.note
+            ? undefined
+            : { name: messages.note, value: order.note },
         ]}
       />
+      {state.is !== "sending" && <UnverifiedFunds />}
+      <SyncNotice />
       <Fold title={messages.privacy}>
         <PrivacySummary payee={order.payee} />
       </Fold>
       <div class="sticky-action stack stack-close">
         {isLedgerDevice && <DevicePrompt />}
         {state.is === "failed" && state.reason === "notEnough" ? (
-          <LinkButton to="/pay/amount">{messages.changeAmount}</LinkButton>
+          <Button onClick={onBack}>{messages.changeAmount}</Button>
         ) : (
           <ConfirmButton
             review={review}

@@ -6,6 +6,7 @@ import { usePayment } from "../payments/use-payment.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "../session/payments/amounts.ts";
+import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { ReturnLink } from "./return-link/return-link.tsx";
 import "./status-page.css";
@@ -20,11 +21,13 @@ interface StatusPageProps {
 export function StatusPage({ id, returnUrl }: StatusPageProps) {
   const { payments } = useAccount();
   const { payment, isMissing } = usePayment(id);
+  const isBuilding = useUnjournaled().some((intent) => intent.id === id && intent.isRunning);
   if (payment !== undefined) return <PaymentDetails payment={payment} returnUrl={returnUrl} />;
-  if (!isMissing || payments.attempts.value.get(id)?.isRunning) return <Waiting />;
+  if (!isMissing || isBuilding || payments.attempts.value.get(id)?.isRunning) return <Waiting />;
   return (
     <Page title={messages.payment} back="/">
       <Empty action={<LinkButton to="/">{messages.goHome}</LinkButton>}>{messages.notFound}</Empty>
+      {returnUrl && <ReturnLink url={returnUrl} />}
     </Page>
   );
 }

@@ -70,6 +70,7 @@ const review = (state: ReviewState, change: Partial<Order> = {}, options: Sample
     <ReviewPage
       order={{ ...order, ...change }}
       review={{ state, outflow: undefined, confirm: noop, quoteAgain: noop }}
+      onBack={noop}
     />,
     options,
   );
@@ -136,6 +137,13 @@ export const stories = {
   "pay/request-partly-paid": () =>
     review(ready, { payee: toRequest, amount: 3n * MOB }, withPaidRequest(MOB)),
   "pay/request-review": () => review(ready, { payee: toRequest, amount: 3n * MOB }),
+  "pay/request-review-shop": () =>
+    review(ready, {
+      payee: { ...toNewRecipient, asked: { id: 7n, amount: 3n * MOB, tokenId: 0n, note: "Order 1042" } },
+      amount: 3n * MOB,
+      note: "Order 1042",
+      returnUrl: new URL("https://pay.tea-and-cake.example/1042"),
+    }),
   "pay/request-review-changed": () => review(ready, { payee: toRequest }),
   "pay/amount-long": () => amount({ typed: "18446744.073709551615", payee: toLongName }),
   "pay/amount-offline": () =>

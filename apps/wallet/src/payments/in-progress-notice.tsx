@@ -3,7 +3,7 @@ import { amount, LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import type { SpendIntent } from "../session/payments/spend-intents.ts";
-import { statusPath } from "../session/payments/status.ts";
+import { statusPath } from "../session/payments/status-path.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { messages } from "./messages.ts";
 import { listRepeated } from "./recent-payments.ts";

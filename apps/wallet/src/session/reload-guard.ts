@@ -35,7 +35,7 @@ export interface ReloadOptions {
   /** Runs before the reload, unless the vault is already known to exist only in memory. */
   readonly prepare?: () => unknown;
   /** The route to open. Defaults to the current one. */
-  readonly hash?: string;
+  readonly hash?: string | undefined;
 }
 
 /** Reloads the page. Returns false, without reloading, if this tab has the only copy of the vault. */

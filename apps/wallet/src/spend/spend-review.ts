@@ -23,6 +23,8 @@ export interface Spend {
   readonly terms?: SpendTerms | undefined;
   /** Returns the current cost. It must not sign or store anything. */
   readonly quote: () => Promise<Cost>;
+  /** Runs when the user confirms, and finishes before anything is stored or sent. */
+  readonly onConfirm?: () => Promise<void>;
   /** Performs the spend. Returns the id of the payment whose status the user should see next, if there is one. */
   readonly send: (maxFee: bigint) => Promise<string | undefined>;
   /** Reads the payment's outcome from the journal after `send` has failed. */
@@ -88,6 +90,7 @@ export class SpendReview {
     const { terms } = this.spend;
     const send = () => this.spend.send(shown.cost.fee);
     try {
+      if (this.spend.onConfirm !== undefined) await this.spend.onConfirm();
       return {
         id: await (terms && this.#intents ? this.#intents.run(terms, send, () => !this.#isLeft) : send()),
       };

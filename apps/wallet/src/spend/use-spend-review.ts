@@ -5,7 +5,7 @@ import { addReturnUrl } from "../codes/return-url.ts";
 import { ledgerDevice } from "../device-access/this-browser.ts";
 import { serversOf } from "../recipients/servers.ts";
 import { useAccount, useSession } from "../session/index.ts";
-import { statusPath } from "../session/payments/status.ts";
+import { statusPath } from "../session/payments/status-path.ts";
 import { useIntents } from "../session/payments/use-intents.ts";
 import type { Spender } from "./payment-spend.ts";
 import { type ReviewState, type Spend, SpendReview } from "./spend-review.ts";

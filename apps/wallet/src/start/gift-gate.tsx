@@ -3,6 +3,7 @@ import { signal } from "@preact/signals";
 import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { linkedCode } from "../codes/gift-link.ts";
+import { readLinkedRequest } from "../codes/request-link.ts";
 import type { GiftWelcomeProps } from "./gift-welcome.tsx";
 
 /** The code whose preview the visitor has already continued from. */
@@ -13,9 +14,8 @@ const giftCode = signal<string | undefined>(undefined);
 
 /** Returns whether the page's link requests a payment. Gifts can use the same route, so use it only for a `GiftGate`'s children. */
 export function isPaymentLink(): boolean {
-  const { path, query } = route.value;
-  const code = query.get("code") ?? "";
-  return path === "/pay" && code !== "" && code !== giftCode.value;
+  const code = readLinkedRequest(route.value);
+  return code !== undefined && code !== giftCode.value;
 }
 
 export interface GiftGateProps {

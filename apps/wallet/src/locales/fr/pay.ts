@@ -131,6 +131,8 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `La demande est de ${requested}, mais vous envoyez ${amount}.`,
     requestNote: (note) => `Note du destinataire : « ${note} »`,
+    requestSite: "Lien de retour indiqué :",
+    requestUnverified: "Ces informations proviennent du demandeur. Le portefeuille ne peut pas les vérifier.",
     alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
     alreadyPaidAdvice:
       "Ne continuez que si vous souhaitez envoyer un autre paiement, par exemple un montant restant.",

@@ -60,8 +60,3 @@ export function statusOf(
 export function isStoppedByUser({ status, isCancelRequested }: PagePayment): boolean {
   return status.state === "abandoned" && isCancelRequested;
 }
-
-/** Returns the route of a payment's status page. */
-export function statusPath(id: string): string {
-  return `/pay/status/${encodeURIComponent(id)}`;
-}

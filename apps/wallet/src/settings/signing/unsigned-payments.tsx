@@ -2,7 +2,7 @@ import { amount, Button, LinkButton, Notice, Section } from "@mobilecoin-ts/ui";
 import { saveFile } from "../../browser/save-file.ts";
 import { useTask } from "../../errors/use-task.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { statusPath } from "../../session/payments/status.ts";
+import { statusPath } from "../../session/payments/status-path.ts";
 import { messages } from "./messages.ts";
 
 /** Lists payments that are awaiting a signature, or are signed and ready to send. */
