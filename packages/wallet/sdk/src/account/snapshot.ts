@@ -33,7 +33,7 @@ export interface Balance {
   readonly spendable: bigint;
   /**
    * The total value of received outputs whose spent status is unknown. It is not included in `total`. It is nonzero
-   * only for a view-only wallet, until a signer supplies the key images.
+   * for a view-only wallet until a signer supplies the key images, and while an old output's spend is being checked.
    */
   readonly unverified: bigint;
 }

@@ -16,7 +16,7 @@ export async function requestKeyImages({
   sync,
 }: PaymentContext): Promise<string | undefined> {
   await sync();
-  const { unverified } = source.outputs;
+  const unverified = source.outputs.listUnsigned();
   return unverified.length === 0 ? undefined : keyImageRequestOf(account, unverified);
 }
 

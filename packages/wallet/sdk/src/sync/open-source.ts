@@ -13,6 +13,8 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
   readonly logRecords?: WalletRecords | undefined;
   /** See `OpenWalletOptions.earlierSubaddresses`. */
   readonly earlierSubaddresses?: SourceOptions["subaddresses"] | undefined;
+  /** See `OpenWalletOptions.scansInBackground`. */
+  readonly scansInBackground?: boolean | undefined;
 }
 
 /**
@@ -34,7 +36,12 @@ export function openSource(network: LedgerAccess | FogAccess, options: SourceOpt
     stored,
     firstBlock,
     external,
-    isFog ? undefined : network,
+    isFog
+      ? undefined
+      : {
+          localLedger: network.localLedger,
+          scansInBackground: options.scansInBackground === true && network.verifiesBlocks === true,
+        },
   );
   if (issued !== undefined) outputs.track([...issued.overFog, ...issued.overLedger]);
   if (!isFog) {

@@ -16,7 +16,7 @@ export async function askKeyImages(
   call: SignerCallOptions,
 ): Promise<readonly SyncedTxo[]> {
   const { signal } = call;
-  const queries = keyImageQueriesFor(outputs.unverified);
+  const queries = keyImageQueriesFor(outputs.listUnsigned());
   if (signer?.keyImages === undefined || queries.length === 0) return [];
   let keyImages: readonly Uint8Array[];
   try {

@@ -35,6 +35,11 @@ export interface OpenWalletOptions {
   readonly external?: ExternalSubaddresses;
   /** @internal With verified blocks, the subaddresses for which Fog can lower `firstBlock` by naming an output. */
   readonly earlierSubaddresses?: Iterable<Subaddresses> | undefined;
+  /**
+   * @internal With verified blocks, whether a sync leaves old outputs unverified instead of reading their blocks again. The
+   * caller must then call `recover` whenever there are spend checks.
+   */
+  readonly scansInBackground?: boolean | undefined;
   readonly gapLimit?: bigint;
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
@@ -153,6 +158,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     firstBlock: options.firstBlock ?? firstBlockOf(options.account),
     external: options.external,
     earlierSubaddresses: options.earlierSubaddresses,
+    scansInBackground: options.scansInBackground,
     logRecords: isMemoryStore(store) ? undefined : records,
     rescan: options.rescan ?? options.readsAnew,
     access: connection ?? (network as FogAccess | LedgerAccess),

@@ -35,11 +35,6 @@ export class SyncQueue<Account extends OpenedAccount> {
     this.#startNext(lane);
   }
 
-  /** Starts a waiting sync in place of one that has begun to reread blocks. */
-  resume(): void {
-    for (const lane of this.#lanes) this.#startNext(lane);
-  }
-
   /** Removes the matching accounts whose syncs have not started. */
   cancel(matches: (account: Account) => boolean): void {
     for (const { waiting } of this.#lanes)
@@ -54,8 +49,7 @@ export class SyncQueue<Account extends OpenedAccount> {
 
   #startNext(lane: Lane<Account>): void {
     const [account] = lane.waiting;
-    const counted = [...lane.running.keys()].filter(({ opened }) => !opened.wallet.isRereading);
-    if (account === undefined || counted.length >= this.#limit) return;
+    if (account === undefined || lane.running.size >= this.#limit) return;
     lane.waiting.delete(account);
     const run = async () => {
       await this.#sync(account);

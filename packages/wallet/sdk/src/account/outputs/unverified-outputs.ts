@@ -16,6 +16,22 @@ export function keyImageQueriesFor(outputs: readonly UnverifiedTxOut[]): readonl
   });
 }
 
+/**
+ * Checks the key images that a signer has supplied for different outputs.
+ *
+ * @param isKnown Returns whether a key image already belongs to another output.
+ * @throws SdkError `ForeignAnswer` if two outputs would share a key image.
+ */
+export function requireDistinct(
+  txos: readonly Pick<SyncedTxo, "keyImage">[],
+  isKnown: (keyImage: Uint8Array) => boolean,
+): void {
+  const distinct = new Set(txos.map(({ keyImage }) => bytesToHex(keyImage)));
+  if (distinct.size < txos.length || txos.some(({ keyImage }) => isKnown(keyImage))) {
+    throw new SdkError("ForeignAnswer", "the signer returned the same key image for two different outputs");
+  }
+}
+
 /** An account's outputs whose key images are unknown, so the wallet cannot determine whether they are spent. */
 export class UnverifiedOutputs {
   /** The unverified outputs, keyed by hex public key. */
@@ -69,10 +85,7 @@ export class UnverifiedOutputs {
       const output = this.#found.get(bytesToHex(txOutPublicKey));
       return output === undefined ? [] : [{ ...output, keyImage }];
     });
-    const distinct = new Set(taken.map(({ keyImage }) => bytesToHex(keyImage)));
-    if (distinct.size < taken.length || taken.some(({ keyImage }) => isKnown(keyImage))) {
-      throw new SdkError("ForeignAnswer", "the signer returned the same key image for two different outputs");
-    }
+    requireDistinct(taken, isKnown);
     for (const { found } of taken) this.#found.delete(bytesToHex(found.txOut.publicKey));
     if (taken.length > 0) this.#outputs = undefined;
     return taken;

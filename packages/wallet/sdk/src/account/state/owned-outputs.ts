@@ -16,6 +16,7 @@ import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from ".
 import { IndexRanges } from "../subaddresses/index-ranges.ts";
 import type { Coverage } from "./coverage.ts";
 import { ChangeKeys, type StoredChangeKeys } from "./legacy-change-keys.ts";
+import { SpendChecks } from "./spend-checks.ts";
 
 /** An account's output in its current state. */
 export type AccountOutput =
@@ -47,6 +48,8 @@ export abstract class OwnedOutputs {
   readonly issued: IndexRanges = new IndexRanges();
   /** @internal */
   readonly history: SpentHistory;
+  /** @internal The `unverified` outputs whose key images are known, and for whose spends a background scan is searching. */
+  readonly spendChecks: SpendChecks = new SpendChecks();
   readonly #view: ViewAccountKey;
   /** The unspent outputs, keyed by hex key image. */
   readonly #unspent = new Map<string, WalletTxOut>();
@@ -104,6 +107,19 @@ export abstract class OwnedOutputs {
   /** Outputs whose key images are unknown, oldest first. They may have been spent, and are not part of `outputs`. */
   get unverified(): readonly UnverifiedTxOut[] {
     return [];
+  }
+
+  /** @internal Returns the unverified outputs whose key images a signer has yet to supply. */
+  listUnsigned(): UnverifiedTxOut[] {
+    return this.unverified.filter(({ txOut }) => !this.spendChecks.has(txOut.publicKey));
+  }
+
+  /** @internal Returns the outputs of a token that are waiting for their spend checks. */
+  listChecking(tokenId: bigint): UnverifiedTxOut[] {
+    if (this.spendChecks.size === 0) return [];
+    return this.unverified.filter(
+      ({ txOut, amount }) => amount.tokenId === tokenId && this.spendChecks.has(txOut.publicKey),
+    );
   }
 
   /** @internal Whether an account with a spend key has unverified outputs, whose spends the next sync looks up. */
@@ -296,6 +312,14 @@ export abstract class OwnedOutputs {
     if (this.#untracked.size === 0) return false;
     this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
     return this.#firstUntracked < blockIndex;
+  }
+
+  /** @internal Returns whether the unfinished spend checks may change the result of `maySpendIn`. */
+  awaitsSpendIn(blockIndex: BlockIndex): boolean {
+    if (this.spendChecks.size === 0 || this.history.hasSpendIn(blockIndex)) return false;
+    return this.unverified.some(
+      (output) => output.blockIndex < blockIndex && this.spendChecks.has(output.txOut.publicKey),
+    );
   }
 
   /**

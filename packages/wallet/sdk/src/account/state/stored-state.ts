@@ -25,6 +25,7 @@ import type { IndexRange } from "../subaddresses/index-ranges.ts";
 import { type LoggedBlock, type LogLink, loggedBlockCodec, logLinkCodec } from "./key-image-log.ts";
 import type { StoredChangeKeys } from "./legacy-change-keys.ts";
 import type { StoredOutputs } from "./owned-outputs.ts";
+import { type SpendCheck, spendCheckCodec } from "./spend-checks.ts";
 
 /** An account's synced state. It contains no private keys. */
 export interface StoredState extends StoredOutputs {
@@ -40,6 +41,8 @@ export interface StoredState extends StoredOutputs {
   readonly subaddresses: readonly IndexRange[];
   /** The outputs whose key images are unknown because the wallet does not have the spend key. */
   readonly unverified: readonly SubaddressTxOut[];
+  /** The background scan's unfinished checks of `unverified` outputs. Releases up to 0.9 did not store them. */
+  readonly spendChecks: readonly SpendCheck[];
   /** The number of key images that signers have supplied. These key images cannot be recovered from the network. */
   readonly verifiedCount: bigint;
   /** The part of the `KeyImageLog` that is in memory. */
@@ -72,6 +75,7 @@ export interface StoredState extends StoredOutputs {
 
 export const EMPTY_STATE: StoredState = {
   newestPublicKey: new Uint8Array(0),
+  spendChecks: [],
   ...{ blockCount: 0n, txOutCount: 0n, firstBlock: undefined, firstPublicKey: new Uint8Array(0) },
   ...{ subaddresses: [], outputs: [], unclaimed: [], unverified: [], keyImages: [], tokenIds: [] },
   ...{ history: NO_HISTORY, changeKeys: { keys: [], withUnusedMemo: 0 } },
@@ -113,6 +117,7 @@ interface Head
     | "recoveryCount"
     | "replacesAt"
     | "continuesAt"
+    | "spendChecks"
   > {
   readonly version: number;
   /** The account's identifier: the 16-byte short hash of its default address, computed without Fog information. */
@@ -165,6 +170,7 @@ const headFields: FieldsOf<Head> = {
   recoveryCount: f.uint64(40, { optional: true }),
   replacesAt: f.uint64(41, { optional: true }),
   continuesAt: f.uint64(42, { optional: true }),
+  spendChecks: f.repeated(43, spendCheckCodec),
 };
 
 const output = f.message(1, outputCodec);

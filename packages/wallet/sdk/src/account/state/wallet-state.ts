@@ -16,7 +16,7 @@ import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import type { ContentPiece } from "../../store/content-pieces.ts";
 import type { Entries } from "../archive/history-chunk.ts";
 import { ChangeFinder } from "../outputs/change-finder.ts";
-import { type SubaddressTxOut, UnverifiedOutputs } from "../outputs/unverified-outputs.ts";
+import { requireDistinct, type SubaddressTxOut, UnverifiedOutputs } from "../outputs/unverified-outputs.ts";
 import {
   type FoundTxOut,
   openTxOut,
@@ -33,6 +33,7 @@ import type { Coverage } from "./coverage.ts";
 import { KeyImageLog, type Spending, type Spends } from "./key-image-log.ts";
 import { findScanStart } from "./legacy-scan-start.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
+import type { CheckResult } from "./spend-checks.ts";
 import {
   decodeStoredState,
   EMPTY_STATE,
@@ -73,6 +74,8 @@ export class WalletState extends OwnedOutputs {
   recovery: Pick<StoredState, "recoveryCount" | "continuesAt"> & {
     readonly scan?: () => readonly ContentPiece[];
   };
+  /** @internal Whether spends that are not in memory are left to a background scan. See `startChecks`. */
+  readonly scansInBackground: boolean;
   readonly #localLedger: LocalLedger | undefined;
   #firstBlock: bigint;
   #blockCount: BlockCount;
@@ -101,7 +104,7 @@ export class WalletState extends OwnedOutputs {
     /** @internal */
     external?: ExternalSubaddresses,
     /** @internal The ledger from which a `LedgerSource` syncs this state. */
-    ledger?: { readonly localLedger?: LocalLedger | undefined },
+    ledger?: { readonly localLedger?: LocalLedger | undefined; readonly scansInBackground?: boolean },
   ) {
     const view = viewKeyOf(account);
     const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
@@ -126,6 +129,7 @@ export class WalletState extends OwnedOutputs {
     this.#external = external;
     this.#change = new ChangeFinder(view, gapLimit);
     this.#localLedger = ledger?.localLedger;
+    this.scansInBackground = ledger?.scansInBackground === true;
     this.keyImageLog = new KeyImageLog(known.keyImages, known.logLink);
     this.recheckFrom = known.logLink === undefined ? (known.firstUnlogged ?? inferFirstUnlogged(known)) : 0n;
     const discardsLog = ledger !== undefined && this.recheckFrom > 0n;
@@ -146,6 +150,9 @@ export class WalletState extends OwnedOutputs {
     this.#addEarlierOutputs(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
+    // Another source may apply blocks without their key images, which would invalidate the checks.
+    for (const check of this.scansInBackground ? known.spendChecks : [])
+      if (this.#unverified.find(check.txOutPublicKey) !== undefined) this.spendChecks.add(check);
     for (const one of subaddresses) this.lookAt(one);
     // Releases before 0.4 did not search for the subaddress of change.
     for (const output of this.listUnclaimed()) this.#trackIfChange(output, output.spendPublicKey);
@@ -203,6 +210,7 @@ export class WalletState extends OwnedOutputs {
       newestPublicKey: this.#newestPublicKey,
       subaddresses: this.#subaddresses.ranges,
       unverified,
+      spendChecks: this.spendChecks.list(),
       verifiedCount: this.#verifiedCount,
       recoveryCount: this.recovery.recoveryCount,
       continuesAt: this.recovery.continuesAt,
@@ -284,6 +292,7 @@ export class WalletState extends OwnedOutputs {
     this.#newest = block;
     this.#blockCount += 1n;
     this.#txOutCount = block.firstTxOutIndex + BigInt(known.count);
+    this.#finishChecks(this.spendChecks.takeSpent(block));
   }
 
   /** @internal The block from which every block is applied. */
@@ -301,7 +310,10 @@ export class WalletState extends OwnedOutputs {
   openEarlierScan(firstBlock: bigint): WalletState {
     const pieces = this.recovery.scan?.() ?? [];
     const stored = pieces.length > 0 ? joinPieces(pieces) : undefined;
-    const scan = new WalletState(this.#account ?? this.#view, [], 0n, stored, firstBlock, this.#external, {});
+    // The scan never reads its blocks twice: this state checks the outputs that it leaves unverified.
+    const scan = new WalletState(this.#account ?? this.#view, [], 0n, stored, firstBlock, this.#external, {
+      scansInBackground: true,
+    });
     scan.track(this.#subaddresses.ranges);
     this.recovery = { ...this.recovery, scan: () => scan.storedPieces() };
     return scan;
@@ -421,14 +433,67 @@ export class WalletState extends OwnedOutputs {
     return this.derivesKeyImages && this.#unverified.size > 0;
   }
 
-  /** @internal Returns the key images of the unverified outputs, if the account has a spend key. */
+  /** @internal Returns the key images of the unverified outputs that have no check, if the account has a spend key. */
   listUnchecked(): SyncedTxo[] {
     const account = this.#account;
     if (account === undefined) return [];
-    return this.#unverified.found.map(({ found, subaddressIndex }) => ({
+    const unchecked = this.#unverified.found.filter(
+      ({ found }) => !this.spendChecks.has(found.txOut.publicKey),
+    );
+    return unchecked.map(({ found, subaddressIndex }) => ({
       txOutPublicKey: found.txOut.publicKey,
       keyImage: ownedTxOut(account, found, subaddressIndex).keyImage,
     }));
+  }
+
+  /**
+   * @internal Accepts the key images of unverified outputs. An output stays unverified until `searchBlock` has covered the
+   * blocks that the log lacks, or its spend is found. Load a signer's key images first.
+   *
+   * @throws SdkError `ForeignAnswer` if two outputs would share a key image.
+   */
+  startChecks(txos: readonly SyncedTxo[]): void {
+    const { spendChecks, keyImageLog } = this;
+    const end = keyImageLog.link.start;
+    const checks = txos.flatMap(({ txOutPublicKey, keyImage }) => {
+      const output = this.#unverified.find(txOutPublicKey);
+      if (output === undefined || spendChecks.has(txOutPublicKey)) return [];
+      return [{ txOutPublicKey, keyImage, next: output.blockIndex + 1n, end }];
+    });
+    if (checks.length === 0) return;
+    if (!this.derivesKeyImages)
+      requireDistinct(
+        checks,
+        (keyImage) => spendChecks.hasKeyImage(keyImage) || this.find(keyImage) !== undefined,
+      );
+
+    const spends = keyImageLog.find(
+      checks.map(({ keyImage }) => keyImage),
+      end,
+    );
+    const finished: CheckResult[] = [];
+    for (const check of checks) {
+      const spending = spends?.get(bytesToHex(check.keyImage));
+      if (spending !== undefined) finished.push({ ...check, spending });
+      else if (check.next >= end) finished.push(check);
+      else spendChecks.add(check);
+    }
+    this.#finishChecks(finished);
+  }
+
+  /** @internal Passes the background scan's next block to the spend checks. Throws the errors of `SpendChecks.advance`. */
+  searchBlock(block: ScannedBlock): void {
+    // An earlier scan can run ahead, and `apply` finds the spends in those blocks.
+    const searched = block.index < this.#blockCount ? block : { ...block, keyImages: [] };
+    this.#finishChecks(this.spendChecks.advance(searched));
+  }
+
+  #finishChecks(results: readonly CheckResult[]): void {
+    if (results.length === 0) return;
+    const spends = new Map<string, Spending>();
+    for (const { keyImage, spending } of results) if (spending) spends.set(bytesToHex(keyImage), spending);
+    // `startChecks` has compared the key images with those of the other outputs.
+    this.#putVerified(results, spends, () => false);
   }
 
   /**
@@ -528,7 +593,15 @@ export class WalletState extends OwnedOutputs {
 
   /** @internal Works like `verify`, given all spends of these key images in the applied blocks. */
   verifyWithSpends(keyImages: readonly SyncedTxo[], spends: Spends): void {
-    const verified = this.#unverified.take(keyImages, (keyImage) => this.find(keyImage) !== undefined);
+    this.#putVerified(keyImages, spends, (keyImage) => this.find(keyImage) !== undefined);
+  }
+
+  #putVerified(
+    keyImages: readonly SyncedTxo[],
+    spends: Spends,
+    isKnown: (keyImage: Uint8Array) => boolean,
+  ): void {
+    const verified = this.#unverified.take(keyImages, isKnown);
     if (!this.derivesKeyImages) this.#verifiedCount += BigInt(verified.length);
     this.#putWithSpends(
       verified.map(({ found, ...own }) => readTxOut(found, own)),

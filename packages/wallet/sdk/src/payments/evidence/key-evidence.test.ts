@@ -1,7 +1,9 @@
 /** The conclusions of docs/internals/adr/0009 about the output that has a lock's public key. */
 import { formatMemo, type TxOut } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
+import { WalletState } from "../../account/state/wallet-state.ts";
 import { viewKeyOf } from "../../signing/account-keys.ts";
+import { LedgerSource } from "../../sync/ledger/ledger-source.ts";
 import {
   changeAddress,
   createDestinationMemo,
@@ -17,6 +19,7 @@ import { PaymentKeys } from "../model/lock.ts";
 import { legsOf, type NamedTerms, type PaymentTerms } from "../model/terms.ts";
 import { KeyEvidence, type KeyQuery } from "./key-evidence.ts";
 import { LedgerReader } from "./ledger-reader.ts";
+import { readSyncedKey } from "./synced-key.ts";
 
 const VARIANT = new Uint8Array(8).fill(1);
 const GIFT_KEY_IMAGE = new Uint8Array(32).fill(2);
@@ -170,4 +173,26 @@ test("a probe does not reveal the 0.2 locks of other subaddresses", async () => 
   const evidence = new KeyEvidence(payer, new LedgerReader(source, remote), order);
   await evidence.verdict({ ...QUERY, probes: true, isThorough: true });
   expect(query.mock.calls).toEqual([[keys.lockPublicKey(0), 3n]]);
+});
+
+test("a verdict that depends on a spend waits for the check of an old output", async () => {
+  const { ledger, source, appendAndSync } = await openLedger();
+  await appendAndSync([createOutput(payer.subaddress(5000n), 1n)]);
+  await appendAndSync([lockWithoutMac(other)]);
+  const state = new WalletState(payer, [], 0n, undefined, undefined, undefined, { scansInBackground: true });
+  for await (const block of ledger.blocks(0n, source.outputs.blockCount)) state.apply(block);
+  state.dropKeyImageLog();
+  const checking = new LedgerSource(ledger, state, payer.viewPrivateKey);
+  checking.lookAt(5000n);
+  const reader = new LedgerReader(checking, ledger);
+  const readVerdicts = async () => [
+    (await new KeyEvidence(payer, reader, order).verdict(QUERY)).key,
+    await KeyEvidence.readState(payer, reader, "key"),
+  ];
+  expect(await readVerdicts()).toEqual(["contested", "contested"]);
+  expect(await readSyncedKey(payer, reader, "key")).toBe("contested");
+
+  state.spendChecks.startPass(3n);
+  for await (const block of ledger.blocks(3n, 4n)) state.searchBlock(block);
+  expect(await readVerdicts()).toEqual([undefined, "open"]);
 });

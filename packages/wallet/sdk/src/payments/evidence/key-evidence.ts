@@ -167,7 +167,9 @@ export class KeyEvidence {
   async #classify(occupant: Occupant): Promise<KeyState | "contested"> {
     const { blockIndex, stamp, isScanned } = occupant;
     const isCancellation = this.#statesCancellation(occupant);
-    if ((await this.#ledger.owned.load([blockIndex])).maySpendIn(blockIndex)) {
+    const owned = await this.#ledger.owned.load([blockIndex]);
+    if (owned.awaitsSpendIn(blockIndex)) return "contested";
+    if (owned.maySpendIn(blockIndex)) {
       if (isCancellation) return "cancelled";
       // Without a stamp, only a leg marks a cancellation, and a view-key holder could add it to a payment's block.
       return stamp === undefined && (await this.#unstampedLegs(occupant)) ? "contested" : "paid";
@@ -179,7 +181,8 @@ export class KeyEvidence {
 
   /** Works like `#classify` for a stored lock. Its MAC is not stored, so only a spend in its block makes it evidence. */
   async #classifyStored(blockIndex: BlockIndex, terms: LockTerms): Promise<KeyState | "contested"> {
-    if (!(await this.#ledger.owned.load([blockIndex])).maySpendIn(blockIndex)) return "contested";
+    const owned = await this.#ledger.owned.load([blockIndex]);
+    if (owned.awaitsSpendIn(blockIndex) || !owned.maySpendIn(blockIndex)) return "contested";
     return this.#isCancellation(terms) ? "cancelled" : "paid";
   }
 
@@ -290,6 +293,7 @@ export class KeyEvidence {
     if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
 
     await owned.load([blockIndex]);
+    if (owned.awaitsSpendIn(blockIndex)) return "contested";
     // The legs are missing. Either the account used this key for other terms, or a view-key holder forged the lock.
     if (stamp?.hasSameTerms) {
       // A Fog operator could hide the legs and inputs of a genuine payment, which would make its lock look like a

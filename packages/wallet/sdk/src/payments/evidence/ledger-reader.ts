@@ -34,6 +34,7 @@ export interface OwnedView
     | "findByPublicKey"
     | "blockOf"
     | "maySpendIn"
+    | "awaitsSpendIn"
     | "changeSpendKeys"
   > {
   load(keys: readonly HistoryKey[]): Promise<OwnedView>;

@@ -28,7 +28,7 @@ import { randomBelow } from "./mixins.ts";
 import type { Conditions } from "./output-planner.ts";
 import type { Reservations } from "./reservations.ts";
 import { stateForRings } from "./rings.ts";
-import { classifyShortfall, explainReserved, isShortfall } from "./shortfall.ts";
+import { classifyShortfall, explainReserved, isShortfall, reportChecks } from "./shortfall.ts";
 
 /** Everything that determines a transaction, apart from its output keys and randomness. */
 export interface PaymentPlan {
@@ -189,6 +189,7 @@ export class Planner {
   explainShortfall(error: unknown, need: Need, synced: bigint): unknown {
     if (!isShortfall(error) || need.inputs !== undefined) return error;
     const { owned } = this.#options.ledger;
+    if (error.code === "InsufficientFunds" && this.#awaitsChecks(need)) return reportChecks(owned);
     const isBlocked = this.blockerOf(need) !== undefined;
     const spendable = new Set(owned.spendable(need.terms.tokenId));
     const held = this.#coveringOutputs(need).filter((output) => this.pendingHolderOf([output], need.id));
@@ -199,6 +200,14 @@ export class Planner {
       mayBeRetry: !isBlocked && need.hasGeneratedId === false,
       awaitsChange: !isBlocked && this.#coveringOutputs(need).some((output) => !spendable.has(output)),
     });
+  }
+
+  /** Returns whether the outputs that are waiting for their spend checks may make up for a shortfall. */
+  #awaitsChecks({ terms, isSelectable = () => true }: Need): boolean {
+    const { owned } = this.#options.ledger;
+    const checking = owned.listChecking(terms.tokenId).filter(isSelectable);
+    const unspent = owned.unspent(terms.tokenId).filter(isSelectable);
+    return checking.length > 0 && sumOf(unspent) + sumOf(checking) >= terms.amount;
   }
 
   /** The number of blocks that the network has, according to consensus or the application. */
@@ -309,7 +318,10 @@ export class Planner {
     // The older an unverified output is, the more likely it has been spent.
     const unverified =
       spendsUnverified && !ledger.owned.hasUnchecked
-        ? ledger.owned.unverified.filter(({ amount }) => amount.tokenId === tokenId).reverse()
+        ? ledger.owned
+            .listUnsigned()
+            .filter(({ amount }) => amount.tokenId === tokenId)
+            .reverse()
         : [];
     const held: { readonly output: UnverifiedTxOut; readonly since: bigint }[] = [];
     const unreserved = (outputs: readonly UnverifiedTxOut[]) =>
@@ -336,6 +348,9 @@ export class Planner {
   }
 
   async #requireUnspent(inputs: readonly PaymentInput[], { taken }: Intent): Promise<void> {
+    const { owned } = this.#options.ledger;
+    if (inputs.some((input) => "txOut" in input && owned.spendChecks.has(input.txOut.publicKey)))
+      throw reportChecks(owned);
     const keyImages = inputs.flatMap((input) => ("keyImage" in input ? [input.keyImage] : []));
     if (taken !== undefined) keyImages.push(sciKeyImage(taken.offer));
     for (const keyImage of keyImages) {

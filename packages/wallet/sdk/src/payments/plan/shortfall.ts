@@ -2,6 +2,7 @@
  * Decides whether an account is short of funds or only lagging. A shortfall is final only if coin selection saw every
  * block that the network is known to have. Otherwise, the error has `data.blocksBehind`.
  */
+import type { OwnedOutputs } from "../../account/state/owned-outputs.ts";
 import { SdkError } from "../../error.ts";
 
 interface ShortfallFacts {
@@ -39,6 +40,16 @@ export function explainReserved(error: SdkError, reserved: bigint): SdkError {
   if (reserved === 0n || !error.is("InsufficientFunds")) return error;
   if (error.data.available + reserved < error.data.required) return error;
   return new SdkError("InsufficientFunds", error.message, { data: { ...error.data, reserved } });
+}
+
+/** Returns the retryable error for a payment that depends on outputs whose spend checks have not finished. */
+export function reportChecks({ spendChecks }: OwnedOutputs): SdkError {
+  const { from = 0n, to = 1n } = spendChecks.findRange() ?? {};
+  return new SdkError(
+    "NodeUnavailable",
+    `the payment depends on old outputs, and the scan that checks whether they were spent is at block ${from} of ${to}; retry with the same idempotency key when it has finished`,
+    { retryable: true, data: { blocksBehind: to - from } },
+  );
 }
 
 type Lag = Pick<ShortfallFacts, "synced" | "network" | "usesFog">;

@@ -33,7 +33,6 @@ export class LedgerSource implements AccountSource {
   readonly outputs: WalletState;
   readonly pollInterval = 50;
   readonly prepareRepair?: NonNullable<AccountSource["prepareRepair"]>;
-  rereadCount = 0;
   readonly #ledger: LedgerAccess;
   readonly #viewPrivateKey: Scalar;
   readonly #logRecords: WalletRecords | undefined;
@@ -42,6 +41,9 @@ export class LedgerSource implements AccountSource {
   #isLedgerChecked = false;
   /** The untrusted source that may name an output before the first block. It is released once the scan starts. */
   #fog: AccountSource | undefined;
+  /** Reads the blocks to apply. An earlier scan shares them with the account's spend checks. */
+  #readBlocks = (from: bigint, to: bigint, _signal?: AbortSignal): AsyncIterable<ScannedBlock> =>
+    this.#ledger.blocks(from, to);
 
   constructor(
     ledger: LedgerAccess,
@@ -55,7 +57,8 @@ export class LedgerSource implements AccountSource {
     this.#ledger = ledger;
     this.outputs = outputs;
     this.#viewPrivateKey = viewPrivateKey;
-    if (ledger.verifiesBlocks) this.prepareRepair = (options) => this.#scanEarlier(options);
+    if (ledger.verifiesBlocks) this.prepareRepair = (options) => this.#scanOldBlocks(options);
+    this.#startChecks();
     if (outputs.txOutCount === 0n) this.#fog = openFog?.();
     // No block counts as scanned until the start is known.
     if (this.#fog !== undefined) outputs.moveTo(0n, outputs.firstBlock);
@@ -90,16 +93,64 @@ export class LedgerSource implements AccountSource {
     if (this.#ledger.localLedger !== undefined) outputs.dropKeyImageLog();
     if (blockCount > outputs.blockCount) await this.#scan(heights, options);
     if (outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);
-    while (outputs.hasUnchecked) await this.verify(outputs.listUnchecked(), signal);
+    if (outputs.scansInBackground) this.#startChecks();
+    else while (outputs.hasUnchecked) await this.verify(outputs.listUnchecked(), signal);
   }
 
-  /** Scans from an earlier block while syncs continue, and returns a function that adds the findings to the state. */
-  async #scanEarlier(options: RecoverOptions): Promise<() => Promise<void>> {
+  #startChecks(): void {
+    if (this.outputs.scansInBackground) this.outputs.startChecks(this.outputs.listUnchecked());
+  }
+
+  /**
+   * Runs the account's one scan of old blocks while syncs continue, and returns a function that adds the findings to the
+   * state. A scan from an earlier block can leave spend checks for the next call.
+   */
+  async #scanOldBlocks(options: RecoverOptions): Promise<() => Promise<void>> {
+    const { firstBlock = this.outputs.firstBlock, signal } = options;
+    if (firstBlock < this.outputs.firstBlock) return this.#scanEarlier(firstBlock, options);
+    await abortable(this.#finishChecks(options), signal);
+    return async () => {};
+  }
+
+  async #finishChecks({ signal, onProgress }: RecoverOptions): Promise<void> {
+    const { spendChecks } = this.outputs;
+    for (let range = spendChecks.findRange(); range !== undefined; range = spendChecks.findRange()) {
+      for await (const { index } of this.#readOldBlocks(range.from, range.to, signal)) {
+        onProgress?.({ blocks: index + 1n, of: range.to });
+        if (!spendChecks.needsPass) break;
+      }
+    }
+  }
+
+  /** Yields consecutive blocks after the spend checks have searched them. @throws SdkError `NodeUnavailable` at a gap. */
+  async *#readOldBlocks(from: bigint, to: bigint, signal?: AbortSignal): AsyncGenerator<ScannedBlock> {
     const { outputs } = this;
-    const { firstBlock = outputs.firstBlock } = options;
-    if (firstBlock >= outputs.firstBlock) return async () => {};
+    outputs.spendChecks.startPass(from);
+    await this.#requireAppliedBlocks();
+    let next = from;
+    for await (const block of this.#ledger.blocks(from, to)) {
+      signal?.throwIfAborted();
+      if (block.index !== next) break;
+      outputs.searchBlock(block);
+      next++;
+      yield block;
+    }
+    if (next < to) throw missingBlock("NodeUnavailable", next);
+  }
+
+  /** Checks that the ledger has the blocks that the state has applied. */
+  async #requireAppliedBlocks(): Promise<void> {
+    const { blockCount } = this.outputs;
+    const heights = await (this.#ledger.heights?.() ?? this.#ledger.networkState());
+    if (heights.blockCount < blockCount) throw missingBlock("NodeUnavailable", heights.blockCount);
+    await this.#requireSameLedger(heights);
+  }
+
+  async #scanEarlier(firstBlock: bigint, options: RecoverOptions): Promise<() => Promise<void>> {
+    const { outputs } = this;
     const scan = outputs.openEarlierScan(firstBlock);
     const source = new LedgerSource(this.#ledger, scan, this.#viewPrivateKey);
+    source.#readBlocks = (from, to, signal) => this.#readOldBlocks(from, to, signal);
     await source.sync(options);
     // A long scan leaves new blocks and subaddresses, for which syncs should not wait.
     scan.track(outputs.scanScope.subaddresses);
@@ -108,6 +159,7 @@ export class LedgerSource implements AccountSource {
       await source.sync(options);
       if (scan.blockCount < outputs.blockCount) throw missingBlock("NodeUnavailable", scan.blockCount);
       await outputs.addEarlierScan(scan);
+      this.#startChecks();
     };
   }
 
@@ -132,7 +184,7 @@ export class LedgerSource implements AccountSource {
   async #scan(heights: LedgerHeights, { signal, onProgress, throttle }: SourceSyncOptions): Promise<void> {
     const { blockCount } = heights;
     using checker = this.#checkerFor(heights);
-    const scan = checkedBlocks(this.#ledger.blocks(this.outputs.blockCount, blockCount), checker);
+    const scan = checkedBlocks(this.#readBlocks(this.outputs.blockCount, blockCount, signal), checker);
     try {
       for (;;) {
         const { done, value } = await abortable(scan.next(), signal);
@@ -192,6 +244,7 @@ export class LedgerSource implements AccountSource {
     const wanted = txos.filter((txo) => outputs.selectUnverified([txo]).length > 0);
     if (wanted.length === 0) return;
     const keyImages = wanted.map(({ keyImage }) => keyImage);
+    if (outputs.scansInBackground) return (await outputs.load(keyImages)).startChecks(wanted);
     const from = outputs.findSearchStart(outputs.selectUnverified(wanted));
     const spends =
       outputs.findSpends(keyImages, from) ??
@@ -208,14 +261,10 @@ export class LedgerSource implements AccountSource {
    */
   async #rereadSpends(keyImages: readonly Uint8Array[], from: bigint, signal?: AbortSignal): Promise<Spends> {
     const { blockCount } = this.outputs;
-    const heights = await (this.#ledger.heights?.() ?? this.#ledger.networkState());
-    if (heights.blockCount < blockCount) throw missingBlock("NodeUnavailable", heights.blockCount);
-    await this.#requireSameLedger(heights);
+    await this.#requireAppliedBlocks();
     const wanted = new Set(keyImages.map((keyImage) => bytesToHex(keyImage)));
     const spends = new Map<string, Spending>();
     let next = this.#ledger.verifiesBlocks ? from : this.outputs.firstBlock;
-    this.rereadCount++;
-    using _ = { [Symbol.dispose]: () => void this.rereadCount-- };
     for await (const block of this.#ledger.blocks(next, blockCount)) {
       signal?.throwIfAborted();
       if (block.index !== next) break;
@@ -243,7 +292,9 @@ export class LedgerSource implements AccountSource {
   }
 
   lookAt(subaddresses: Subaddresses): void {
+    const { revision } = this.outputs;
     this.outputs.lookAt(subaddresses);
+    if (this.outputs.revision !== revision) this.#startChecks();
   }
 
   store(): Uint8Array {

@@ -108,7 +108,9 @@ export class InvoiceMoves {
     // The network does not accept the token.
     if (conditions.fee === 0n) return false;
     const { txos } = account.opened;
-    const free = [...txos.onInvoices].filter((txo) => txo.amount.tokenId === tokenId && !txos.isHeld(txo));
+    const free = [...txos.onInvoices].filter(
+      (txo) => txo.amount.tokenId === tokenId && txos.statusOf(txo) === "unspent",
+    );
     return this.#plan(free, conditions).length > 0;
   }
 
@@ -118,8 +120,8 @@ export class InvoiceMoves {
     if (account.kind !== "full" || account.requiresSpendSubaddress) return false;
     // Fog would not report the moved funds.
     if (engine.ledger.isOverFog && isInvisibleToFog(account)) return false;
-    const { hasSettled, isClosed, wallet } = account.opened;
-    return account.isInStep && !wallet.isRereading && hasSettled && !isClosed && !pool.isPaused(account);
+    const { hasSettled, isClosed } = account.opened;
+    return account.isInStep && hasSettled && !isClosed && !pool.isPaused(account);
   }
 
   /** Sends one move, and returns whether it did. Throws the same errors as `OpenWallet.pay`. */

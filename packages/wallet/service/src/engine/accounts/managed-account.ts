@@ -219,7 +219,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get recovery(): RecoveryProgress | undefined {
-    if (!this.#record.isRecovering && this.#reopening === undefined && !this.#opened.skipsBlocks)
+    if (!this.#record.isRecovering && this.#reopening === undefined && !this.#opened.isScanning)
       return undefined;
     return (
       this.#opened.recoveryProgress ?? {
@@ -363,7 +363,8 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   unsyncedTxos(): readonly UnsyncedTxo[] {
-    return this.#opened.txos.unverified.map((txo) => ({
+    const unsynced = this.#opened.txos.unverified.filter((txo) => !this.#opened.isChecking(txo));
+    return unsynced.map((txo) => ({
       txOutPublicKey: txo.txOut.publicKey,
       subaddress: txo.subaddressIndex ?? 0n,
     }));
@@ -380,6 +381,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       txoSyncResponseFile.format({ accountId: hexToBytes(accountId), signerAccountId, txos }),
     );
     this.#keyImageImports++;
+    this.#opened.startScan();
   }
 
   async syncWithHardwareWallet(): Promise<void> {

@@ -22,6 +22,11 @@ export class AccountDeposits {
   readonly #unknown = new Map<string, OwnTxo>();
   /** The totals of those outputs, keyed by token and by state or subaddress. */
   readonly #unknownFunds = new Map<string, UnknownFunds>();
+  /** The part of those totals that is being checked, dated by the last block that could have spent each output. */
+  readonly #clearedFunds = new Map<string, UnknownFunds>();
+  /** The entries in `#clearedFunds`, by output. */
+  readonly #cleared = new WeakMap<OwnTxo, OwnTxo>();
+  readonly #findCheckEnd: (publicKey: Uint8Array) => BlockIndex | undefined;
   readonly #uncertain = new Map<PlacedTxo, UncertaintyReason>();
   /** The outputs whose classification is uncertain, excluding those that are already queued for reclassification. */
   readonly #parked = new Set<PlacedTxo>();
@@ -29,8 +34,16 @@ export class AccountDeposits {
   /** The block count up to which outputs without a Fog record are known, or undefined if the wallet scans all blocks. */
   #scannedBlockCount: BlockCount | undefined;
 
-  /** @param usesFogView Whether the wallet finds only the outputs that Fog has records of. */
-  constructor(owner: DepositOwner, usesFogView: boolean) {
+  /**
+   * @param usesFogView Whether the wallet finds only the outputs that Fog has records of.
+   * @param findCheckEnd Returns the block from which syncs would detect the spend of an output that is being checked.
+   */
+  constructor(
+    owner: DepositOwner,
+    usesFogView: boolean,
+    findCheckEnd: (publicKey: Uint8Array) => BlockIndex | undefined = () => undefined,
+  ) {
+    this.#findCheckEnd = findCheckEnd;
     this.#owner = owner;
     this.#scannedBlockCount = usesFogView ? 0n : undefined;
   }
@@ -96,8 +109,11 @@ export class AccountDeposits {
     const inputs = yield* list({ spentBlockIndex: blockIndex });
     const inBlock = { minReceivedBlockIndex: blockIndex, maxReceivedBlockIndex: blockIndex };
     const outputs = inputs.length === 0 ? [] : yield* list(inBlock);
-    const before = (scope: string | bigint) =>
-      this.#unknownFunds.get(`${tokenId} ${scope}`)?.before(blockIndex) ?? 0n;
+    const before = (scope: string | bigint) => {
+      const key = `${tokenId} ${scope}`;
+      const cleared = this.#clearedFunds.get(key)?.before(blockIndex) ?? 0n;
+      return (this.#unknownFunds.get(key)?.before(blockIndex) ?? 0n) - cleared;
+    };
     return new BlockClassifier({
       inputs,
       outputs,
@@ -115,13 +131,14 @@ export class AccountDeposits {
   }
 
   #count(txo: OwnTxo, change: "add" | "remove"): void {
-    for (const scope of isPlaced(txo) ? ["unverified", txo.subaddressIndex] : ["orphaned"]) {
-      const key = `${txo.amount.tokenId} ${scope}`;
-      const funds = this.#unknownFunds.get(key) ?? new UnknownFunds();
-      funds[change](txo);
-      if (funds.isEmpty) this.#unknownFunds.delete(key);
-      else this.#unknownFunds.set(key, funds);
+    countFunds(this.#unknownFunds, txo, change);
+    if (change === "add") {
+      const end = this.#findCheckEnd(txo.txOut.publicKey);
+      if (end === undefined) this.#cleared.delete(txo);
+      else this.#cleared.set(txo, { ...txo, blockIndex: end - 1n });
     }
+    const cleared = this.#cleared.get(txo);
+    if (cleared !== undefined) countFunds(this.#clearedFunds, cleared, change);
   }
 
   #isSelfAuthenticated({ memoPayload, subaddressIndex, txOut }: PlacedTxo): boolean | undefined {
@@ -130,5 +147,15 @@ export class AccountDeposits {
     const address = addressOf(this.#owner, subaddressIndex);
     const viewPrivateKey = keys.subaddressViewPrivateKey(subaddressIndex);
     return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey);
+  }
+}
+
+function countFunds(totals: Map<string, UnknownFunds>, txo: OwnTxo, change: "add" | "remove"): void {
+  for (const scope of isPlaced(txo) ? ["unverified", txo.subaddressIndex] : ["orphaned"]) {
+    const key = `${txo.amount.tokenId} ${scope}`;
+    const funds = totals.get(key) ?? new UnknownFunds();
+    funds[change](txo);
+    if (funds.isEmpty) totals.delete(key);
+    else totals.set(key, funds);
   }
 }

@@ -24,8 +24,14 @@ const ADVICE =
   "assign the missing addresses and repeat the requests of missing invoices, or else call recover_account " +
   "(an imported account must start at block 0)";
 
+const SCAN_PROBLEM =
+  "the ledger has an output for this idempotency key, and the account's background scan has yet to show whether the account created it";
+
+const SCAN_ADVICE = "repeat this request once the account's status no longer reports a recovery";
+
 /**
- * Runs a task that is safe to repeat, and lets it report a conflict over its key only if missing addresses cannot be the cause.
+ * Runs a task that is safe to repeat, and lets it report a conflict over its key only if neither missing addresses nor
+ * an unfinished scan can be the cause.
  *
  * @throws SdkError `OutcomeUnknown` instead of such a conflict, and any other error of `task`.
  */
@@ -35,7 +41,6 @@ export async function deferUncertainConflict<T>(
   idempotencyKey: string,
   task: () => Promise<T>,
 ): Promise<T> {
-  if (horizon.restoreCount === 0n && !account.record.isImported) return task();
   // An address may have been assigned between the task's error and the check, so only a repeated conflict is reported.
   for (let isRepeat = false; ; isRepeat = true) {
     try {
@@ -43,6 +48,11 @@ export async function deferUncertainConflict<T>(
     } catch (error) {
       const { wallet } = account.opened;
       const isConflict = isKeyError(error) && readKeyRejection(error) !== "cancelled";
+      if (isConflict && error.code === "IdempotencyKeyContested" && account.opened.isScanning) {
+        const unknown = new SdkError("OutcomeUnknown", SCAN_PROBLEM, { retryable: true });
+        throw toUnknownOutcome(unknown, { idempotencyKey }, "unrecorded", SCAN_ADVICE);
+      }
+      if (horizon.restoreCount === 0n && !account.record.isImported) throw error;
       const isPartialImport =
         ledger.verifiesBlocks && account.record.isImported && wallet.coverage.kind === "fromBlock";
       if (!isConflict || !(isPartialImport || OVER_FOG.includes(wallet.coverage.kind))) throw error;

@@ -43,6 +43,12 @@ const BLOCKS_PER_SAVE = 128n;
 /** The delay before a failed recovery scan continues, in milliseconds. */
 const RECOVERY_RETRY_MS = 2_000;
 
+/** A spend check starts once no address has been added for this many milliseconds, so that a batch shares one pass. */
+const SCAN_DELAY_MS = 2_000;
+
+/** The number of times that new addresses can postpone a spend check. */
+const MAX_SCAN_DELAYS = 5;
+
 /** The first type byte of all authenticated sender memos. */
 const SENDER_MEMO_CATEGORY = 0x01;
 
@@ -125,6 +131,7 @@ export class AccountWallet {
   readonly #syncs = new TaskQueue();
   readonly #recoveries = new TaskQueue();
   #recoveryProgress: RecoveryProgress | undefined;
+  #hasScanStarted = false;
   #scanFailure: ScanFailure | undefined;
   readonly #closing = new AbortController();
   /** Differs between accounts, so that they do not all save their states at the same block. */
@@ -156,7 +163,9 @@ export class AccountWallet {
     this.savedBlockCount = wallet.blockCount;
     this.isFirstSync = wallet.blockCount === 0n || totals.outputSource === "";
     const usesFogView = this.skipsBlocks || ["fogOnly", "recovered"].includes(wallet.coverage.kind);
-    this.deposits = new AccountDeposits(owner, usesFogView);
+    this.deposits = new AccountDeposits(owner, usesFogView, (publicKey) =>
+      this.#spendChecks.findEnd(publicKey),
+    );
     this.index = new AccountIndex(
       owner,
       context,
@@ -253,7 +262,7 @@ export class AccountWallet {
       }
       await opened.#startIndexing(outputSource);
       await owner.onOpen(opened);
-      if (opened.skipsBlocks) opened.#scanSkippedBlocks();
+      opened.startScan();
       return opened;
     } catch (error) {
       // The first error is the one to report.
@@ -361,6 +370,7 @@ export class AccountWallet {
           throw error;
         });
       await this.#applyMigratedKeyImages();
+      this.startScan();
       await this.payments.retryAll(this.#context.onFailure);
       await this.#flush();
       // Fog ledger sees the requests, and any incoming payment can look like the change of a view-only account.
@@ -408,7 +418,32 @@ export class AccountWallet {
 
   /** Whether the background scan of old verified blocks has work. Syncs and payments continue meanwhile. */
   get isScanning(): boolean {
-    return this.skipsBlocks;
+    return this.#hasScanStarted || this.skipsBlocks || this.#spendChecks.size > 0;
+  }
+
+  /** Returns whether the background scan has yet to show whether an output was spent. */
+  isChecking({ txOut }: OwnTxo): boolean {
+    return this.#spendChecks.has(txOut.publicKey);
+  }
+
+  get #spendChecks() {
+    return this.wallet.owned().spendChecks;
+  }
+
+  /** Starts the background scan if it has work. If it is running already, it includes that work. */
+  startScan(): void {
+    if (this.#hasScanStarted || !this.isScanning) return;
+    this.#hasScanStarted = true;
+    if (!this.skipsBlocks) void this.#recoveries.run(() => this.#awaitMoreAddresses());
+    this.recover(async () => {
+      await this.#syncs.run(() => this.#reconcileFailures());
+      this.skipsBlocks = false;
+      this.deposits.noteScan(undefined);
+      this.#needsSync = true;
+      this.#context.onActivity(this.owner.id);
+      this.#hasScanStarted = false;
+      this.startScan();
+    }, this.owner.firstBlock);
   }
 
   /** The background scan's last failure, until the scan advances again. */
@@ -435,7 +470,8 @@ export class AccountWallet {
         firstBlock,
         onProgress: ({ blocks, of }) => {
           this.#recoveryProgress = { scannedBlockCount: blocks, targetBlockCount: of };
-          this.#scanFailure = undefined;
+          if ((this.#spendChecks.position ?? 0n) > (this.#scanFailure?.blockIndex ?? 0n))
+            this.#scanFailure = undefined;
         },
       });
       await this.#flush();
@@ -448,7 +484,7 @@ export class AccountWallet {
         try {
           return await scan();
         } catch (error) {
-          const blockIndex = this.#recoveryProgress?.scannedBlockCount ?? this.owner.firstBlock;
+          const blockIndex = this.#spendChecks.position ?? this.owner.firstBlock;
           if (this.isScanning) this.#scanFailure = { blockIndex, error };
           else if (!signal.aborted) onFailure(error);
           await pause(clock, RECOVERY_RETRY_MS, signal);
@@ -466,14 +502,11 @@ export class AccountWallet {
     await this.payments.flush();
   }
 
-  #scanSkippedBlocks(): void {
-    this.recover(async () => {
-      await this.#syncs.run(() => this.#reconcileFailures());
-      this.skipsBlocks = false;
-      this.deposits.noteScan(undefined);
-      this.#needsSync = true;
-      this.#context.onActivity(this.owner.id);
-    }, this.owner.firstBlock);
+  async #awaitMoreAddresses(): Promise<void> {
+    for (let delays = 0, lookups = -1; delays < MAX_SCAN_DELAYS && lookups !== this.#lookups; delays++) {
+      lookups = this.#lookups;
+      await pause(this.#context.clock, SCAN_DELAY_MS, this.#closing.signal);
+    }
   }
 
   #reachesNetwork(blockCount: BlockCount): boolean {

@@ -18,7 +18,7 @@ import { blockHeights, networkStatus, networkStatusModel } from "../models/netwo
  * Returns the total balances of all accounts. A payment can spend from only one account, so `maxSpendable` is the
  * highest value of any single account, not the sum.
  */
-export function totalBalances(engine: WalletEngine): ReadonlyMap<bigint, TokenBalance> {
+function totalBalances(engine: WalletEngine): ReadonlyMap<bigint, TokenBalance> {
   const totals = new Map<bigint, TokenBalance>();
   for (const account of engine.accounts) {
     for (const [tokenId, balance] of account.balances()) {

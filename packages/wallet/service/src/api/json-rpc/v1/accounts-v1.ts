@@ -5,7 +5,7 @@ import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { defineRename } from "../methods/accounts.ts";
 import { findAssigned } from "../methods/find-assigned.ts";
-import { knownBlocks, totalBalances } from "../methods/network.ts";
+import { knownBlocks } from "../methods/network.ts";
 import { settled } from "../methods/settled.ts";
 import { WHOLE_OBJECTS } from "../methods/whole-requests.ts";
 import * as take from "../values/parameters.ts";
@@ -27,7 +27,7 @@ const balanceModel = object({
 });
 
 function balanceOf({ heights }: WalletEngine, account: ServiceAccount, balances = account.balances()) {
-  const balance = mobBalance(balances);
+  const balance = mobBalance(balances, account.kind);
   return {
     networkBlockHeight: heights.network,
     localBlockHeight: heights.local,
@@ -129,15 +129,17 @@ export const accountMethodsV1 = [
       }),
     },
     run({ engine }) {
-      const total = mobBalance(totalBalances(engine));
+      const balances = engine.accounts.map((account) => mobBalance(account.balances(), account.kind));
+      const sum = (name: keyof (typeof balances)[number]) =>
+        balances.reduce((total, one) => total + one[name], 0n);
       return {
         walletStatus: {
           ...knownBlocks(engine),
-          totalUnspentPmob: total.unspent,
-          totalPendingPmob: total.pending,
-          totalSpentPmob: total.spent,
-          totalSecretedPmob: total.secreted,
-          totalOrphanedPmob: total.orphaned,
+          totalUnspentPmob: sum("unspent"),
+          totalPendingPmob: sum("pending"),
+          totalSpentPmob: sum("spent"),
+          totalSecretedPmob: sum("secreted"),
+          totalOrphanedPmob: sum("orphaned"),
           accountIds: engine.accounts.map(({ id }) => id),
           accountMap: engine.accounts.map((account) => [account.id, account] as const),
         },

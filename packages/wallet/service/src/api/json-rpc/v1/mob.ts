@@ -1,5 +1,5 @@
 import { type Amount, MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import type { TokenBalance } from "../../../model/engine.ts";
+import type { ServiceAccount, TokenBalance } from "../../../model/engine.ts";
 
 const EMPTY_BALANCE: TokenBalance = {
   maxSpendable: 0n,
@@ -16,8 +16,14 @@ export function inMob(value: bigint): Amount {
   return { value, tokenId: MOB_TOKEN_ID };
 }
 
-/** Returns the MOB balance as v1 reports it, with unverified outputs counted as unspent. */
-export function mobBalance(balances: ReadonlyMap<bigint, TokenBalance>): Omit<TokenBalance, "unverified"> {
+/**
+ * Returns the MOB balance as v1 reports it. A view-only account's unverified outputs count as unspent. Those of an account
+ * with a spend key do not, because their spends are still being checked.
+ */
+export function mobBalance(
+  balances: ReadonlyMap<bigint, TokenBalance>,
+  kind: ServiceAccount["kind"],
+): Omit<TokenBalance, "unverified"> {
   const { unverified, ...balance } = balances.get(MOB_TOKEN_ID) ?? EMPTY_BALANCE;
-  return { ...balance, unspent: balance.unspent + unverified };
+  return kind === "viewOnly" ? { ...balance, unspent: balance.unspent + unverified } : balance;
 }
