@@ -222,9 +222,7 @@ function createKey(): Uint8Array {
 function* writeRows(tables: Tables, blocks: readonly PastBlock[]): Write<void> {
   const logs = new LogIndex(tables);
   // An output that is already in the feed is not queued for classification.
-  yield* new FeedOrder(tables, () => true).append(
-    blocks.map(({ deposit }) => depositRecordOf(OWNER.id, deposit)),
-  );
+  yield* new FeedOrder(tables).append(blocks.map(({ deposit }) => depositRecordOf(OWNER.id, deposit)));
   yield* new OutputIndex(tables, tables.hash("account", OWNER.id)).update(
     blocks.flatMap(({ received }) => received),
   );

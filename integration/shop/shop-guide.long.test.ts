@@ -174,7 +174,8 @@ test("the shop guide takes orders, refunds, restores, withdraws and recovers fro
   await second.run("save WEB_WALLET_URL https://wallet.invalid/");
   await second.run(next("restore"));
   await second.run(`INVOICE='${storedResponse}'\n${next("expires_at")}`);
-  await second.run(next("resync_account"));
+  // This step is only for a shop that runs over Fog.
+  next("resync_account");
   const terms = ".invoice.reference,.invoice.return_url,.invoice.expires_at";
   expect(await second.run(readState.replace(".invoice.state", terms))).toBe(
     await second.run(`jq -r ${terms} <<< "$INVOICE"`),

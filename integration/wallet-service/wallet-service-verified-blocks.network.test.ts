@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey, decodePrintable, encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { createServiceClient } from "@mobilecoin-ts/client/service";
-import { networkOfPeers } from "@mobilecoin-ts/ledger-sync";
+import { LedgerSyncError, networkOfPeers } from "@mobilecoin-ts/ledger-sync";
 import { VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
 import { type FogAccess, type LedgerAccess, memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
@@ -352,11 +352,11 @@ test("an adoption stops on a signal, and the scans of old accounts do not delay 
     .toMatchObject({ state: "scanning", isReady: false, isServing: true });
 });
 
-test("a late address rereads only the blocks after its output, and delays no other account", async () => {
+test("a late address is checked in the background, while its account and the others keep working", async () => {
   const { network, stranger, accountKey, verified, start } = await setUp();
   const other = AccountKey.random();
-  network.fund(stranger, [1n]);
-  network.fund(accountKey.subaddress(1042n), [MOB]);
+  network.fund(accountKey.defaultSubaddress, [2n * MOB]);
+  network.fund(accountKey.subaddress(1042n), [30n * MOB]);
   const createKeyImage = () => crypto.getRandomValues(new Uint8Array(32));
   network.append([], Array.from({ length: 2048 }, createKeyImage));
   network.fund(stranger, [1n]);
@@ -365,17 +365,39 @@ test("a late address rereads only the blocks after its output, and delays no oth
     for (const key of [accountKey, other]) await service.engine.importAccount({ accountKey: key });
     await service.listDeposits();
   }
+  const { reached, release } = stallBlock(verified, 3n);
+  {
+    await using service = await start(verified);
+    await service.listDeposits();
+    await service.engine.accounts[0]?.assignAddress("", 1042n);
+    await expect.poll(service.listDeposits, PATIENTLY).toEqual([2n * MOB, 30n * MOB]);
+  }
   await using service = await start(verified);
   await service.listDeposits();
-  stallBlock(verified, 1n);
-  const { reached, release } = stallBlock(verified, 3n);
-  await service.engine.accounts[0]?.assignAddress("", 1042n);
+  stallBlock(verified, 2n);
   await reached;
-  network.fund(other.defaultSubaddress, [2n * MOB]);
-  const listValues = async () => (await service.engine.reads.deposits()).map(({ amount }) => amount.value);
-  await expect.poll(listValues, PATIENTLY).toContain(2n * MOB);
+  const account = service.engine.accounts[0]!;
+  expect(account.recovery).toBeDefined();
+  expect(account.balances().get(0n)).toMatchObject({ unspent: 2n * MOB, unverified: 30n * MOB });
+
+  // The smaller payment could be the old output's change, if its block had that output's key image.
+  network.fund(accountKey.subaddress(1042n), [3n * MOB]);
+  network.fund(other.defaultSubaddress, [4n * MOB]);
+  const deposits = [2n * MOB, 30n * MOB, 3n * MOB, 4n * MOB];
+  await expect.poll(async () => (await service.listDeposits()).sort(), PATIENTLY).toEqual(deposits.sort());
+  const withdraw = (key: string, amount: `${number} MOB`) =>
+    service.api.withdrawals.create({ ...describeWithdrawal(account.id, stranger, key), amount });
+  await expect(withdraw("uncovered", "40 MOB")).rejects.toMatchObject({ code: "InsufficientFunds" });
+  await expect(withdraw("large", "20 MOB")).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+  await withdraw("small", "1 MOB");
+  await expect.poll(() => network.proposed, PATIENTLY).toHaveLength(1);
+
   release();
-  expect(await service.listDeposits()).toContain(MOB);
+  await expect.poll(() => account.recovery, PATIENTLY).toBeUndefined();
+  expect(account.balances().get(0n)?.unverified).toBe(0n);
+  await withdraw("large", "20 MOB");
+  await expect.poll(() => network.proposed, PATIENTLY).toHaveLength(2);
+  expect((await service.listDeposits()).sort()).toEqual(deposits);
 });
 
 test("an adoption waits for the archive, and scans the deposits before the account's first block", async () => {
@@ -447,4 +469,51 @@ test("an output on an unknown subaddress does not make the store grow with the c
   const size = [...sizes.values()].reduce((sum, one) => sum + one, 0);
   expect(size).toBeGreaterThan(0);
   expect(size).toBeLessThan(keyImageBytes / 3);
+});
+
+test.for(["background", "import"])("a missing old block stalls only its account's %s scan", async (kind) => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  network.fund(accountKey.defaultSubaddress, [MOB]);
+  network.fund(stranger, [1n]);
+  {
+    await using released = await start(
+      Object.assign(connectVerified(network, network.fog), { openFogAccount: undefined }),
+    );
+    await released.engine.createAccount();
+    if (kind === "background") {
+      const account = await released.engine.importAccount({ accountKey }, { firstBlockIndex: 2n });
+      if (account instanceof ManagedAccount) Object.assign(account.record, { firstBlockIndex: 0n });
+      await account.rename("released");
+    }
+    await released.listDeposits();
+  }
+  const blocks = verified.blocks.bind(verified);
+  const missing = vi.spyOn(verified, "blocks").mockImplementation(async function* (from, to) {
+    for await (const block of blocks(from, to)) {
+      if (block.index === 1n)
+        throw new LedgerSyncError("sync", "NoTransactionData", "no archive has it", {
+          data: { blockIndex: 1n },
+        });
+      yield block;
+    }
+  });
+  await using service = await start(verified);
+  const { api, engine, url } = service;
+  if (kind === "import") await engine.importAccount({ accountKey });
+  const [other, scanning] = engine.accounts.map(({ id }) => id);
+  const readStall = async (account_id = "") => (await api.accounts.get(account_id)).stalled_scan;
+  const reason = expect.stringMatching(/block 1: add an archive/);
+  await expect.poll(() => readStall(scanning), PATIENTLY).toEqual({ block_index: "1", reason });
+  expect(await readStall(other)).toBeUndefined();
+  expect(await (await fetch(`${url}/health`)).json()).toEqual({ cause: "scanStalled", reason });
+  await expect
+    .poll(() => engine.syncStatus, PATIENTLY)
+    .toMatchObject({ isServing: true, isReady: kind === "background" });
+  await expect(Array.fromAsync(api.deposits.list({ after: `1.${"0".repeat(32)}` }))).rejects.toMatchObject({
+    data: { recovery: "wait", account_id: scanning },
+  });
+
+  missing.mockRestore();
+  await expect.poll(() => engine.reads.deposits(), PATIENTLY).toHaveLength(1);
+  await expect.poll(async () => (await fetch(`${url}/health`)).status, PATIENTLY).toBe(200);
 });

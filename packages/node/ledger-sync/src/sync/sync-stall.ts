@@ -21,6 +21,8 @@ export interface SyncStall {
   readonly cause: "noQuorum" | "noAgreement" | "archivesUnreadable" | "appendFailed" | "ledgerMismatch";
   /** A description that names the peers or archives. It contains no credentials. */
   readonly reason: string;
+  /** @internal The block that could not be read, if it may be an old one that newer blocks do not depend on. */
+  readonly blockIndex?: bigint;
 }
 
 /** How long problems must persist to count as a stall. Peers disagree for a moment after every block. */

@@ -130,7 +130,10 @@ export class VerifiedChain {
     } catch (error) {
       const lacksHeaders = error instanceof LedgerSyncError && error.code === "NoSafeBlocks";
       const cause = lacksHeaders ? "noAgreement" : "archivesUnreadable";
-      this.#failedRead = { index, at: this.#options.clock.now(), stall: { cause, reason: reasonOf(error) } };
+      const stall = { cause, reason: reasonOf(error), blockIndex: index } as const;
+      // A scan of old blocks must not hide that a newer block is unavailable.
+      if (index >= (this.stall?.blockIndex ?? 0n))
+        this.#failedRead = { index, at: this.#options.clock.now(), stall };
       throw error;
     } finally {
       if (earlier !== undefined) this.#earlierTimes.set(String(index), earlier);

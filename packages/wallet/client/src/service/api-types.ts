@@ -31,6 +31,13 @@ export interface Methods {
         [k: string]: string;
       };
       coverage?: Coverage;
+      /**
+       * The block at which this account's scan cannot continue, and the fix. Other accounts are not affected.
+       */
+      stalled_scan?: {
+        block_index: string;
+        reason: string;
+      };
     };
   };
   create_account: {

@@ -34,7 +34,15 @@ export function readError({ status }: Response, { error }: JsonObject): ServiceC
     );
   }
   // `details` starts with full-service's wording, and is the only text in a JSON-RPC error of earlier releases.
-  const { code, details, message = details, retryable, recovery, facts = { recovery } } = stated;
+  const {
+    code,
+    details,
+    message = details,
+    retryable,
+    recovery,
+    account_id,
+    facts = { recovery, account_id },
+  } = stated;
   return new ServiceClientError(code, String(message), {
     data: readFacts(facts),
     retryable: retryable === true,

@@ -163,11 +163,16 @@ export async function openEngineOn(
         targetOutputCount,
         softReservations: true,
         spendsUnverified: true,
+        scansInBackground: true,
         ...(account.account instanceof AccountKey ? { signer: signerFor(account.account) } : {}),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     downloadProgress: options.downloadProgress,
-    isStalled: () => options.syncStall?.() !== undefined,
+    isStalled(scanned) {
+      const stall = options.syncStall?.();
+      if (stall === undefined) return false;
+      return !("blockIndex" in stall && typeof stall.blockIndex === "bigint" && stall.blockIndex < scanned);
+    },
     tombstoneDistance,
     pool,
     invoiceMoves: options.invoiceMoves,

@@ -57,7 +57,6 @@ import { findStartingBlock, listValues } from "./ledger/starting-block.ts";
 import { BalanceChecks } from "./migration/balance-checks.ts";
 import { migrateAccount } from "./migration/migrate-account.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
-import { hasCompleteFeeds } from "./sync-monitor.ts";
 import { accountNotFound, logNotFound, Queries } from "./views/queries.ts";
 import { createReads, readCurrent } from "./views/reads.ts";
 import { EngineListMethods, type ListSource } from "./views/sync-lists.ts";
@@ -137,7 +136,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     const feed = new DepositFeed(
       { connection, tables, writer },
       lastCursor,
-      () => hasCompleteFeeds(this.syncStatus),
+      () => this.syncStatus,
       options.depositTimes,
       options.polledHeights,
     );

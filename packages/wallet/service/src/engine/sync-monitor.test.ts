@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { hasCompleteFeeds, SyncMonitor } from "./sync-monitor.ts";
+import { SyncMonitor } from "./sync-monitor.ts";
 
 function monitored(isStalled = () => false) {
   let now = 0;
@@ -36,7 +36,7 @@ test("stays ready while it keeps up with a busy network, but not once it stalls"
 test("the feeds become complete on a network so busy that the service is never synced", () => {
   const at = monitored();
   const isComplete = (seconds: number, scanned = seconds - 1) =>
-    hasCompleteFeeds(at(seconds, [BigInt(seconds), BigInt(seconds), BigInt(scanned)]));
+    at(seconds, [BigInt(seconds), BigInt(seconds), BigInt(scanned)]).hasCompleteFeeds;
   expect(Array.from({ length: 20 }, (_, i) => isComplete(100 + i)).indexOf(true)).toBe(17);
   expect(isComplete(130, 118)).toBe(false);
 });
@@ -121,7 +121,7 @@ test("a long scan makes the service unready, although it serves the other accoun
       isServing: true,
       depositAgeMs: 0,
       blocksBehind: 90n,
+      hasCompleteFeeds: true,
     });
-    expect(hasCompleteFeeds(status)).toBe(false);
   }
 });

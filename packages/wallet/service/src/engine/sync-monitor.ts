@@ -55,7 +55,7 @@ export class SyncMonitor {
    */
   #reports: readonly { readonly blockCount: bigint; readonly at: number }[] = [];
   #hasCaughtUp = false;
-  /** The time since which the service has been ready, but not synced. */
+  /** The time since which the service has been serving, but not synced. */
   #trailingSince: number | undefined;
   /** The network height that the service is working towards, and when that height was first seen. */
   #target: { readonly blockCount: bigint; readonly since: number; readonly reportedAt: number } | undefined;
@@ -118,19 +118,20 @@ export class SyncMonitor {
     else if (blocksBehind > 0n || isRescanning || hasBacklog) state = "scanning";
     // Reaching the target also counts as catching up, because Fog may always be a block behind on a busy network.
     this.#hasCaughtUp ||= state === "synced" || (hasReachedTarget && hasResponse && !hasBacklog);
-    if (state === "synced" && scanning.length > 0) state = "scanning";
+    const areOthersSynced = state === "synced";
+    if (areOthersSynced && scanning.length > 0) state = "scanning";
     const isSynced = state === "synced";
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
     const isFailing = now - (progress.failingSince ?? now) > MAX_LAG_MS;
     const isServing = this.#hasCaughtUp && state !== "unreachable" && !isStalled && !isFailing && isKeepingUp;
     const isReady = isServing && scanning.length === 0;
-    this.#trailingSince = isReady && !isSynced ? (this.#trailingSince ?? now) : undefined;
+    this.#trailingSince = isServing && !areOthersSynced ? (this.#trailingSince ?? now) : undefined;
     return {
       state,
       isSynced,
       isReady,
       isServing,
-      isTrailing: now - (this.#trailingSince ?? now) > MAX_TRAILING_MS,
+      hasCompleteFeeds: areOthersSynced || now - (this.#trailingSince ?? now) > MAX_TRAILING_MS,
       networkBlockCount: heights.network,
       syncedBlockCount: synced,
       blocksBehind: heights.network - synced,
@@ -156,12 +157,4 @@ export class SyncMonitor {
 function findLowest(limit: bigint, accounts: SyncProgress["accounts"]): bigint {
   for (const { scannedBlockCount } of accounts) if (scannedBlockCount < limit) limit = scannedBlockCount;
   return limit;
-}
-
-/** Returns whether the feeds have every event that an earlier store can have delivered, so that waiting cannot make a cursor valid. */
-export function hasCompleteFeeds({
-  isSynced,
-  isTrailing = false,
-}: Pick<SyncStatus, "isSynced" | "isTrailing">): boolean {
-  return isSynced || isTrailing;
 }

@@ -100,7 +100,14 @@ export interface InvoiceBook {
     limit: number,
     /** @internal Selects the invoices by how much they have received. */
     funding?: Funding,
-  ): Promise<readonly { readonly position: ExpiryPosition; readonly invoice: Invoice }[]>;
+  ): Promise<
+    readonly {
+      readonly position: ExpiryPosition;
+      /** @internal A base64url hash of the account's keys, which stays the same if the account is imported again. */
+      readonly owner?: string;
+      readonly invoice: Invoice;
+    }[]
+  >;
   /** Returns the position of `listByExpiry` that follows all invoices that have expired by `now`. */
   findExpiryEnd(now: number): ExpiryPosition;
   /** Returns the matching invoices, latest expiry first, each with the value of `after` that continues the list. */

@@ -78,7 +78,7 @@ export interface WalletReads {
    * @param after The cursor of the last deposit that was processed. Defaults to the start of the feed.
    * @param limit Defaults to 100.
    * @throws WalletServiceError `UnknownCursor` if deposits would be skipped or repeated. `data.recovery` is `wait` while the
-   * service is catching up, and `redeliver` afterwards.
+   * service is catching up or the account `data.accountId` is scanning, and `redeliver` afterwards.
    */
   deposits(after?: DepositCursor, limit?: number): Promise<readonly Deposit[]>;
   /**

@@ -6,6 +6,14 @@ export interface RecoveryProgress {
   readonly targetBlockCount: BlockCount;
 }
 
+/** An account's scan that has failed at a block, and is being retried. */
+export interface StalledScan {
+  readonly accountId: string;
+  readonly blockIndex: bigint;
+  /** A description of the problem and its fix. It contains no secrets. */
+  readonly reason: string;
+}
+
 export type SyncState =
   /** Balances and the deposit feed include every block that the network is known to have. */
   | "synced"
@@ -48,8 +56,12 @@ export interface SyncStatus {
   readonly progress?:
     | { readonly blocksPerSecond: number; readonly remainingSeconds: number | undefined }
     | undefined;
-  /** @internal Whether the service keeps up, but blocks arrive so often that waiting for `isSynced` may never end. */
-  readonly isTrailing?: boolean;
+  /** @internal Whether the feeds have every event that an earlier store can have delivered, except those of `scanningAccountIds`. */
+  readonly hasCompleteFeeds?: boolean;
+  /** @internal The accounts that are reading old blocks: in an import, a rescan or a background scan. */
+  readonly scanningAccountIds?: readonly string[];
+  /** @internal The scans of verified blocks that cannot continue. Each one affects only its own account. */
+  readonly stalledScans?: readonly StalledScan[];
   /** @internal The deposit feed has every block that the network had this many milliseconds ago, except for accounts in a long scan. */
   readonly depositAgeMs?: number;
   /**

@@ -9,6 +9,7 @@ const errorJson = z.object({
     message: z.string(),
     retryable: z.boolean(),
     recovery: z.enum(["wait", "redeliver"]).optional(),
+    account_id: z.string().optional(),
   }),
 });
 

@@ -47,6 +47,7 @@ export function pageError(error: unknown, logger: Logger): PageError {
     message,
     retryable,
     recovery,
+    account_id: recovery === "wait" ? data.accountId?.toString() : undefined,
   });
 }
 

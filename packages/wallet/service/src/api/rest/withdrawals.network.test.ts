@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
 import { WebSocket } from "ws";
+import { AccountWallet } from "../../engine/wallet/account-wallet.ts";
 import { printableAddress } from "../../model/shapes.ts";
 import { FEE, MOB, synced } from "../../testing/test-engine.ts";
 import { SHOP, TestShop } from "../../testing/test-shop.ts";
@@ -92,6 +93,25 @@ test("withdrawal events report final outcomes, and never a failure that a lost r
   expect(await list(after)).toEqual([]);
   // The redelivery has passed the failure that is in doubt, so it is listed again once it is final.
   await expect.poll(() => addBlocks(30).then(() => readEvents(after))).toMatchObject([{ id: before[0]?.id }]);
+});
+
+test("a reader passes the failure of a rescanning account, and receives it after the scan", async () => {
+  await using shop = await TestShop.open();
+  const { pay, readEvents, addBlocks } = await setUp(shop);
+  await shop.pay({ subaddress_index: "0" }, [9n * MOB]);
+  await pay("failed", { tombstone_block: "5" }, "build_transaction");
+  await addBlocks(3);
+  await expect.poll(() => readEvents()).toHaveLength(1);
+  await pay("paid");
+  await expect.poll(() => readEvents()).toHaveLength(2);
+
+  const stalled = vi.spyOn(AccountWallet.prototype, "sync").mockResolvedValue();
+  await shop.engine.account(shop.accountId).resync();
+  const events = await readEvents().finally(() => stalled.mockRestore());
+  expect(events).toMatchObject([{ idempotency_key: "paid" }]);
+  await expect
+    .poll(() => readEvents(`after=${events[0]?.cursor}`))
+    .toMatchObject([{ idempotency_key: "failed" }]);
 });
 
 test("a failed attempt keeps its event id if a restore loses its submission and it is then cancelled", async () => {

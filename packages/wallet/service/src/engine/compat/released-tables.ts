@@ -113,7 +113,7 @@ class TableMove {
       seq,
       value: { record, cursor: "" },
     }));
-    const append = () => new FeedOrder(tables, () => false).append(rows.map(({ row }) => row));
+    const append = () => new FeedOrder(tables).append(rows.map(({ row }) => row));
     return this.#write(tables.deposits, entries, append, ({ record }) => depositRecordCodec.encode(record));
   }
 

@@ -3,6 +3,7 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { DepositCursor } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import type { FeedStatus } from "../../model/feed-status.ts";
 import { type DepositRecord, depositRecordOf } from "../../model/records/deposit-record.ts";
 import { hashInvoice, hashInvoiceOwner, isInvoiceIndex } from "../../model/records/invoice-record.ts";
 import type { PlacedTxo } from "../../model/records/own-txo.ts";
@@ -50,11 +51,10 @@ export class DepositFeed {
   #wait = Promise.withResolvers<void>();
   #isClosed = false;
 
-  /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
   constructor(
     context: IndexContext,
     lastCursor: DepositCursor | undefined,
-    isSynced: () => boolean,
+    readStatus: () => FeedStatus,
     times: DepositTimes,
     polls: PolledHeights,
   ) {
@@ -62,7 +62,7 @@ export class DepositFeed {
     this.#times = times;
     this.#context = context;
     this.#lastCursor = lastCursor;
-    this.#order = new FeedOrder(context.tables, isSynced);
+    this.#order = new FeedOrder(context.tables, readStatus);
   }
 
   get lastCursor(): DepositCursor | undefined {

@@ -25,7 +25,7 @@ function feedOf(deposits: readonly (number | DepositRecord)[], isSynced = true) 
   const connection = new SqliteConnection();
   onTestFinished(() => connection[Symbol.dispose]());
   const run = <T>(program: Write<T>) => runSync(program, (step) => connection.execute(step));
-  const order = new FeedOrder(tables, () => isSynced);
+  const order = new FeedOrder(tables, () => ({ hasCompleteFeeds: isSynced }));
   run(migrate("sqlite"));
   const entries = run(order.append(deposits.map((one) => (typeof one === "number" ? deposit(one) : one))));
   return {

@@ -1,6 +1,7 @@
 import { LruMap } from "@mobilecoin-ts/runtime";
 import type { DepositCursor } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import { type FeedStatus, findReasonToWait } from "../../model/feed-status.ts";
 import type { DepositRecord } from "../../model/records/deposit-record.ts";
 import { collect, type Read, type Write } from "../../storage/database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../../storage/database/table.ts";
@@ -37,17 +38,16 @@ interface FeedPosition extends ReceivedSet {
  */
 export class FeedOrder {
   readonly #tables: Tables;
-  readonly #isSynced: () => boolean;
+  readonly #readStatus: () => FeedStatus;
   /**
    * Maps each cursor to its position. If the search for a cursor's position failed, the value is instead the feed's
    * length at the time of that search.
    */
   readonly #positions = new LruMap<FeedPosition | number>(MAX_CACHED_POSITIONS);
 
-  /** @param isSynced Returns whether the feed has every deposit that the service can currently find. */
-  constructor(tables: Tables, isSynced: () => boolean) {
+  constructor(tables: Tables, readStatus: () => FeedStatus = () => ({})) {
     this.#tables = tables;
-    this.#isSynced = isSynced;
+    this.#readStatus = readStatus;
   }
 
   /**
@@ -116,20 +116,21 @@ export class FeedOrder {
     }
     const { mark, detour } = parsed;
     // The feed can grow during the reads, so the error describes the state before them.
-    const isSynced = this.#isSynced();
+    const status = this.#readStatus();
     const own = yield* this.#inOwnOrder(mark);
     if (own !== undefined) return own;
     const cached = this.#positions.get(cursor);
     if (typeof cached === "object") return cached;
     const length = yield* this.#tables.deposits.findEnd();
+    const reasonToWait = findReasonToWait(status);
     // A count that matches by chance would resolve a legacy cursor to the wrong position, so legacy cursors are
     // resolved only when the feed is complete.
-    if (cached !== length && mark.count <= length && ("digest" in mark || isSynced)) {
+    if (cached !== length && mark.count <= length && ("digest" in mark || reasonToWait === undefined)) {
       const position = yield* this.#search(mark, detour);
       this.#positions.set(cursor, position ?? length);
       if (position !== undefined) return position;
     }
-    throw cannotResume(mark.count, length, isSynced);
+    throw reasonToWait ?? cannotResume(mark.count, length);
   }
 
   *#inOwnOrder(mark: Mark): Read<FeedPosition | undefined> {
@@ -179,14 +180,7 @@ function totalWeight(records: readonly FeedRow[]): bigint {
   return records.reduce((sum, record) => sum + weightOf(record), 0n);
 }
 
-function cannotResume(received: number, length: number, isSynced: boolean): WalletServiceError {
-  if (!isSynced) {
-    return new WalletServiceError(
-      "UnknownCursor",
-      "cannot resume from this cursor yet, because the service is still catching up with the ledger: retry with the same cursor",
-      { retryable: true, data: { recovery: "wait" } },
-    );
-  }
+function cannotResume(received: number, length: number): WalletServiceError {
   return new WalletServiceError(
     "UnknownCursor",
     `cannot resume from this cursor without skipping or repeating deposits: it covers ${received} deposits that cannot all be ` +

@@ -9,6 +9,7 @@
 import { randomInt } from "node:crypto";
 import type { ExpiryPosition } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import { type FeedStatus, findReasonToWait } from "../../model/feed-status.ts";
 import type { LogicalClock } from "../../model/records/invoice-record.ts";
 import { type Connection, collect, read, type Write } from "../../storage/database/program.ts";
 import { mapEntries, type Where } from "../../storage/database/table.ts";
@@ -27,10 +28,11 @@ type UnplacedRow = Omit<InvoiceRow, "seq">;
 export class ExpiryOrder {
   readonly #connection: Connection;
   readonly #tables: Tables;
+  readonly #readStatus: () => FeedStatus;
   #clock: LogicalClock = { offset: 0, horizon: 0, branches: [] };
-  #passedSeq = 0;
 
-  constructor(connection: Connection, tables: Tables) {
+  constructor(connection: Connection, tables: Tables, readStatus: () => FeedStatus) {
+    this.#readStatus = readStatus;
     this.#connection = connection;
     this.#tables = tables;
   }
@@ -39,7 +41,6 @@ export class ExpiryOrder {
   async load(): Promise<void> {
     const [row] = await read(this.#connection, this.#tables.invoiceClock.find({}));
     const clock = row?.value ?? this.#clock;
-    this.#passedSeq = toLastPosition(clock.horizon);
     await this.#save({ ...clock, branches: [...clock.branches, randomInt(2 ** 32)] });
   }
 
@@ -71,13 +72,12 @@ export class ExpiryOrder {
     const { seq: end, offset, branch } = this.findEnd(now);
     // A restore can lose a part of the offset. The rows then have positions that are earlier by that much.
     const after = Math.max(0, position.seq - Math.max(0, position.offset - offset) * POSITIONS_PER_SECOND);
-    if (after > end) throw cannotResume("it is ahead of the service's clock");
+    if (after > end) throw this.#reject("it is ahead of the service's clock");
     if (!this.#clock.branches.includes(position.branch)) {
       const passed = await read(this.#connection, this.#tables.invoices.take({ before: after + 1 }, 1));
       if (passed.length > 0)
-        throw cannotResume("it is from a store that may have lacked some of these invoices");
+        throw this.#reject("it is from a store that may have lacked some of these invoices");
     }
-    this.#passedSeq = Math.max(this.#passedSeq, after);
     const rows = await read(
       this.#connection,
       this.#tables.invoices.take({ ...where, after, before: end + 1 }, limit),
@@ -86,14 +86,13 @@ export class ExpiryOrder {
     return rows.map((row) => ({ row, position: { seq: row.seq, offset, branch } }));
   }
 
-  /** Returns whether a reader has resumed after this row, or may have done so before the service started. */
-  isPassed({ seq }: InvoiceRow): boolean {
-    return seq <= this.#passedSeq;
-  }
-
   /** Moves rows that `take` has just returned ahead of every reader, so that readers can continue with the next ones. */
   postpone(rows: readonly UnplacedRow[], now: number): Promise<void> {
     return this.#save(this.#clock, rows, now + POSTPONEMENT - 1);
+  }
+
+  #reject(reason: string): WalletServiceError {
+    return findReasonToWait(this.#readStatus()) ?? cannotResume(reason);
   }
 
   async #raiseHorizon(horizon: number): Promise<void> {

@@ -33,7 +33,7 @@ interface InvoiceContext {
   readonly connection: Connection;
   readonly tables: Tables;
   readonly accounts: ReadonlyMap<string, ManagedAccount>;
-  readonly readSyncStatus: () => Pick<SyncStatus, "isServing" | "depositAgeMs">;
+  readonly readSyncStatus: () => SyncStatus;
   /** See `Invoice.scanAgeMs`. */
   readonly findScanAge: (account: ManagedAccount) => number | undefined;
   readonly readConditions: (tokenId: bigint) => Conditions;
@@ -73,7 +73,7 @@ export class StoredInvoices implements InvoiceBook {
   constructor(context: InvoiceContext) {
     this.#context = context;
     this.#index = new InvoiceIndex(context.tables);
-    this.#order = new ExpiryOrder(context.connection, context.tables);
+    this.#order = new ExpiryOrder(context.connection, context.tables, context.readSyncStatus);
   }
 
   load(): Promise<void> {
@@ -168,30 +168,21 @@ export class StoredInvoices implements InvoiceBook {
     const due = await this.#queue.run(async () => {
       for (;;) {
         const page = await this.#order.take(after, now, limit, where);
-        const held = page.map(({ row }) => row).filter((row) => this.#delaysOthers(row, now));
+        // An invoice that waits for the watcher must not delay other expiry events.
+        const held = page
+          .map(({ row }) => row)
+          .filter((row) => this.#isHeld(this.#findAccount(row), row.value));
         if (held.length === 0) return page;
         await this.#order.postpone(held, now);
       }
     });
     const rows = due.map(({ row }) => row);
     const invoices = await read(connection, this.#joinAll(rows));
-    return due.map(({ position }, i) => ({ position, invoice: invoices[i]! }));
+    return due.map(({ row, position }, i) => ({ position, owner: row.account, invoice: invoices[i]! }));
   }
 
   findExpiryEnd(now: number): ExpiryPosition {
     return this.#order.findEnd(now);
-  }
-
-  /** Returns whether an invoice waits for the watcher or for a long scan, which must not delay other expiry events. */
-  #delaysOthers(row: InvoiceRow, now: number): boolean {
-    const { accounts, findScanAge } = this.#context;
-    const account = this.#findAccount(row);
-    if (this.#isHeld(account, row.value)) return true;
-    const ageMs = account && findScanAge(account);
-    if (ageMs === undefined || accounts.size === 1) return false;
-    // Postponing the invoice would repeat its event.
-    if (this.#order.isPassed(row)) return false;
-    return row.value.expiresAt > now - ageMs / 1000 || this.#findCoverage(account, row.value) === "searching";
   }
 
   /** Handles a request for an invoice that exists. It restores the expiry and a cancellation, and tracking if that has stopped. */

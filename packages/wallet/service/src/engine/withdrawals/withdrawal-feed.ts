@@ -8,6 +8,7 @@ import { setImmediate } from "node:timers/promises";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { SyncStatus, WithdrawalEvent, WithdrawalEvents } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import { type FeedStatus, findReasonToWait } from "../../model/feed-status.ts";
 import { type LogRecord, transactionLogOf } from "../../model/records/log-record.ts";
 import { type Read, read, stream, type Write } from "../../storage/database/program.ts";
 import { mapEntries } from "../../storage/database/table.ts";
@@ -15,7 +16,6 @@ import type { QueuedWithdrawal } from "../../storage/tables.ts";
 import { formatCursor, parseCursor, type ReceivedSet, toDigest, weightOf } from "../deposits/cursor.ts";
 import { enqueueWithdrawal, hashEvent, nameEvent, nameOutcome } from "../indexing/withdrawal-queue.ts";
 import type { LogsContext } from "../payments/payment-logs.ts";
-import { hasCompleteFeeds } from "../sync-monitor.ts";
 
 /** The number of queued payments that are examined in one transaction. */
 const BATCH_SIZE = 50;
@@ -88,7 +88,7 @@ export class WithdrawalFeed implements WithdrawalEvents {
       .flush()
       .then(() => this.publish())
       .catch(onFailure);
-    const position = await read(connection, this.#locate(after, hasCompleteFeeds(status)));
+    const position = await read(connection, this.#locate(after, status));
     const events: WithdrawalEvent[] = [];
     const doubted: LogRecord[] = [];
     for await (const row of stream(
@@ -131,27 +131,31 @@ export class WithdrawalFeed implements WithdrawalEvents {
   }
 
   /** Returns the position of the last event that a cursor covers. */
-  *#locate(cursor: string | undefined, isComplete: boolean): Read<number> {
+  *#locate(cursor: string | undefined, status: FeedStatus): Read<number> {
     const seq = parseMark(cursor).count - 1;
     const [row] = yield* this.#context.tables.withdrawals.find({ seq });
     if (row?.value.cursor === cursor) return seq;
-    const advice = isComplete
-      ? "repeat the request with redeliver=true, and skip the event ids that you have processed"
-      : "retry when the service has caught up";
-    throw new WalletServiceError(
-      "UnknownCursor",
-      `resuming from this cursor would skip or repeat withdrawal events, for example after a restore: ${advice}`,
-      { data: { recovery: isComplete ? "redeliver" : "wait" }, retryable: !isComplete },
+    throw (
+      findReasonToWait(status) ??
+      new WalletServiceError(
+        "UnknownCursor",
+        "resuming from this cursor would skip or repeat withdrawal events, for example after a restore: repeat the request with redeliver=true, and skip the event ids that you have processed",
+        { data: { recovery: "redeliver" }, retryable: false },
+      )
     );
   }
 
-  /** Compares a published outcome with its payment. A failure is held briefly, at startup or during a call with its key. */
+  /**
+   * Compares a published outcome with its payment. A failure is held briefly, at startup or during a call with its key. After a
+   * restore or during its account's scan, it is in doubt for much longer, so other events pass it.
+   */
   *#verify(published: LogRecord): Read<"current" | "outdated" | "held" | "doubted"> {
     if (published.status === "succeeded" || published.isCancelled) return "current";
     const found = yield* this.#findLog(published);
     if (found === undefined || nameOutcome(found.log) !== nameOutcome(published)) return "outdated";
     if (found.shown.status === "failed") return "current";
-    return found.shown.doubt === undefined ? "held" : "doubted";
+    if (found.shown.doubt !== undefined) return "doubted";
+    return this.#readStatus().scanningAccountIds?.includes(published.accountId) ? "doubted" : "held";
   }
 
   *#findLog({ accountId, idempotencyKey }: Omit<QueuedWithdrawal, "isRepeat">) {

@@ -1,18 +1,29 @@
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { routeListener, sendJson, sendText } from "@mobilecoin-ts/service/http";
 import type { Pages } from "../../api/shared/service-server.ts";
-import type { WalletEngine } from "../../model/engine.ts";
+import type { SyncStatus, WalletEngine } from "../../model/engine.ts";
 
 /** The reason why the service cannot follow the ledger, as `/health` reports it. It must not contain secrets. */
 export interface HealthProblem {
   readonly cause: string;
   readonly reason: string;
+  /** @internal The block that could not be read. */
+  readonly blockIndex?: bigint;
 }
 
 const UNREACHABLE: HealthProblem = {
   cause: "unreachable",
   reason: "no consensus node or Fog server responds",
 };
+
+/** Returns the most serious problem. A stalled scan comes last, because it affects only one account. */
+function describeProblem(status: SyncStatus, stall: HealthProblem | undefined): HealthProblem | undefined {
+  const { state, mismatch, storeProblem, stalledScans = [] } = status;
+  const reason = mismatch ?? storeProblem;
+  if (reason !== undefined) return { cause: state, reason };
+  const scan = stalledScans.find(({ blockIndex }) => stall === undefined || stall.blockIndex === blockIndex);
+  return scan === undefined ? stall : { cause: "scanStalled", reason: scan.reason };
+}
 
 /**
  * Returns the routes for monitoring, which need no API key.
@@ -33,10 +44,9 @@ export function statusPages(
     // A standby responds with 503. This route ignores the network, because a cancellation must arrive during an outage.
     "GET /active": routeListener((c) => sendText(c, 200, ""), logger),
     "GET /health": routeListener((c) => {
-      const { state, mismatch, storeProblem } = engine.syncStatus;
-      const reason = mismatch ?? storeProblem;
-      const problem = reason === undefined ? findProblem() : { cause: state, reason };
-      return problem === undefined ? sendText(c, 200, "") : sendJson(c, 503, `${JSON.stringify(problem)}\n`);
+      const problem = describeProblem(engine.syncStatus, findProblem());
+      if (problem === undefined) return sendText(c, 200, "");
+      return sendJson(c, 503, `${JSON.stringify({ cause: problem.cause, reason: problem.reason })}\n`);
     }, logger),
     "GET /metrics": routeListener(async (c) => sendText(c, 200, await metrics.text()), logger),
     "GET /ready": routeListener((c) => {

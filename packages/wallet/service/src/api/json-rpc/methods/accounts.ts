@@ -1,4 +1,12 @@
-import { bool, decimal, described, mapOf, omitIfUndefined } from "../../shared/values/results.ts";
+import {
+  bool,
+  decimal,
+  described,
+  mapOf,
+  object,
+  omitIfUndefined,
+  text,
+} from "../../shared/values/results.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { accountModel, coverageModel } from "../models/account.ts";
@@ -25,6 +33,12 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
         ),
       ),
       coverage: omitIfUndefined(coverageModel),
+      stalledScan: omitIfUndefined(
+        described(
+          object({ blockIndex: decimal, reason: text }),
+          "The block at which this account's scan cannot continue, and the fix. Other accounts are not affected.",
+        ),
+      ),
     },
     run(context, { accountId }) {
       const account = settled(context.engine, accountId);
@@ -40,6 +54,9 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
         balancePerToken: account.balances(),
         backupOnlyPerToken,
         coverage,
+        stalledScan: verifiesBlocks
+          ? context.engine.syncStatus.stalledScans?.find((scan) => scan.accountId === account.id)
+          : undefined,
       };
     },
   });

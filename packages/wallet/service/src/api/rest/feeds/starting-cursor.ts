@@ -1,4 +1,4 @@
-import { WalletServiceError } from "../../../model/error.ts";
+import { allowsRedelivery } from "../../../model/feed-status.ts";
 import type { FeedSource } from "./feed-source.ts";
 
 /**
@@ -7,7 +7,7 @@ import type { FeedSource } from "./feed-source.ts";
  * all events again, with their original ids.
  *
  * @throws WalletServiceError `UnknownCursor`. With `redeliver`, this is thrown only if the cursor is malformed or the
- * service is still catching up.
+ * service is still catching up. One account's scan does not count, unless the service has no other account to serve.
  */
 export async function startingCursor(
   source: FeedSource,
@@ -18,8 +18,7 @@ export async function startingCursor(
     await source.read(after, 1);
     return after;
   } catch (error) {
-    if (redeliver && error instanceof WalletServiceError && error.data.recovery === "redeliver")
-      return undefined;
+    if (redeliver && allowsRedelivery(error)) return undefined;
     throw error;
   }
 }

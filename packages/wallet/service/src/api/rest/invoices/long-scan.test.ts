@@ -2,11 +2,13 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ManagedAccount } from "../../../engine/accounts/managed-account.ts";
-import { DepositFeed } from "../../../engine/deposits/deposit-feed.ts";
 import { Invoices } from "../../../engine/invoices/invoices.ts";
 import { AccountWallet } from "../../../engine/wallet/account-wallet.ts";
 import { ManualPolls } from "../../../testing/manual-polls.ts";
 import { ledgerOfStrangers, MOB, testEngine } from "../../../testing/test-engine.ts";
+import { depositSource } from "../feeds/deposit-source.ts";
+import { startingCursor } from "../feeds/starting-cursor.ts";
+import { withdrawalSource } from "../feeds/withdrawal-source.ts";
 import { invoiceSource } from "./invoice-source.ts";
 
 const START = 1_800_000_000;
@@ -40,7 +42,7 @@ async function setUp() {
   return { network, engine, slow, other, order, advance, stall, invoices: new Invoices(engine, clock) };
 }
 
-test.for(["rescan", "reread"])("a %s delays only its own account's expiries and statements", async (kind) => {
+test("a rescan delays only its own account's expiries and statements", async () => {
   const { network, engine, slow, other, order, advance, stall, invoices } = await setUp();
   const early = await order(slow.id, 10);
   const delayed = await order(slow.id, 30);
@@ -56,13 +58,12 @@ test.for(["rescan", "reread"])("a %s delays only its own account's expiries and 
   expect(await readExpiries()).toEqual([early.id]);
 
   const stalled = stall();
-  const rereading = vi.spyOn(slow.opened.wallet, "isRereading", "get").mockReturnValue(kind === "reread");
-  await (kind === "rescan" ? slow.resync() : slow.assignAddress());
+  await slow.resync();
   network.fund(other.mainAddress, [MOB]);
   await advance(30);
   await advance(30);
   expect(engine.syncStatus).toMatchObject({ state: "scanning", isReady: false, isServing: true });
-  expect((await invoices.get(early.id)).state).toBe(kind === "reread" ? "expired" : "unknown");
+  expect((await invoices.get(early.id)).state).toBe("unknown");
   expect(await readExpiries()).toEqual([timely.id]);
   // A second reader must not cause the first one to receive an event again.
   await feed.read(undefined, 10);
@@ -70,49 +71,98 @@ test.for(["rescan", "reread"])("a %s delays only its own account's expiries and 
   await expect(engine.statement(slow.id, {})).rejects.toMatchObject({ code: "NotSynced" });
 
   // The account still lacks the newest block.
-  rereading.mockRestore();
   expect((await invoices.get(delayed.id)).state).toBe("unknown");
   stalled.mockRestore();
   await advance(10);
   expect(await readExpiries()).toEqual([delayed.id]);
 });
 
-test("an invoice that was paid during a reread does not expire before its deposit is listed", async () => {
-  const { network, slow, order, advance, invoices } = await setUp();
-  const { id, address } = await order(slow.id, 30);
+test("a reader that replays old expiries passes a rescanning account, and receives its events later", async () => {
+  const { slow, other, order, advance, stall, invoices } = await setUp();
+  const first = await order(slow.id, 10);
+  const between = await order(other.id, 11);
+  const second = await order(slow.id, 12);
+  const last = await order(other.id, 100);
+  const follow = (cursor?: string) => async () => {
+    const ids: string[] = [];
+    // Each read has a new source, as after a restart.
+    for (;;) {
+      const [item] = await invoiceSource(invoices).read(cursor, 1);
+      if (item === undefined) return ids;
+      expect(JSON.parse(item.json).invoice.state).toBe("expired");
+      cursor = item.cursor;
+      ids.push(item.id.replace("invoice_expiry_", ""));
+    }
+  };
+  const readCurrent = follow();
+  const replay = follow();
+  await advance(20);
+  expect(await readCurrent()).toEqual([first.id, between.id, second.id]);
+
+  const stalled = stall();
+  await slow.resync();
   await advance(1);
-  expect((await invoices.get(id)).state).toBe("open");
-  const rereading = vi.spyOn(slow.opened.wallet, "isRereading", "get").mockReturnValue(true);
-  vi.spyOn(DepositFeed.prototype, "collect").mockResolvedValue([]);
-  network.fund(address, [MOB]);
-  await advance(60);
-  expect((await invoices.get(id)).state).toBe("unknown");
-  rereading.mockRestore();
-  expect((await invoices.get(id)).state).toBe("unknown");
+  expect(await replay()).toEqual([between.id]);
+  stalled.mockRestore();
+  await advance(10);
+  expect(await replay()).toEqual([first.id, second.id]);
+  expect(await readCurrent()).toEqual([]);
+
+  await advance(100);
+  expect(await replay()).toEqual([last.id]);
+  expect(await replay()).toEqual([]);
+  expect(await readCurrent()).toEqual([last.id]);
 });
 
-test("a scan delays the whole service while it fails, or if no other account is current", async () => {
+const UNKNOWN_SET = `5.${"0".repeat(32)}`;
+
+test.for([
+  ["deposits", UNKNOWN_SET],
+  ["withdrawals", UNKNOWN_SET],
+  ["invoices", `0.0.0_${UNKNOWN_SET}`],
+  ["invoices", "9999999999999999.0.0_"],
+] as const)("an unknown cursor of %s (%s) passes a scan only with a redelivery", async ([topic, cursor]) => {
+  const { engine, slow, other, advance, stall, invoices } = await setUp();
+  const source = {
+    deposits: depositSource(engine),
+    withdrawals: withdrawalSource(engine),
+    invoices: invoiceSource(invoices),
+  }[topic];
+  const waiting = { retryable: true, data: { recovery: "wait", accountId: slow.id } };
+  const stalled = stall();
+  await slow.resync();
+  await advance(1);
+  await expect(startingCursor(source, cursor, false)).rejects.toMatchObject(waiting);
+  expect(await startingCursor(source, cursor, true)).toBeUndefined();
+
+  await engine.removeAccount(other.id);
+  await expect(startingCursor(source, cursor, true)).rejects.toMatchObject(waiting);
+  stalled.mockRestore();
+  await advance(1);
+  await expect(startingCursor(source, cursor, false)).rejects.toMatchObject({
+    data: { recovery: "redeliver" },
+  });
+});
+
+test("a failing scan delays the whole service only if no other account is current", async () => {
   const { engine, slow, other, advance, stall } = await setUp();
-  const failing = stall(() => Promise.reject(new Error("the archive is down")));
+  stall(() => Promise.reject(new Error("the archive is down")));
   await slow.resync();
   await advance(0);
   await advance(10);
-  expect(engine.syncStatus.isServing).toBe(false);
-  failing.mockRestore();
-  await slow.opened.wallet.sync();
   expect(engine.syncStatus).toMatchObject({ state: "scanning", isReady: false, isServing: true });
   await engine.removeAccount(other.id);
   expect(engine.syncStatus.isServing).toBe(false);
 });
 
-test("a reread of the only account makes the service unready", async () => {
-  const { engine, slow, other, advance } = await setUp();
-  await engine.removeAccount(other.id);
-  const rereading = vi.spyOn(slow.opened.wallet, "isRereading", "get").mockReturnValue(true);
-  await slow.assignAddress();
-  await advance(1);
-  expect(engine.syncStatus.isReady).toBe(false);
-  rereading.mockRestore();
-  await advance(1);
+test("the ledger sync's stall counts only if a current account needs its block", async () => {
+  let blockIndex = 0n;
+  const network = ledgerOfStrangers(1);
+  const polls = new ManualPolls(() => START * 1000);
+  await using engine = await testEngine({ network, ...polls.options, syncStall: () => ({ blockIndex }) });
+  await engine.createAccount();
+  await polls.settle(engine, network);
   expect(engine.syncStatus.isReady).toBe(true);
+  blockIndex = engine.syncStatus.syncedBlockCount;
+  expect(engine.syncStatus.isReady).toBe(false);
 });
