@@ -232,6 +232,12 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await page.getByRole("button", { name: "Save amount" }).click();
     await page.getByRole("button", { name: "Save amount" }).waitFor({ state: "detached" });
 
+    // A Fog server that the user has not allowed keeps a request from its review.
+    const foreign = { ...request, address: { ...address, fogReportUrl: "fog://fog.invalid" } };
+    await wallet.go(`/pay?code=${encodePrintable({ kind: "paymentRequest", request: foreign })}`);
+    await page.getByText(/fog\.invalid/).waitFor();
+    expect(page.url()).toContain("#/pay/amount?");
+
     await wallet.go(`/pay?code=${code}&${back}`);
     for (const interrupt of [() => wallet.lock(), () => page.reload()]) {
       await wallet.waitForReview();

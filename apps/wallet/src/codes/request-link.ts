@@ -1,9 +1,9 @@
 /**
  * A payment link stays in the URL until the user confirms it, so that it survives locking and reloading. Each step
  * replaces the link's history entry, so only one entry holds it. A tab that opened the same link several times has
- * several such entries, which a page cannot edit from afar. Session storage lists them, and each is cleared when shown.
+ * several such entries, and a page can edit only the current one. Session storage lists them, and each is cleared when shown.
  */
-import { currentVisit, type Route, route } from "@mobilecoin-ts/ui/route";
+import type { Route } from "@mobilecoin-ts/ui/route";
 import { addReturnUrl } from "./return-url.ts";
 
 const STEPS = ["/pay", "/pay/amount", "/pay/check"];
@@ -24,14 +24,13 @@ export function formatStep(path: string, code: string | undefined, returnUrl: UR
   return addReturnUrl(code === undefined ? path : `${path}?code=${encodeURIComponent(code)}`, returnUrl);
 }
 
-/** Records that the current history entry holds a link. Returns the payment's id if the link has been confirmed since. */
-export function trackLink(): string | undefined {
-  const code = readLinkedRequest(route.value);
-  const { id } = currentVisit.value;
+/** Records that a visit holds a link. Returns the payment's id if the link has been confirmed since. */
+export function trackLink(route: Route, visitId: string): string | undefined {
+  const code = readLinkedRequest(route);
   if (code === undefined) return undefined;
   return withSessionStorage((storage) => {
-    const paymentId = storage.getItem(CONFIRMED_PREFIX + id);
-    if (paymentId === null) storage.setItem(OPEN_PREFIX + id, readChecksum(code));
+    const paymentId = storage.getItem(CONFIRMED_PREFIX + visitId);
+    if (paymentId === null) storage.setItem(OPEN_PREFIX + visitId, readChecksum(code));
     return paymentId ?? undefined;
   });
 }

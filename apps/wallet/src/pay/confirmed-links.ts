@@ -1,4 +1,4 @@
-import { go, route } from "@mobilecoin-ts/ui/route";
+import { currentVisit, go, route } from "@mobilecoin-ts/ui/route";
 import { effect, type ReadonlySignal, signal } from "@preact/signals";
 import { trackLink } from "../codes/request-link.ts";
 import { addReturnUrl, readReturnUrl } from "../codes/return-url.ts";
@@ -12,7 +12,7 @@ export const isConfirmedLink: ReadonlySignal<boolean> = isConfirmed;
 /** Replaces each history entry of a confirmed link with the payment's status page, even while the wallet is locked. */
 export function watchConfirmedLinks(): void {
   const check = () => {
-    const paymentId = trackLink();
+    const paymentId = trackLink(route.value, currentVisit.value.id);
     isConfirmed.value = paymentId !== undefined;
     if (paymentId === undefined) return;
     go(addReturnUrl(statusPath(paymentId), readReturnUrl(route.value)), { replace: true });

@@ -48,7 +48,7 @@ export const messages = defineMessages("pay", {
   amountChangedAdvice: (requested: string, amount: string) =>
     `The request is for ${requested}, but you’re sending ${amount}.`,
   requestNote: (note: string) => `Their note: “${note}”`,
-  requestSite: "Their return link:",
+  requestSite: (host: string) => `Their return link: ${host}`,
   requestUnverified: "These details come from the requester. The wallet can’t verify them.",
   alreadyPaid: "You already sent a payment for this request",
   alreadyPaidAdvice: "Continue only if you want to send another payment, such as a remaining amount.",

@@ -37,10 +37,14 @@ function RequestNotice({ payee: { asked }, returnUrl }: PayeeNoticesProps) {
   return (
     <Notice title={title}>
       <div class="request-claims">
-        {note !== "" && <p>{messages.requestNote(note)}</p>}
-        {returnUrl !== undefined && (
+        {note !== "" && (
           <p>
-            {messages.requestSite} <Verbatim>{returnUrl.host}</Verbatim>
+            <Verbatim within={messages.requestNote}>{note}</Verbatim>
+          </p>
+        )}
+        {returnUrl !== undefined && (
+          <p class="request-site">
+            <Verbatim within={messages.requestSite}>{returnUrl.host}</Verbatim>
           </p>
         )}
         <p class="quiet small">{messages.requestUnverified}</p>

@@ -46,7 +46,6 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
         <FiatValue value={order.amount} tokenId={order.tokenId} />
       </div>
       <PayeeHead payee={order.payee} />
-      <PayeeNotices payee={order.payee} returnUrl={order.returnUrl} />
       {requested !== undefined && !isRequestedAmount(order.payee, order.amount, order.tokenId) && (
         <Notice tone="warning" title={messages.amountChanged}>
           {messages.amountChangedAdvice(requested, amount)}
@@ -58,6 +57,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
           order={{ id: order.id, value: order.amount, tokenId: order.tokenId }}
         />
       )}
+      <PayeeNotices payee={order.payee} returnUrl={order.returnUrl} />
       <ReviewFacts
         review={review}
         pays={{ value: order.amount, tokenId: order.tokenId, isToSelf: order.payee.address === code }}

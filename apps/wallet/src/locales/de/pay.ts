@@ -130,7 +130,7 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `Die Anfrage lautet auf ${requested}, aber du sendest ${amount}.`,
     requestNote: (note) => `Notiz zur Anfrage: „${note}“`,
-    requestSite: "Link zurück laut Anfrage:",
+    requestSite: (host) => `Link zurück laut Anfrage: ${host}`,
     requestUnverified: "Diese Angaben stammen vom Absender der Anfrage. Die Wallet kann sie nicht prüfen.",
     alreadyPaid: "Du hast für diese Anfrage bereits eine Zahlung gesendet",
     alreadyPaidAdvice: "Fahre nur fort, wenn du eine weitere Zahlung senden möchtest, etwa einen Restbetrag.",

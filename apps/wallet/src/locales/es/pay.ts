@@ -130,7 +130,7 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `La solicitud es de ${requested}, pero vas a enviar ${amount}.`,
     requestNote: (note) => `Su nota: “${note}”`,
-    requestSite: "Su enlace de regreso:",
+    requestSite: (host) => `Su enlace de regreso: ${host}`,
     requestUnverified: "Estos datos los indica quien solicita el pago. La billetera no puede verificarlos.",
     alreadyPaid: "Ya enviaste un pago para esta solicitud",
     alreadyPaidAdvice: "Continúa solo si quieres enviar otro pago, como un importe pendiente.",

@@ -131,7 +131,7 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `La demande est de ${requested}, mais vous envoyez ${amount}.`,
     requestNote: (note) => `Note du destinataire : « ${note} »`,
-    requestSite: "Lien de retour indiqué :",
+    requestSite: (host) => `Lien de retour indiqué : ${host}`,
     requestUnverified: "Ces informations proviennent du demandeur. Le portefeuille ne peut pas les vérifier.",
     alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
     alreadyPaidAdvice:

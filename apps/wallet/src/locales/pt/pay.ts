@@ -124,7 +124,7 @@ export const pay: Pick<
     amountChangedAdvice: (requested, amount) =>
       `A cobrança é de ${requested}, mas você vai enviar ${amount}.`,
     requestNote: (note) => `Descrição de quem cobrou: “${note}”`,
-    requestSite: "Link de retorno informado:",
+    requestSite: (host) => `Link de retorno informado: ${host}`,
     requestUnverified: "Estes dados vêm de quem cobrou. A carteira não pode verificá-los.",
     alreadyPaid: "Você já enviou um pagamento para esta cobrança",
     alreadyPaidAdvice: "Só continue se quiser enviar outro pagamento, como um valor restante.",
