@@ -61,7 +61,12 @@ export async function exchangeDay({
   const stop = new AbortController();
   const findViolations = (isFinal: boolean) => [
     ...world.violations,
-    ...audit(network.ledger.entries, records, (account) => schedule.operator.addressCount(account), isFinal),
+    ...audit(
+      network.ledger.entries,
+      records,
+      (account) => schedule.operator.countUsedAddresses(account),
+      isFinal,
+    ),
   ];
   /** Resolves when the run should end early. */
   const watch = async (): Promise<false> => {

@@ -8,6 +8,7 @@ import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
 import { Drills } from "./actors/drills.ts";
 import { FeedReader } from "./actors/feed-reader.ts";
 import { GuideProgram } from "./actors/guide-program.ts";
+import { welcomeBack, writeOldHistory } from "./actors/old-customers.ts";
 import { Operator } from "./actors/operator.ts";
 import { Overspender } from "./actors/overspender.ts";
 import { merge } from "./actors/signed-payments.ts";
@@ -21,6 +22,7 @@ import {
   COLD,
   EXCHANGE_ACCOUNTS,
   HOT,
+  OLD_CUSTOMERS,
   RESTRICTED_KEYS,
   THIEF,
   TOKENS,
@@ -129,6 +131,7 @@ export class Schedule {
           deposit(world, { party, subaddress: 0 }, { value: RESERVE, tokenId });
     }
     network.closeBlock();
+    writeOldHistory(world);
     await service.start();
     // The operator initially specifies a first block that is too late, and corrects it after the feed has advanced.
     await this.operator.repair(network.ledger.blockCount);
@@ -172,6 +175,7 @@ export class Schedule {
       this.#spread(Math.max(STORIES.length, Math.ceil(deposits / 50)), 2, (random, i) =>
         this.#biller.bill(random, i),
       ),
+      this.#spread(OLD_CUSTOMERS, 1, () => welcomeBack(world, operator)),
       this.#incidents(),
     ]);
   }

@@ -10,13 +10,18 @@ import {
   EXCHANGE_ACCOUNTS,
   FIRST_CUSTOMER,
   HOT,
+  OLD_CUSTOMERS,
   type Party,
+  RECOVERED,
   SWEEP_ADDRESS,
 } from "../world/parties.ts";
 import type { World } from "../world/world.ts";
 import { createInvoice } from "./biller.ts";
 
 const MAX_INITIAL_COLD_CUSTOMERS = 6;
+
+/** The accounts whose addresses are requested by customer number. The others have monitors. */
+const NUMBERED = [COLD, RECOVERED];
 
 const account = z.object({ id: z.string(), next_subaddress_index: u64 });
 const withAccount = z.object({ account }).transform((result) => result.account);
@@ -61,6 +66,11 @@ export class Operator {
     return this.#addresses.get(party) ?? FIRST_CUSTOMER;
   }
 
+  /** Returns the number of subaddresses that an account has ever used, even if they are not assigned yet. */
+  countUsedAddresses(party: Party): number {
+    return party === RECOVERED ? FIRST_CUSTOMER + OLD_CUSTOMERS : this.addressCount(party);
+  }
+
   pickCustomer(random: FuzzRandom, party: Party): number {
     const count = this.addressCount(party) - FIRST_CUSTOMER;
     // Half of the activity comes from a few customers, so that their deposits and withdrawals share blocks.
@@ -75,11 +85,11 @@ export class Operator {
           party,
           party === COLD ? coldFirstBlock : 0n,
         );
-        if (party === COLD || next >= this.addressCount(party)) return true;
+        if (NUMBERED.includes(party) || next >= this.addressCount(party)) return true;
         await this.#world.api.rpc("v2", "assign_address_for_account", { account_id: id }, anything);
         return undefined;
       });
-      await (party === COLD ? this.#requestAddresses(party) : this.#addMonitor(party));
+      await (NUMBERED.includes(party) ? this.#requestAddresses(party) : this.#addMonitor(party));
     }
     for (const bill of this.#world.records.bills) await createInvoice(this.#world, bill);
   }
@@ -88,6 +98,13 @@ export class Operator {
   async addCustomer(): Promise<void> {
     this.#addresses.set(COLD, this.addressCount(COLD) + 1);
     await this.repair();
+  }
+
+  /** Assigns the address of the recovered account's next old customer. */
+  async assignOldAddress(): Promise<void> {
+    this.#addresses.set(RECOVERED, this.addressCount(RECOVERED) + 1);
+    await this.#requestAddresses(RECOVERED);
+    this.#world.count("oldAddresses");
   }
 
   async reimport(party: Party): Promise<void> {
@@ -179,7 +196,9 @@ export class Operator {
     const { viewPrivateKey, spendPublicKey } = party.key.viewAccountKey();
     const options = {
       first_block_index: firstBlock,
-      [party === COLD ? "subaddress_index_limit" : "next_subaddress_index"]: BigInt(this.addressCount(party)),
+      [NUMBERED.includes(party) ? "subaddress_index_limit" : "next_subaddress_index"]: BigInt(
+        this.addressCount(party),
+      ),
     };
     const viewKeys = {
       view_private_key: bytesToHex(viewPrivateKey.toBytes()),

@@ -17,6 +17,7 @@ import { checkEvents } from "./check-events.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
 import { checkMoves } from "./check-moves.ts";
+import { checkOldBalances, checkOldPayouts } from "./check-old-customers.ts";
 import { checkSettlements } from "./check-settlements.ts";
 import { checkStatements } from "./check-statements.ts";
 import { checkSweeps } from "./check-sweeps.ts";
@@ -50,6 +51,8 @@ export function audit(
     ...label("wrongInvoice", checkInvoices(transactions, records)),
     ...label("wrongInvoice", checkMoves(transactions, records, isFinal)),
     ...label("wrongSweep", checkSweeps(transactions, records)),
+    ...label("wrongBalance", checkOldBalances(transactions, records)),
+    ...label("wrongPayout", checkOldPayouts(transactions, records)),
     ...label("wrongEvent", checkEvents(transactions, records)),
     ...label("wrongStatement", checkStatements(transactions, records)),
     ...label("wrongPayout", checkCancellations(transactions, records)),

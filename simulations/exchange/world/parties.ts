@@ -38,6 +38,9 @@ export const COLD = party("cold", 2);
 export const OUTSIDE = party("outside", 3);
 /** The account that is swept to cold storage. */
 export const SHOP = party("shop", 7);
+/** The account that was recovered from its phrase. Its old customers' addresses are assigned again while it trades. */
+export const RECOVERED = party("recovered", 8);
+export const OLD_CUSTOMERS = 6;
 export const THIEF = party("thief", 4);
 
 /**
@@ -68,7 +71,13 @@ export const RESTRICTED_KEYS: readonly RestrictedKey[] = [
 /** A key whose limit is so low that the fee of a cancellation matters. Sweeps spend only the account's other token. */
 export const PETTY_CASH_KEY: RestrictedKey = { account: SHOP, dailyLimits: [undefined, 350n] };
 
-export const EXCHANGE_ACCOUNTS = [HOT, COLD, SHOP, ...RESTRICTED_KEYS.map(({ account }) => account)];
+export const EXCHANGE_ACCOUNTS = [
+  HOT,
+  COLD,
+  SHOP,
+  RECOVERED,
+  ...RESTRICTED_KEYS.map(({ account }) => account),
+];
 
 /** The address to which the shop's account is swept. */
 export const SWEEP_ADDRESS = b58(addressOf(COLD, 0));

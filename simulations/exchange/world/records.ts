@@ -135,6 +135,9 @@ export class Records {
   /** The withdrawal events, by id. */
   readonly withdrawalEvents = new Map<string, WithdrawalEvent>();
   readonly backupReports: BackupReport[] = [];
+  readonly unspentReports: UnspentReport[] = [];
+  /** The values of the recovered account's payouts that the service has reported as paid. They are all different. */
+  readonly recoveredPayouts: bigint[] = [];
   readonly statements: Statement[] = [];
   /** The public keys of the outputs of the hot account's merges. */
   readonly merges = new Set<string>();
@@ -147,6 +150,12 @@ export class Records {
 
 function nameOf(customer: number, tokenId: bigint): string {
   return `customer ${customer} in token ${tokenId}`;
+}
+
+/** The recovered account's unspent funds in token 0, when it had scanned `blockCount` blocks. */
+interface UnspentReport {
+  readonly blockCount: number;
+  readonly value: bigint;
 }
 
 /** The hot account's `backup_only_per_token`, which must be true at some block count from `minBlocks` to `maxBlocks`. */
