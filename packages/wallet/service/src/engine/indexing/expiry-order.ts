@@ -91,8 +91,9 @@ export class ExpiryOrder {
     return this.#save(this.#clock, rows, now + POSTPONEMENT - 1);
   }
 
+  /** Returns the error for an unusable position. New blocks cannot make it valid, so only a scanning account causes a wait. */
   #reject(reason: string): WalletServiceError {
-    return findReasonToWait(this.#readStatus()) ?? cannotResume(reason);
+    return findReasonToWait({ ...this.#readStatus(), hasCompleteFeeds: true }) ?? cannotResume(reason);
   }
 
   async #raiseHorizon(horizon: number): Promise<void> {

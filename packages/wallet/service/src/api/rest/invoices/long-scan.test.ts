@@ -136,7 +136,10 @@ test.for([
   expect(await startingCursor(source, cursor, true)).toBeUndefined();
 
   await engine.removeAccount(other.id);
-  await expect(startingCursor(source, cursor, true)).rejects.toMatchObject(waiting);
+  await expect(startingCursor(source, cursor, false)).rejects.toMatchObject(waiting);
+  // Only a scan that finds deposits or withdrawals can make a cursor valid.
+  if (cursor.endsWith(UNKNOWN_SET))
+    await expect(startingCursor(source, cursor, true)).rejects.toMatchObject(waiting);
   stalled.mockRestore();
   await advance(1);
   await expect(startingCursor(source, cursor, false)).rejects.toMatchObject({
