@@ -370,21 +370,23 @@ test("a late address is checked in the background, while its account and the oth
     await using service = await start(verified);
     await service.listDeposits();
     await service.engine.accounts[0]?.assignAddress("", 1042n);
-    await expect.poll(service.listDeposits, PATIENTLY).toEqual([2n * MOB, 30n * MOB]);
+    await expect.poll(() => service.engine.reads.deposits(), PATIENTLY).toHaveLength(2);
   }
   await using service = await start(verified);
-  await service.listDeposits();
+  await expect.poll(() => service.engine.syncStatus.isReady, PATIENTLY).toBe(true);
   stallBlock(verified, 2n);
   await reached;
   const account = service.engine.accounts[0]!;
   expect(account.recovery).toBeDefined();
+  expect(service.engine.syncStatus).toMatchObject({ state: "scanning", isReady: true });
   expect(account.balances().get(0n)).toMatchObject({ unspent: 2n * MOB, unverified: 30n * MOB });
 
   // The smaller payment could be the old output's change, if its block had that output's key image.
   network.fund(accountKey.subaddress(1042n), [3n * MOB]);
   network.fund(other.defaultSubaddress, [4n * MOB]);
   const deposits = [2n * MOB, 30n * MOB, 3n * MOB, 4n * MOB];
-  await expect.poll(async () => (await service.listDeposits()).sort(), PATIENTLY).toEqual(deposits.sort());
+  const listValues = async () => (await service.engine.reads.deposits()).map(({ amount }) => amount.value);
+  await expect.poll(async () => (await listValues()).sort(), PATIENTLY).toEqual(deposits.sort());
   const withdraw = (key: string, amount: `${number} MOB`) =>
     service.api.withdrawals.create({ ...describeWithdrawal(account.id, stranger, key), amount });
   await expect(withdraw("uncovered", "40 MOB")).rejects.toMatchObject({ code: "InsufficientFunds" });

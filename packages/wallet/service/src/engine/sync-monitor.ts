@@ -28,6 +28,8 @@ export interface SyncProgress {
   readonly accounts: readonly { readonly scannedBlockCount: bigint; readonly isInStep: boolean }[];
   /** The accounts in a long scan. They delay `isReady`, and delay `isServing` only if they are also in `accounts`. */
   readonly scanning?: SyncProgress["accounts"];
+  /** Whether a balance lacks old outputs whose spends are being checked. That affects only `state` and `isSynced`. */
+  readonly hasSpendChecks?: boolean;
   /** Whether some outputs have not yet been processed for the deposit feed. */
   readonly hasBacklog: boolean;
   /** Whether part of that backlog has been received, and may be deposits that the feed lacks. */
@@ -119,7 +121,7 @@ export class SyncMonitor {
     // Reaching the target also counts as catching up, because Fog may always be a block behind on a busy network.
     this.#hasCaughtUp ||= state === "synced" || (hasReachedTarget && hasResponse && !hasBacklog);
     const areOthersSynced = state === "synced";
-    if (areOthersSynced && scanning.length > 0) state = "scanning";
+    if (areOthersSynced && (scanning.length > 0 || progress.hasSpendChecks)) state = "scanning";
     const isSynced = state === "synced";
     const isKeepingUp = lagMs <= MAX_LAG_MS && blocksBehind <= MAX_BLOCKS_BEHIND && !isRescanning;
     const isFailing = now - (progress.failingSince ?? now) > MAX_LAG_MS;

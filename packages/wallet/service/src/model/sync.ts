@@ -27,7 +27,7 @@ export type SyncState =
   | "ledgerMismatch"
   /** The service cannot write to its database, for example because the disk is full. */
   | "storeUnavailable"
-  /** The blocks are available, but an account or the deposit feed has not processed all of them. */
+  /** The blocks are available, but an account or the deposit feed has not processed all of them, or old outputs are being checked. */
   | "scanning";
 
 /** Describes how current the service's data is. */

@@ -88,6 +88,15 @@ test.for([
   expect(archive.reads).toEqual(reads);
 });
 
+test("an output whose later blocks are all in the log needs no scan", async () => {
+  const { ledger, open } = await setUp();
+  ledger.fund(account.subaddress(6000n), [1n]);
+  const source = await open();
+  (source.outputs as WalletState).dropKeyImageLog();
+  source.lookAt(6000n);
+  expect(source.outputs.spendable()).toHaveLength(1);
+});
+
 test("a request joins the pass, and needs a second one only if it starts behind it", async () => {
   const { archive, open } = await setUp({ 4: 0 });
   const source = await open();
@@ -128,6 +137,7 @@ test("a sync finds the spend of an output that is being checked", async () => {
   ledger.append([], [txos[0]!.keyImage]);
   await source.sync({});
   expect(listSpends(source)).toEqual([12n]);
+  expect(outputs.spendChecks.hasKeyImage(txos[0]!.keyImage)).toBe(false);
   expect([11n, 12n].map((index) => outputs.awaitsSpendIn(index))).toEqual([true, false]);
   expect([0n, 1n].map((tokenId) => outputs.listChecking(tokenId).length)).toEqual([1, 0]);
 });
@@ -154,13 +164,13 @@ test("a signer's key images are checked once, and survive a restart", async () =
 test("checks share the scan that completes an import", async () => {
   const { ledger, archive, txos, open } = await setUp({ 5: 1, 8: 0 });
   const source = await open(account, undefined, 2n);
-  source.lookAt({ from: 5001n, to: 5003n });
+  source.lookAt(5001n);
   // The account has not applied this block yet.
   ledger.append([], [txos[2]!.keyImage]);
-  archive.onRead = (index) => index === 12n && source.lookAt(5000n);
+  archive.onRead = (index) => index === 6n && source.lookAt({ from: 5000n, to: 5003n });
   await scan(source, 0n);
   expect(archive.reads.filter((index) => index === 6n)).toHaveLength(1);
-  expect(listSpends(source)).toEqual([5n, undefined]);
+  expect(listSpends(source)).toEqual([5n]);
   await source.sync({});
   await scan(source, 0n);
   expect(listSpends(source)).toEqual([8n, 5n, 12n]);

@@ -418,7 +418,12 @@ export class AccountWallet {
 
   /** Whether the background scan of old verified blocks has work. Syncs and payments continue meanwhile. */
   get isScanning(): boolean {
-    return this.#hasScanStarted || this.skipsBlocks || this.#spendChecks.size > 0;
+    return this.#hasScanStarted || this.skipsBlocks || this.hasSpendChecks;
+  }
+
+  /** Whether the balances lack old outputs that may be unspent. */
+  get hasSpendChecks(): boolean {
+    return this.#spendChecks.size > 0;
   }
 
   /** Returns whether the background scan has yet to show whether an output was spent. */
