@@ -83,6 +83,7 @@ test("a reader that replays old expiries passes a rescanning account, and receiv
   const between = await order(other.id, 11);
   const second = await order(slow.id, 12);
   const last = await order(other.id, 100);
+  const cursors: string[] = [];
   const follow = (cursor?: string) => async () => {
     const ids: string[] = [];
     // Each read has a new source, as after a restart.
@@ -91,6 +92,7 @@ test("a reader that replays old expiries passes a rescanning account, and receiv
       if (item === undefined) return ids;
       expect(JSON.parse(item.json).invoice.state).toBe("expired");
       cursor = item.cursor;
+      cursors.push(cursor);
       ids.push(item.id.replace("invoice_expiry_", ""));
     }
   };
@@ -112,6 +114,8 @@ test("a reader that replays old expiries passes a rescanning account, and receiv
   expect(await replay()).toEqual([last.id]);
   expect(await replay()).toEqual([]);
   expect(await readCurrent()).toEqual([last.id]);
+  // Both readers are at the same position again.
+  expect(cursors.at(-2)).toBe(cursors.at(-1));
 });
 
 const UNKNOWN_SET = `5.${"0".repeat(32)}`;
