@@ -88,12 +88,13 @@ test.for([
   expect(archive.reads).toEqual(reads);
 });
 
-test("an output whose later blocks are all in the log needs no scan", async () => {
+test("a key image needs no scan if the log has every block after its output", async () => {
   const { ledger, open } = await setUp();
-  ledger.fund(account.subaddress(6000n), [1n]);
-  const source = await open();
+  ledger.fund(account.subaddress(5000n), [1n]);
+  const source = await open(view);
   (source.outputs as WalletState).dropKeyImageLog();
-  source.lookAt(6000n);
+  const txOutPublicKey = source.outputs.unverified.at(-1)!.txOut.publicKey;
+  await source.verify!([{ txOutPublicKey, keyImage: new Uint8Array(32).fill(9) }], undefined);
   expect(source.outputs.spendable()).toHaveLength(1);
 });
 
