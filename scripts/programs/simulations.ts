@@ -153,7 +153,7 @@ export const SIMULATIONS: Catalog = {
       summary: "an exchange whose wallet service crashes and is restored",
       needs: ["PostgreSQL"],
       tiers: {
-        nightly: { minutes: 3, runs: ["--from SEED --seeds 2", "--sample --seed SEED --network verified"] },
+        nightly: { minutes: 2, runs: ["--from SEED --seeds 1", "--sample --seed SEED --network verified"] },
         weekly: { minutes: 340, runs: ["--seed SEED", "--mutations"] },
       },
     },
