@@ -312,7 +312,7 @@ export interface ServiceAccount extends AccountLists {
   assignAddress(comment?: string, index?: bigint): Promise<AssignedAddress>;
   /**
    * Tracks past and future payments to these subaddresses without assigning them. If `firstBlockIndex` is earlier than
-   * the account's first block, the ledger is rescanned from there.
+   * the account's first block, the ledger is rescanned from there. With verified blocks, the background scan does that.
    *
    * @throws WalletServiceError `InvalidArgument` if the range is invalid, or the service cannot search it.
    */

@@ -9,12 +9,17 @@ export type TxoStatus = "created" | "orphaned" | "pending" | "secreted" | "spent
  */
 export type TokenBalance = Readonly<
   Record<"maxSpendable" | "unverified" | "unspent" | "pending" | "spent" | "secreted" | "orphaned", bigint>
->;
+> & {
+  /** @internal The part of `unverified` that the background scan is checking. Absent if it is zero. */
+  readonly checking?: bigint;
+};
 
 /** An output that an account received or created. */
 export interface Txo {
   readonly id: string;
   readonly status: TxoStatus;
+  /** @internal Whether the output is `unverified` because the background scan has yet to show whether it was spent. */
+  readonly isChecking?: boolean;
   readonly amount: Amount;
   readonly txOut: TxOut;
   /** The id of the receiving account. Undefined for outputs sent to others. */

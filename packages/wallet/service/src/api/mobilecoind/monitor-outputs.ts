@@ -43,6 +43,20 @@ export async function balanceOf(
   return balance === undefined ? 0n : balance.unspent + balance.pending;
 }
 
+/** Returns the first block for which the monitor's outputs and spends may be incomplete. */
+export async function findNextBlock(engine: WalletEngine, monitor: Monitor): Promise<bigint> {
+  const { id, coverage, recovery, nextBlockIndex } = engine.account(monitor.accountId);
+  const { firstBlock } = monitor;
+  if (nextBlockIndex < firstBlock) return firstBlock;
+  if (recovery === undefined) return nextBlockIndex;
+
+  if (coverage.kind === "fromBlock" && coverage.firstBlock > firstBlock) return firstBlock;
+  const unverified = engine.reads.txos(id, { status: "unverified", minReceivedBlockIndex: firstBlock });
+  for await (const { subaddressIndex, receivedBlockIndex = firstBlock } of unverified)
+    if (isWatched(monitor, subaddressIndex) && receivedBlockIndex < nextBlockIndex) return receivedBlockIndex;
+  return nextBlockIndex;
+}
+
 async function listUnspent(
   { reads }: WalletEngine,
   monitor: Monitor,

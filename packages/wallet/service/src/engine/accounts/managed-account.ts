@@ -314,12 +314,17 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     await this.#queue.run(async () => {
       this.#tracked.add(range);
       const lookedAt = withRange(this.#record.lookedAt, range);
-      if (firstBlock < this.scanStart) {
-        const earlier = firstBlock < this.firstBlockIndex && { firstBlockIndex: firstBlock };
-        return this.#rescan({ ...earlier, lookedAt, startingBlock: firstBlock });
-      }
+      const { scanStart } = this;
+      const firstBlockIndex = findEarliest(firstBlock, this.firstBlockIndex);
+      if (firstBlock < scanStart && !this.#context.ledger.verifiesBlocks)
+        return this.#rescan({ firstBlockIndex, lookedAt, startingBlock: firstBlock });
+
       for (const part of this.#tracked.split([range])) this.#opened.lookAt(part);
-      if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
+      if (firstBlock < scanStart) {
+        // A first block before the starting block makes a restart continue the scan.
+        await this.#change({ firstBlockIndex, lookedAt, startingBlock: scanStart });
+        this.#opened.scanFrom(firstBlock);
+      } else if (lookedAt !== this.#record.lookedAt) await this.#change({ lookedAt });
       await this.#context.writer.flush();
     });
   }
@@ -363,8 +368,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   unsyncedTxos(): readonly UnsyncedTxo[] {
-    const unsynced = this.#opened.txos.unverified.filter((txo) => !this.#opened.isChecking(txo));
-    return unsynced.map((txo) => ({
+    return this.#opened.txos.unverified.map((txo) => ({
       txOutPublicKey: txo.txOut.publicKey,
       subaddress: txo.subaddressIndex ?? 0n,
     }));

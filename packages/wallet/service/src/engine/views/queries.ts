@@ -300,7 +300,13 @@ export class Queries {
     const names = found.map(({ txo }) => bytesToHex(txo.txOut.publicKey));
     const created = yield* this.logs.findCreated(names);
     return found.map(({ account, txo }, i) =>
-      receivedTxo(account, txo, account.opened.txos.statusOf(txo), created.get(names[i]!)),
+      receivedTxo(
+        account,
+        txo,
+        account.opened.txos.statusOf(txo),
+        created.get(names[i]!),
+        account.opened.isChecking(txo),
+      ),
     );
   }
 

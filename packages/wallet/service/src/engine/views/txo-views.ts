@@ -13,6 +13,7 @@ export function receivedTxo(
   txo: OwnTxo,
   status: TxoStatus,
   created?: CreatedOutput,
+  isChecking = false,
 ): Txo {
   const { txOut, amount, memoPayload } = txo;
   let id: string | undefined;
@@ -22,6 +23,7 @@ export function receivedTxo(
       return id;
     },
     status,
+    ...(isChecking && { isChecking }),
     amount: { value: amount.value, tokenId: amount.tokenId },
     txOut,
     accountId,

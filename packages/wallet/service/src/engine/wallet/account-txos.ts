@@ -22,12 +22,15 @@ export class AccountTxos {
   /** The number of pending payments that hold each hex key. */
   readonly #holders = new Map<string, number>();
   readonly #isViewOnly: boolean;
+  readonly #isChecking: (txo: OwnTxo) => boolean;
   readonly #all: BalanceSheet;
   readonly #bySubaddress = new Map<bigint, BalanceSheet>();
   readonly #onInvoices = new Set<OwnTxo>();
   readonly #invoiceFunds = new Map<bigint, bigint>();
 
-  constructor(isViewOnly: boolean) {
+  /** @param isChecking Returns whether the background scan has yet to show whether an output was spent. */
+  constructor(isViewOnly: boolean, isChecking: (txo: OwnTxo) => boolean) {
+    this.#isChecking = isChecking;
     this.#isViewOnly = isViewOnly;
     this.#all = new BalanceSheet(isViewOnly);
   }
@@ -43,10 +46,17 @@ export class AccountTxos {
       if (txo.keyImage) this.#keyImages.delete(bytesToHex(txo.keyImage));
       return;
     }
-    const held = { txo, category: state !== "orphaned" && this.isHeld(txo) ? "pending" : state } as const;
+    const free = state === "unverified" && this.#isChecking(txo) ? "checking" : state;
+    const held = { txo, category: state !== "orphaned" && this.isHeld(txo) ? "pending" : free } as const;
     this.#txos.set(name, held);
     if (txo.keyImage) this.#keyImages.set(bytesToHex(txo.keyImage), name);
     this.#count(held, "add");
+  }
+
+  /** Records that an output's spend check has started. The wallet does not report that as a change of the output. */
+  noteCheck(publicKey: Uint8Array): void {
+    const held = this.#txos.get(bytesToHex(publicKey));
+    if (held?.category === "unverified") this.put(held.txo);
   }
 
   /** Finds an output by its 32-byte public key or key image. */
@@ -54,7 +64,7 @@ export class AccountTxos {
     return this.#find(bytesToHex(key))?.txo;
   }
 
-  /** Returns the outputs whose key images are unknown and that no payment spends, in ledger order. */
+  /** Returns the outputs whose key images a signer has yet to supply and that no payment spends, in ledger order. */
   get unverified(): readonly OwnTxo[] {
     const found = [...this.#txos.values()].filter(({ category }) => category === "unverified");
     return found.map(({ txo }) => txo).sort((a, b) => Number(a.globalIndex - b.globalIndex));

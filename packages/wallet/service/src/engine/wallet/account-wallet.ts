@@ -113,8 +113,8 @@ export interface OpenedAccount extends AddressOwner {
 
 /** An account's SDK wallet. It passes every change that the wallet reports on to the unspent outputs and the tables. */
 export class AccountWallet {
-  readonly owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock">;
-  /** Whether a background scan has yet to add the blocks that release 0.8 skipped, which may contain any payment. */
+  owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock">;
+  /** Whether a background scan has yet to add earlier blocks, such as those that release 0.8 skipped. They may contain any payment. */
   skipsBlocks: boolean;
   readonly wallet: OpenWallet;
   readonly txos: AccountTxos;
@@ -158,7 +158,7 @@ export class AccountWallet {
     this.owner = owner;
     this.wallet = wallet;
     this.skipsBlocks = this.scanStart > owner.firstBlock;
-    this.txos = new AccountTxos(!(owner.keys instanceof AccountKey));
+    this.txos = new AccountTxos(!(owner.keys instanceof AccountKey), (txo) => this.isChecking(txo));
     this.#context = context;
     this.savedBlockCount = wallet.blockCount;
     this.isFirstSync = wallet.blockCount === 0n || totals.outputSource === "";
@@ -437,18 +437,28 @@ export class AccountWallet {
 
   /** Starts the background scan if it has work. If it is running already, it includes that work. */
   startScan(): void {
+    for (const { txOutPublicKey } of this.#spendChecks.list()) this.txos.noteCheck(txOutPublicKey);
     if (this.#hasScanStarted || !this.isScanning) return;
     this.#hasScanStarted = true;
     if (!this.skipsBlocks) void this.#recoveries.run(() => this.#awaitMoreAddresses());
     this.recover(async () => {
       await this.#syncs.run(() => this.#reconcileFailures());
-      this.skipsBlocks = false;
-      this.deposits.noteScan(undefined);
+      // `scanFrom` may have lowered the first block during the scan.
+      this.skipsBlocks = this.scanStart > this.owner.firstBlock;
+      if (!this.skipsBlocks) this.deposits.noteScan(undefined);
       this.#needsSync = true;
       this.#context.onActivity(this.owner.id);
       this.#hasScanStarted = false;
       this.startScan();
     }, this.owner.firstBlock);
+  }
+
+  /** Makes the background scan add the verified blocks from a block before `scanStart`. */
+  scanFrom(firstBlock: bigint): void {
+    this.owner = { ...this.owner, firstBlock: findEarliest(firstBlock, this.owner.firstBlock) };
+    this.skipsBlocks = true;
+    this.deposits.noteScan(0n);
+    this.startScan();
   }
 
   /** The background scan's last failure, until the scan advances again. */

@@ -57,9 +57,10 @@ export class BalanceSheet {
     { spent, secreted } = { spent: 0n, secreted: 0n },
   ): TokenBalance {
     const { sums, spendable } = this.#tokens.get(tokenId) ?? emptySums();
-    const { unverified, unspent, pending, orphaned } = sums;
+    const { unverified, checking, unspent, pending, orphaned } = sums;
     return {
-      unverified,
+      unverified: unverified + checking,
+      ...(checking > 0n && { checking }),
       unspent,
       pending,
       spent,
@@ -84,6 +85,6 @@ export class BalanceSheet {
 }
 
 function emptySums(): TokenSums {
-  const sums = { unverified: 0n, unspent: 0n, pending: 0n, orphaned: 0n };
+  const sums = { unverified: 0n, checking: 0n, unspent: 0n, pending: 0n, orphaned: 0n };
   return { sums, spendable: new SortedValues() };
 }

@@ -27,7 +27,7 @@ const balanceModel = object({
 });
 
 function balanceOf({ heights }: WalletEngine, account: ServiceAccount, balances = account.balances()) {
-  const balance = mobBalance(balances, account.kind);
+  const balance = mobBalance(balances);
   return {
     networkBlockHeight: heights.network,
     localBlockHeight: heights.local,
@@ -129,7 +129,7 @@ export const accountMethodsV1 = [
       }),
     },
     run({ engine }) {
-      const balances = engine.accounts.map((account) => mobBalance(account.balances(), account.kind));
+      const balances = engine.accounts.map((account) => mobBalance(account.balances()));
       const sum = (name: keyof (typeof balances)[number]) =>
         balances.reduce((total, one) => total + one[name], 0n);
       return {

@@ -1,5 +1,5 @@
 import { type Amount, MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
-import type { ServiceAccount, TokenBalance } from "../../../model/engine.ts";
+import type { TokenBalance } from "../../../model/engine.ts";
 
 const EMPTY_BALANCE: TokenBalance = {
   maxSpendable: 0n,
@@ -16,14 +16,14 @@ export function inMob(value: bigint): Amount {
   return { value, tokenId: MOB_TOKEN_ID };
 }
 
-/**
- * Returns the MOB balance as v1 reports it. A view-only account's unverified outputs count as unspent. Those of an account
- * with a spend key do not, because their spends are still being checked.
- */
+/** Returns the MOB balance as v1 reports it. Unverified outputs are unspent, or pending while their spends are being checked. */
 export function mobBalance(
   balances: ReadonlyMap<bigint, TokenBalance>,
-  kind: ServiceAccount["kind"],
-): Omit<TokenBalance, "unverified"> {
-  const { unverified, ...balance } = balances.get(MOB_TOKEN_ID) ?? EMPTY_BALANCE;
-  return kind === "viewOnly" ? { ...balance, unspent: balance.unspent + unverified } : balance;
+): Omit<TokenBalance, "unverified" | "checking"> {
+  const { unverified, checking = 0n, ...balance } = balances.get(MOB_TOKEN_ID) ?? EMPTY_BALANCE;
+  return {
+    ...balance,
+    unspent: balance.unspent + unverified - checking,
+    pending: balance.pending + checking,
+  };
 }

@@ -1,4 +1,4 @@
-import type { ServiceAccount, Txo, TxoStatus } from "../../../model/engine.ts";
+import type { ServiceAccount, Txo } from "../../../model/engine.ts";
 import {
   bool,
   constant,
@@ -19,10 +19,13 @@ export const accountV1Model = model(
 );
 
 /**
- * Converts an output status to its v1 name. v1 has no `unverified` or `created` status, so it reports both as unspent.
+ * Converts an output status to its v1 name. v1 has no `unverified` or `created` status, so it reports both as unspent,
+ * but an output whose spend is being checked is pending.
  */
-const txoStatusV1 = (status: TxoStatus) =>
-  `txo_status_${status === "unverified" || status === "created" ? "unspent" : status}`;
+function txoStatusV1({ status, isChecking }: Txo): string {
+  if (isChecking) return "txo_status_pending";
+  return `txo_status_${status === "unverified" || status === "created" ? "unspent" : status}`;
+}
 
 /** Serializes an output. Some members are constant because full-service never sets them. */
 export const txoV1Model = model(
@@ -56,7 +59,7 @@ export const txoV1Model = model(
     accountStatusMap:
       txo.accountId === undefined
         ? []
-        : [[txo.accountId, { txoType: "txo_type_received", txoStatus: txoStatusV1(txo.status) }] as const],
+        : [[txo.accountId, { txoType: "txo_type_received", txoStatus: txoStatusV1(txo) }] as const],
     subaddressIndex: txo.subaddressIndex,
     keyImage: txo.keyImage,
     confirmation: txo.confirmationNumber,

@@ -8,7 +8,7 @@ import { accountKeyFromApi, accountKeyToApi } from "../../shared/proposals/api-m
 import { unspentTxOutToApi } from "../../shared/proposals/unspent-tx-out.ts";
 import type { Daemon } from "../daemon.ts";
 import { isWatched } from "../monitor.ts";
-import { balanceOf, type OutputFilter, unspentOutputs } from "../monitor-outputs.ts";
+import { balanceOf, findNextBlock, type OutputFilter, unspentOutputs } from "../monitor-outputs.ts";
 import { call, rpc, unrestricted } from "./calls.ts";
 
 const MAX_U64 = (1n << 64n) - 1n;
@@ -34,16 +34,14 @@ export const monitorCalls = [
     return { monitorIdList: (await daemon.opened()).monitors.list.map(({ id }) => id) };
   }),
   call(rpc.getMonitorStatus, unrestricted("export"), async ({ monitorId }, daemon) => {
-    const { monitors } = await daemon.opened();
+    const { engine, monitors } = await daemon.opened();
     const monitor = monitors.get(monitorId);
     const { firstSubaddress, numSubaddresses, firstBlock } = monitor;
-    const { nextBlockIndex } = monitors.accountOf(monitor);
-    const isWaiting = nextBlockIndex < firstBlock;
     return {
       status: {
         accountKey: accountKeyToApi(monitors.keyOf(monitor)),
         ...{ firstSubaddress, numSubaddresses, firstBlock },
-        nextBlock: isWaiting ? firstBlock : nextBlockIndex,
+        nextBlock: await findNextBlock(engine, monitor),
       },
     };
   }),
@@ -80,8 +78,9 @@ export const monitorCalls = [
     if (block < monitor.firstBlock) {
       throw failed("BlockIndexTooSmall", `the monitor starts at block ${monitor.firstBlock}`);
     }
-    if (block >= account.nextBlockIndex) {
-      throw failed("BlockNotYetProcessed", `the next block to be processed is ${account.nextBlockIndex}`);
+    const nextBlock = await findNextBlock(engine, monitor);
+    if (block >= nextBlock) {
+      throw failed("BlockNotYetProcessed", `the next block to be processed is ${nextBlock}`);
     }
     const toApi = (direction: ProcessedTxOutDirection) => (txo: Txo) => {
       const { txOut, keyImage, amount, subaddressIndex = 0n } = txo;
