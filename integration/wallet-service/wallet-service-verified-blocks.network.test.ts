@@ -13,6 +13,8 @@ import { startWalletService } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { fakeArchive, fakePeer } from "../../packages/node/ledger-sync/src/testing/fake-sources.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { findNextBlock } from "../../packages/wallet/service/src/api/mobilecoind/monitor-outputs.ts";
+import { Monitors } from "../../packages/wallet/service/src/api/mobilecoind/monitors.ts";
 import { ManagedAccount } from "../../packages/wallet/service/src/engine/accounts/managed-account.ts";
 import { connectVerified } from "../../testkit/network/verified-blocks.ts";
 import { TestFog } from "../fog/test-fog.ts";
@@ -352,14 +354,90 @@ test("an adoption stops on a signal, and the scans of old accounts do not delay 
     .toMatchObject({ state: "scanning", isReady: false, isServing: true });
 });
 
+/** Adds more key images than a wallet keeps in memory, so that the earlier outputs need a spend check. */
+function ageOutputs(network: MemoryFogNetwork, stranger: PublicAddress): void {
+  const createKeyImage = () => crypto.getRandomValues(new Uint8Array(32));
+  network.append([], Array.from({ length: 2048 }, createKeyImage));
+  network.fund(stranger, [1n]);
+}
+
+/** Calls a method of JSON-RPC v1, and returns its result. */
+async function callV1(url: string, method: string, params: object): Promise<unknown> {
+  const response = await fetch(`${url}/wallet`, {
+    method: "POST",
+    headers: { "content-type": "application/json", "x-api-key": apiKey },
+    body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
+  });
+  return response.json();
+}
+
+test("a view-only account's output is not spendable or unspent while its key image is checked", async () => {
+  const { network, stranger, verified, start } = await setUp();
+  const key = AccountKey.random();
+  network.fund(key.defaultSubaddress, [30n * MOB]);
+  ageOutputs(network, stranger);
+  await using signer = await openWallet({ account: key, network });
+  await signer.sync();
+  const { txOut, keyImage } = signer.owned().unspent()[0]!;
+  await using service = await start(verified);
+  const account = await service.engine.importAccount({ viewAccountKey: key.viewAccountKey() });
+  await service.listDeposits();
+  const readV1 = (method: string) => callV1(service.url, method, { account_id: account.id });
+  const expectV1 = async (status: "unspent" | "pending") => {
+    const balance = { unspent_pmob: "0", pending_pmob: "0", [`${status}_pmob`]: `${30n * MOB}` };
+    expect(await readV1("get_balance_for_account")).toMatchObject({ result: { balance } });
+    expect(JSON.stringify(await readV1("get_txos_for_account"))).toContain(`txo_status_${status}`);
+  };
+  await expectV1("unspent");
+
+  const { release } = stallBlock(verified, 2n);
+  await account.acceptKeyImages([{ txOutPublicKey: txOut.publicKey, keyImage }]);
+  expect(account.unsyncedTxos()).toEqual([]);
+  expect(account.balances().get(0n)).toMatchObject({ maxSpendable: 0n, unverified: 30n * MOB });
+  await expectV1("pending");
+  const payees = [{ to: stranger, amount: { value: MOB, tokenId: 0n } }];
+  const [txo] = await Array.fromAsync(service.engine.reads.txos(account.id, {}));
+  await expect(account.build({ payees })).rejects.toMatchObject({ code: "NotSynced" });
+  await expect(account.build({ payees, inputs: [txo!.id] })).rejects.toMatchObject({ code: "NotSynced" });
+
+  release();
+  await expect.poll(() => account.recovery, PATIENTLY).toBeUndefined();
+  await expectV1("unspent");
+});
+
+test("a monitor with an earlier first block joins the background scan, also after a restart", async () => {
+  const { network, stranger, verified, start } = await setUp();
+  const accountKey = AccountKey.random();
+  network.fund(accountKey.subaddress(7n), [30n * MOB]);
+  network.fund(stranger, [1n]);
+  network.fund(accountKey.defaultSubaddress, [2n * MOB]);
+  const { release } = stallBlock(verified, 1n);
+  for (const isRestart of [false, true]) {
+    await using service = await start(verified);
+    const { engine } = service;
+    const account =
+      engine.accounts[0] ?? (await engine.importAccount({ accountKey }, { firstBlockIndex: 3n }));
+    await expect.poll(() => account.nextBlockIndex, PATIENTLY).toBe(4n);
+    const monitors = await Monitors.load(engine);
+    await monitors.add(accountKey, { firstSubaddress: 7n, numSubaddresses: 1n, firstBlock: 1n }, "");
+    const readNextBlock = () => findNextBlock(engine, monitors.list[0]!);
+    expect(account.isResyncing).toBe(false);
+    expect(await readNextBlock()).toBe(1n);
+    if (!isRestart) continue;
+
+    await service.api.withdrawals.settle(describeWithdrawal(account.id, stranger));
+    release();
+    await expect.poll(readNextBlock, PATIENTLY).toBe(5n);
+    expect((await service.listDeposits()).sort()).toEqual([2n * MOB, 30n * MOB]);
+  }
+});
+
 test("a late address is checked in the background, while its account and the others keep working", async () => {
   const { network, stranger, accountKey, verified, start } = await setUp();
   const other = AccountKey.random();
   network.fund(accountKey.defaultSubaddress, [2n * MOB]);
   network.fund(accountKey.subaddress(1042n), [30n * MOB]);
-  const createKeyImage = () => crypto.getRandomValues(new Uint8Array(32));
-  network.append([], Array.from({ length: 2048 }, createKeyImage));
-  network.fund(stranger, [1n]);
+  ageOutputs(network, stranger);
   {
     await using service = await start(verified);
     for (const key of [accountKey, other]) await service.engine.importAccount({ accountKey: key });
@@ -380,6 +458,15 @@ test("a late address is checked in the background, while its account and the oth
   expect(account.recovery).toBeDefined();
   expect(service.engine.syncStatus).toMatchObject({ state: "scanning", isReady: true });
   expect(account.balances().get(0n)).toMatchObject({ unspent: 2n * MOB, unverified: 30n * MOB });
+  expect(await callV1(service.url, "get_balance_for_account", { account_id: account.id })).toMatchObject({
+    result: { balance: { unspent_pmob: `${2n * MOB}` } },
+  });
+  const monitors = await Monitors.load(service.engine);
+  await monitors.add(accountKey, { firstSubaddress: 1042n, numSubaddresses: 1n, firstBlock: 0n }, "");
+  expect(await findNextBlock(service.engine, monitors.list[0]!)).toBe(2n);
+  await expect(account.sweep({ to: stranger, tokenId: 0n, idempotencyKey: "sweep" })).rejects.toMatchObject({
+    code: "NotSynced",
+  });
 
   // The smaller payment could be the old output's change, if its block had that output's key image.
   network.fund(accountKey.subaddress(1042n), [3n * MOB]);
