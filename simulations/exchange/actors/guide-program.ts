@@ -32,7 +32,7 @@ export interface Story {
   readonly flaw?: Partial<WithdrawalRequest>;
   /** The time after which the customer cancels. */
   readonly cancelsAfterMs?: number;
-  /** Whether no payment request reaches the service until the withdrawal is closed. */
+  /** Whether no payment request reaches the service until the withdrawal is closed, or a late one arrives after a restore. */
   readonly isDelayed?: boolean;
   readonly usesOwnFunds?: boolean;
 }
@@ -44,6 +44,8 @@ interface Withdrawal extends Story {
   settlement?: Settlement;
   /** A payment request that is still on its way to the service. */
   lateRequest?: string;
+  /** Whether a late request has arrived. It may have paid, which the program can confirm only by repeating the request. */
+  hasArrived?: boolean;
 }
 
 export class GuideProgram implements Books {
@@ -194,7 +196,7 @@ export class GuideProgram implements Books {
       body &&
       withdrawal &&
       !withdrawal.settlement &&
-      (withdrawal.isDelayed || network.fails("apiRequestDelayed"))
+      ((withdrawal.isDelayed && !withdrawal.hasArrived) || network.fails("apiRequestDelayed"))
     ) {
       withdrawal.lateRequest = body;
       throw new Error("the request timed out");
@@ -202,8 +204,10 @@ export class GuideProgram implements Books {
     return api.forward(path, body);
   }
 
-  async #deliverLate({ lateRequest }: Withdrawal): Promise<void> {
+  async #deliverLate(withdrawal: Withdrawal): Promise<void> {
+    const { lateRequest } = withdrawal;
     if (lateRequest === undefined) return;
+    withdrawal.hasArrived = true;
     await attempt(this.#world.api.forward("/wallet/v2", lateRequest));
     this.#world.count("lateRequests");
   }
