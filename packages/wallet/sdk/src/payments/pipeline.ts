@@ -93,7 +93,7 @@ export class Pipeline {
     const { account, network, sync, records, earmarks, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
     this.#options = options;
     const journal = new Journal(account, records);
-    const ledger = new LedgerReader(sync.source, network);
+    const ledger = new LedgerReader(sync.source, network, options.clock);
     const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
     const planner = new Planner({ ...options, ledger, reservations, earmarks, tombstoneDistance });
     const settler = new Settler(account, ledger, journal, sync);

@@ -60,6 +60,8 @@ export interface SyncStatus {
   readonly hasCompleteFeeds?: boolean;
   /** @internal The accounts that are reading old blocks: in an import, a rescan or a background scan. */
   readonly scanningAccountIds?: readonly string[];
+  /** @internal The number of blocks that all synced accounts have scanned. An unreadable block among them does not stall the service. */
+  readonly scannedBlockCount?: BlockCount;
   /** @internal The scans of verified blocks that cannot continue. Each one affects only its own account. */
   readonly stalledScans?: readonly StalledScan[];
   /** @internal The deposit feed has every block that the network had this many milliseconds ago, except for accounts in a long scan. */

@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { LruMap } from "@mobilecoin-ts/runtime";
+import { type Clock, LruMap, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import type { AccountSource } from "../../account/account-source.ts";
 import type { HistoryKey } from "../../account/archive/history-chunk.ts";
@@ -10,6 +10,8 @@ import { type BlockRange, NO_BLOCKS } from "../../network/block-range.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
+import type { BlockOutputs } from "../../scan/scanned-block.ts";
+import { SlowDownloads } from "./slow-downloads.ts";
 
 /** The number of blocks to cache, so that payments in the same block share one download. */
 const CACHED_BLOCKS = 4;
@@ -53,11 +55,13 @@ export class LedgerReader {
   readonly #source: AccountSource;
   readonly #network: PaymentAccess;
   readonly #blocks = new LruMap<IndexedBlock>(CACHED_BLOCKS);
+  readonly #downloads: SlowDownloads<BlockOutputs | undefined> | undefined;
 
-  constructor(source: AccountSource, network: PaymentAccess) {
+  constructor(source: AccountSource, network: PaymentAccess, clock: Clock = systemClock) {
     this.lookup = new OutputLookup(network);
     this.#source = source;
     this.#network = network;
+    this.#downloads = network.verifiesBlocks ? new SlowDownloads(clock) : undefined;
   }
 
   get owned(): OwnedOutputs {
@@ -72,6 +76,7 @@ export class LedgerReader {
   /** Evicts a cached block that contradicts the account's synced outputs, and returns a retryable error. */
   inconsistent(blockIndex: BlockIndex): SdkError {
     this.#blocks.take(String(blockIndex));
+    this.#downloads?.forget(blockIndex);
     return missingBlock(this.isRemote ? "FogUnavailable" : "NodeUnavailable", blockIndex);
   }
 
@@ -148,7 +153,8 @@ export class LedgerReader {
   async #block(blockIndex: BlockIndex): Promise<IndexedBlock | undefined> {
     const cached = this.#blocks.get(String(blockIndex));
     if (cached !== undefined) return cached;
-    const read = await this.#source.readBlock?.(blockIndex);
+    const download = async () => this.#source.readBlock?.(blockIndex);
+    const read = await (this.#downloads?.read(blockIndex, download) ?? download());
     if (read === undefined) return undefined;
     const outputs = new Map(read.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
     const block = { firstTxOutIndex: read.firstTxOutIndex, outputs };

@@ -98,6 +98,11 @@ export class Settler {
     return { verdict, record: changes ? await this.#journal.apply(record, event) : record };
   }
 
+  /** Downloads the blocks that a thorough `settle` needs into the cache, without updating the payment. */
+  async preload(record: PaymentRecord, probes: boolean): Promise<void> {
+    await this.#verdict(record, { canRebuild: true, isThorough: true, probes });
+  }
+
   async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {
     const { owned } = this.#ledger;
     const { blockCount } = owned;

@@ -36,6 +36,19 @@ test.each([
   },
 );
 
+test.each([
+  ["an old block", 1n, [], ""],
+  ["an old block during a stalled scan", 1n, [{ accountId: "a", blockIndex: 0n, reason: "" }], "scanStalled"],
+  ["the next block", 2n, [], "archivesUnreadable"],
+] as const)("only a new block stalls the whole service: %s", async (_, blockIndex, stalledScans, cause) => {
+  const engine = { syncStatus: { ...syncStatus, scannedBlockCount: 2n, stalledScans } };
+  const stall = { cause: "archivesUnreadable", reason: "", blockIndex };
+  const pages = statusPages(engine, new MetricsRegistry(), silentLogger, () => stall);
+  await using server = await startJsonRpc({ guard, pages, port: 0 });
+  const health = await fetch(`${server.url}/health`);
+  expect(health.ok ? "" : await health.json()).toEqual(cause && { cause, reason: "" });
+});
+
 test("a standby is alive but not active", async () => {
   await using server = await startStandbyServer({ port: 0 }, new MetricsRegistry(), () => "starting");
   expect((await fetch(`${server.url}/active`)).status).toBe(503);

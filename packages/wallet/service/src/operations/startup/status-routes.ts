@@ -17,10 +17,12 @@ const UNREACHABLE: HealthProblem = {
 };
 
 /** Returns the most serious problem. A stalled scan comes last, because it affects only one account. */
-function describeProblem(status: SyncStatus, stall: HealthProblem | undefined): HealthProblem | undefined {
-  const { state, mismatch, storeProblem, stalledScans = [] } = status;
+function describeProblem(status: SyncStatus, failure: HealthProblem | undefined): HealthProblem | undefined {
+  const { state, mismatch, storeProblem, stalledScans = [], scannedBlockCount = 0n } = status;
   const reason = mismatch ?? storeProblem;
   if (reason !== undefined) return { cause: state, reason };
+  const isOldBlock = failure?.blockIndex !== undefined && failure.blockIndex < scannedBlockCount;
+  const stall = isOldBlock ? undefined : failure;
   const scan = stalledScans.find(({ blockIndex }) => stall === undefined || stall.blockIndex === blockIndex);
   return scan === undefined ? stall : { cause: "scanStalled", reason: scan.reason };
 }
