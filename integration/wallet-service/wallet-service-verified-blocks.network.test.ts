@@ -24,11 +24,12 @@ const PATIENTLY = { interval: 20, timeout: 60_000 };
 const apiKey = "the shop's admin key";
 
 /** Returns a function that starts a service on one new store. */
-function createStore() {
+function createStore(options: Pick<Parameters<typeof startWalletService>[0], "invoiceMoves"> = {}) {
   const folder = mkdtempSync(join(tmpdir(), "verified-blocks-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return async (network: FogAccess | LedgerAccess, signal = new AbortController().signal) => {
     const service = await startWalletService({
+      ...options,
       signal,
       folder,
       network,
@@ -379,8 +380,14 @@ test("a view-only account's output is not spendable or unspent while its key ima
   await using signer = await openWallet({ account: key, network });
   await signer.sync();
   const { txOut, keyImage } = signer.owned().unspent()[0]!;
+  {
+    await using service = await start(verified);
+    await service.engine.importAccount({ viewAccountKey: key.viewAccountKey() });
+    await service.listDeposits();
+  }
+  // The restart empties the service's cache of recent blocks.
   await using service = await start(verified);
-  const account = await service.engine.importAccount({ viewAccountKey: key.viewAccountKey() });
+  const account = service.engine.accounts[0]!;
   await service.listDeposits();
   const readV1 = (method: string) => callV1(service.url, method, { account_id: account.id });
   const expectV1 = async (status: "unspent" | "pending") => {
@@ -390,8 +397,9 @@ test("a view-only account's output is not spendable or unspent while its key ima
   };
   await expectV1("unspent");
 
-  const { release } = stallBlock(verified, 2n);
+  const { reached, release } = stallBlock(verified, 2n);
   await account.acceptKeyImages([{ txOutPublicKey: txOut.publicKey, keyImage }]);
+  await reached;
   expect(account.unsyncedTxos()).toEqual([]);
   expect(account.balances().get(0n)).toMatchObject({ maxSpendable: 0n, unverified: 30n * MOB });
   await expectV1("pending");
@@ -430,6 +438,49 @@ test("a monitor with an earlier first block joins the background scan, also afte
     await expect.poll(readNextBlock, PATIENTLY).toBe(5n);
     expect((await service.listDeposits()).sort()).toEqual([2n * MOB, 30n * MOB]);
   }
+});
+
+test("a recreated invoice's funds are not moved, and a key that spent them has no verdict, until their check ends", async () => {
+  const { network, stranger, accountKey, verified, start } = await setUp();
+  {
+    await using lost = await start(verified);
+    const { id: account_id } = await lost.engine.importAccount({ accountKey });
+    await lost.listDeposits();
+    const decoded = decodePrintable((await lost.api.invoices.create({ account_id, ...ORDER })).address);
+    if (!("address" in decoded)) throw new Error("the invoice has no address");
+    network.fund(decoded.address, [30n * MOB]);
+    network.fund(stranger, [1n]);
+    await lost.listDeposits();
+    await lost.api.withdrawals.settle(describeWithdrawal(account_id, stranger));
+    network.fund(decoded.address, [50n * MOB]);
+  }
+  ageOutputs(network, stranger);
+  const invoiceMoves = { delayMs: 0, dailyFees: new Map([[0n, MOB]]) };
+  const startRecovered = createStore({ invoiceMoves });
+  {
+    await using service = await startRecovered(verified);
+    await service.engine.importAccount({ accountKey });
+    await service.listDeposits();
+  }
+  // The restart empties the service's cache of recent blocks.
+  await using service = await startRecovered(verified);
+  const [account] = service.engine.accounts;
+  if (!(account instanceof ManagedAccount)) throw new Error("expected a managed account");
+  await service.listDeposits();
+  const move = vi.spyOn(account.opened.wallet, "moveOutputs");
+  const { reached, release } = stallBlock(verified, 2n);
+  await service.api.invoices.create({ account_id: account.id, ...ORDER });
+  await reached;
+  // With other terms, the ledger has no matching payee output, so only the spend shows that the key was used.
+  const payees = [{ to: stranger, amount: { value: 2n * MOB, tokenId: 0n } }];
+  const repeat = () => account.pay({ payees, idempotencyKey: "refund" });
+  await expect(repeat()).rejects.toMatchObject({ code: "OutcomeUnknown" });
+  expect(move).not.toHaveBeenCalled();
+
+  release();
+  await expect.poll(() => account.recovery, PATIENTLY).toBeUndefined();
+  await expect(repeat()).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+  await expect.poll(() => network.proposed, PATIENTLY).toHaveLength(2);
 });
 
 test("a late address is checked in the background, while its account and the others keep working", async () => {
