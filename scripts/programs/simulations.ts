@@ -153,8 +153,8 @@ export const SIMULATIONS: Catalog = {
       summary: "an exchange whose wallet service crashes and is restored",
       needs: ["PostgreSQL"],
       tiers: {
-        nightly: { minutes: 2, runs: ["--from SEED --seeds 1", "--sample --seed SEED --network verified"] },
-        weekly: { minutes: 340, runs: ["--seed SEED", "--mutations"] },
+        nightly: { minutes: 2, runs: ["--sample --seed SEED --network verified"] },
+        weekly: { minutes: 340, runs: ["--from SEED --seeds 1", "--seed SEED", "--mutations"] },
       },
     },
     proofs: {

@@ -8,7 +8,7 @@ import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
 import { Drills } from "./actors/drills.ts";
 import { FeedReader } from "./actors/feed-reader.ts";
 import { GuideProgram } from "./actors/guide-program.ts";
-import { welcomeBack, writeOldHistory } from "./actors/old-customers.ts";
+import { welcomeBack, welcomeDuringStall, writeOldHistory } from "./actors/old-customers.ts";
 import { Operator } from "./actors/operator.ts";
 import { Overspender } from "./actors/overspender.ts";
 import { merge } from "./actors/signed-payments.ts";
@@ -69,6 +69,7 @@ export class Schedule {
   readonly #sweeper: Sweeper;
   readonly #durationMs: number;
   #startedAt = 0;
+  #oldBlock = 0n;
 
   constructor(world: World, workload: Workload) {
     this.#world = world;
@@ -105,6 +106,7 @@ export class Schedule {
       await this.#world.until("the deposits that the first import skipped", async () =>
         [...records.deposits.values()].find(({ party, subaddress }) => party === COLD && subaddress === 0),
       );
+      if (network.verifiesBlocks) await welcomeDuringStall(this.#world, this.operator, this.#oldBlock);
       network.isFaulty = true;
       await this.#trade(overspenders);
       network.isFaulty = false;
@@ -131,7 +133,7 @@ export class Schedule {
           deposit(world, { party, subaddress: 0 }, { value: RESERVE, tokenId });
     }
     network.closeBlock();
-    writeOldHistory(world);
+    this.#oldBlock = writeOldHistory(world);
     await service.start();
     // The operator initially specifies a first block that is too late, and corrects it after the feed has advanced.
     await this.operator.repair(network.ledger.blockCount);
@@ -175,7 +177,7 @@ export class Schedule {
       this.#spread(Math.max(STORIES.length, Math.ceil(deposits / 50)), 2, (random, i) =>
         this.#biller.bill(random, i),
       ),
-      this.#spread(OLD_CUSTOMERS, 1, () => welcomeBack(world, operator)),
+      this.#spread(OLD_CUSTOMERS - (world.counts.oldAddresses ?? 0), 1, () => welcomeBack(world, operator)),
       this.#incidents(),
     ]);
   }

@@ -10,13 +10,15 @@ interface Options {
   readonly clock?: Clock;
   /** Runs each request to a node or to the archive. */
   readonly call?: <T>(request: () => Promise<T>) => Promise<T>;
+  /** Returns whether the archive lacks a block at the moment. */
+  readonly lacksBlock?: (index: bigint) => boolean;
 }
 
 /** Returns the connection of `wallet-service --verify-blocks`, with a node and an archive that serve a ledger in memory. */
 export function connectVerified(
   ledger: MemoryLedger,
   fog: FogNetwork,
-  { clock = systemClock, call = (request) => request() }: Options = {},
+  { clock = systemClock, call = (request) => request(), lacksBlock }: Options = {},
 ): VerifiedAccess {
   const lastBlockInfo = async () => {
     const { blockCount, blockVersion, minimumFees } = await call(() => ledger.networkState());
@@ -31,7 +33,7 @@ export function connectVerified(
   const readBlock = async (index: bigint) => {
     const [block] = ledger.readHeaders(index, 1);
     const signedAt = (await Array.fromAsync(ledger.blocks(index, index + 1n)))[0]?.signedAt;
-    if (block === undefined) return undefined;
+    if (block === undefined || lacksBlock?.(index)) return undefined;
     const signature = signedAt === undefined ? undefined : signBlock(block, new Uint8Array(32), signedAt);
     return { block, contents: ledger.readContents(index), signature, metadata: undefined };
   };

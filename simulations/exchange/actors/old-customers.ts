@@ -10,15 +10,26 @@ import type { Operator } from "./operator.ts";
 
 /** The value of an old deposit that has been spent. It exceeds all other funds, so a balance that includes it stands out. */
 const SPENT_VALUE = 1_000_000n * UNIT;
+/** The number of key images after which a wallet drops the older ones from memory, and needs a scan to check old outputs. */
+const LOGGED_KEY_IMAGES = 2_048;
+/** The number of newest blocks that the service has in memory even after a restart. */
+const RECENT_BLOCKS = 32;
 
 const status = z.object({
   account: z.object({ next_block_index: u64.transform(Number) }),
   balance_per_token: z.object({ 0: z.object({ unspent: u64 }).optional() }),
 });
+const scanStatus = z.object({
+  coverage: z.object({ recovery: z.object({}).nullable() }),
+  stalled_scan: z.object({ block_index: u64 }).nullish(),
+});
 const withLog = z.object({ transaction_log: z.object({ outcome: paymentOutcome }) });
 
-/** Adds two deposits of each old customer to the ledger. Another wallet spends the larger one in a later block. */
-export function writeOldHistory(world: World): void {
+/**
+ * Adds two deposits of each old customer to the ledger. Another wallet spends the larger one in a later block. Returns a
+ * block that the check of every unspent old deposit has to download.
+ */
+export function writeOldHistory(world: World): bigint {
   const { network } = world;
   for (let subaddress = FIRST_CUSTOMER; subaddress < FIRST_CUSTOMER + OLD_CUSTOMERS; subaddress++) {
     const address = world.address(RECOVERED, subaddress);
@@ -34,6 +45,36 @@ export function writeOldHistory(world: World): void {
     network.receive([outputTo(world.address(OUTSIDE, 0), amount)], keyImages);
     network.closeBlock();
   }
+
+  const neededBlock = network.ledger.blockCount - 1n;
+  if (network.verifiesBlocks) {
+    const random = world.newRandom();
+    network.ledger.addForeignSpends(Array.from({ length: LOGGED_KEY_IMAGES }, () => random.bytes(32)));
+    for (let i = 0; i < RECENT_BLOCKS; i++) network.closeBlock();
+  }
+  return neededBlock;
+}
+
+/** Serves an old customer while the archive lacks an old block, and checks that a background scan waits for that block. */
+export async function welcomeDuringStall(world: World, operator: Operator, oldBlock: bigint): Promise<void> {
+  const params = { account_id: world.accountIds.get(RECOVERED) };
+  const readScan = () => world.api.rpc("v2", "get_account_status", params, scanStatus);
+  // A restart empties the cache of blocks.
+  await world.service.restart();
+  world.network.missingBlock = oldBlock;
+  await welcomeBack(world, operator);
+  await world.until(`a background scan that stalls at block ${oldBlock}`, async () => {
+    const { coverage, stalled_scan: stall } = await readScan();
+    if (coverage.recovery === null) return new NotYet("no scan is running");
+    return stall?.block_index === oldBlock || new NotYet(`the stalled block is ${stall?.block_index}`);
+  });
+  world.count("stalledScans");
+
+  world.network.missingBlock = undefined;
+  await world.until(
+    "the end of the background scan",
+    async () => (await readScan()).coverage.recovery === null || undefined,
+  );
 }
 
 /** Assigns an old customer's address. The customer immediately deposits again, and makes a withdrawal. */

@@ -31,6 +31,13 @@ export class Ledger {
     this.#txOutCounts.push(BigInt(this.#txOutIndices.size));
   }
 
+  /** Adds a block with the key images of strangers' outputs. The bookkeeper sees it as empty. */
+  addForeignSpends(keyImages: readonly Uint8Array[]): void {
+    this.chain.append([], keyImages);
+    this.entries.push([]);
+    this.#txOutCounts.push(BigInt(this.#txOutIndices.size));
+  }
+
   countOutputs(blockCount: bigint): bigint {
     return this.#txOutCounts[Number(blockCount)]!;
   }

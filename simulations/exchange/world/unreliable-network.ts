@@ -84,6 +84,8 @@ export class UnreliableNetwork {
   isFaulty = false;
   /** The transactions that the nodes have accepted and dropped. While this is set, they drop every transaction. */
   dropped: Tx[] | undefined;
+  /** The block that the archive of verified blocks lacks. */
+  missingBlock: bigint | undefined;
   readonly #clock: Clock;
   readonly #random: FuzzRandom;
   readonly #heights = Array<bigint>(NODES).fill(0n);
@@ -176,7 +178,11 @@ export class UnreliableNetwork {
     if (!this.verifiesBlocks) return fog;
     // A gift claim needs several correct lookups in a row, so they are all correct during every fourth block.
     const lying = corruptLookups(fog, (lie) => this.ledger.blockCount % 4n !== 0n && this.fails(lie));
-    return connectVerified(this.fog, lying, { clock, call: step });
+    return connectVerified(this.fog, lying, {
+      clock,
+      call: step,
+      lacksBlock: (index) => index === this.missingBlock,
+    });
   }
 
   #connectToNodes(step: Step): Nodes {
