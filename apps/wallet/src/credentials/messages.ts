@@ -55,10 +55,10 @@ export const messages = defineMessages("credentials", {
     signalTitle: "Coming from Signal?",
     signalPhrase:
       "In Signal, open Settings, then Payments, and choose Recovery phrase from the menu. Enter those 24 words. Your Signal PIN and backup key won’t work here.",
-    signalScan:
-      "Signal uses a different address for the same account, so your balance may be incomplete until you run a recovery scan. Payments sent to you in Signal later may need another scan.",
+    signalBalance:
+      "Signal uses MobileCoin’s Fog service. If this wallet does too, both apps show the same balance, and you don’t need a recovery scan.",
     signalLimits:
-      "Names and notes from Signal won’t appear. After you send from this wallet, Signal may no longer show your full balance.",
+      "Names and notes from Signal won’t appear. Signal for Android shows a different address for the same account. You can use either address.",
     desktopTitle: "Coming from the desktop wallet?",
     desktopPhrase:
       "Enter your account’s 24-word phrase. For an older account, paste its 64-character entropy instead. Never enter the phrase of a hardware wallet.",

@@ -73,7 +73,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       action: (amount) => `${amount} umbuchen`,
       hold: "Zum Umbuchen gedrückt halten",
       otherWallet:
-        "Das Guthaben bleibt in diesem Konto. Signal oder eine andere Wallet mit derselben Wiederherstellungsphrase zeigt es aber möglicherweise nicht mehr an.",
+        "Das Guthaben bleibt in diesem Konto. Eine andere Wallet mit derselben Wiederherstellungsphrase zeigt es aber möglicherweise nicht mehr an.",
       waiting: "Warten auf eine ausstehende Zahlung",
       checking: "Guthaben zum Umbuchen wird geprüft …",
       failed: "Das Guthaben zum Umbuchen konnte nicht geprüft werden. Prüfe deine Verbindung.",
@@ -91,10 +91,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     },
     scan: {
       title: "Guthabensuche",
-      detail: "Guthaben aus Signal oder einer anderen Wallet finden",
+      detail: "Guthaben aus einer anderen Wallet finden",
       offerTitle: "Hast du diese Wiederherstellungsphrase schon in einer anderen Wallet genutzt?",
       offerText:
-        "Guthaben, das du in Signal oder der Desktop-Wallet erhalten hast, erscheint möglicherweise erst nach einer Guthabensuche.",
+        "Guthaben, das du in der Desktop-Wallet oder über einen anderen Fog-Anbieter erhalten hast, erscheint möglicherweise erst nach einer Guthabensuche.",
       providerTitle: "Dein Fog-Anbieter hat sich geändert",
       providerText:
         "Guthaben, das an deine alte Adresse gesendet wurde, erscheint möglicherweise erst nach einer Guthabensuche.",

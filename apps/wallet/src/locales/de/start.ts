@@ -62,10 +62,10 @@ export const start: Pick<
       signalTitle: "Du wechselst von Signal?",
       signalPhrase:
         "Öffne in Signal „Einstellungen“, dann „Zahlungen“, und wähle im Menü die Wiederherstellungsphrase. Gib diese 24 Wörter ein. Deine Signal-PIN und dein Backup-Schlüssel funktionieren hier nicht.",
-      signalScan:
-        "Signal nutzt für dasselbe Konto eine andere Adresse. Dein Guthaben kann daher unvollständig sein, bis du eine Guthabensuche durchführst. Für Zahlungen, die du später in Signal erhältst, kann eine weitere Suche nötig sein.",
+      signalBalance:
+        "Signal nutzt den Fog-Dienst von MobileCoin. Wenn diese Wallet ihn auch nutzt, zeigen beide Apps dasselbe Guthaben, und du brauchst keine Guthabensuche.",
       signalLimits:
-        "Namen und Notizen aus Signal werden nicht übernommen. Nachdem du mit dieser Wallet etwas gesendet hast, zeigt Signal möglicherweise nicht mehr dein ganzes Guthaben an.",
+        "Namen und Notizen aus Signal werden nicht übernommen. Signal für Android zeigt für dasselbe Konto eine andere Adresse. Du kannst beide Adressen verwenden.",
       desktopTitle: "Du wechselst von der Desktop-Wallet?",
       desktopPhrase:
         "Gib die 24 Wörter deines Kontos ein. Füge bei einem älteren Konto stattdessen die Entropie (64 Zeichen) ein. Gib niemals die Phrase einer Hardware-Wallet ein.",

@@ -71,7 +71,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       action: (amount) => `Mover ${amount}`,
       hold: "Mantén pulsado para mover",
       otherWallet:
-        "Los fondos siguen en esta cuenta, pero puede que Signal u otra billetera con la misma frase de recuperación deje de mostrarlos.",
+        "Los fondos siguen en esta cuenta, pero puede que otra billetera con la misma frase de recuperación deje de mostrarlos.",
       waiting: "Esperando a que termine un pago pendiente",
       checking: "Comprobando si hay fondos que mover…",
       failed: "No se pudo comprobar si hay fondos que mover. Revisa tu conexión.",
@@ -89,10 +89,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     },
     scan: {
       title: "Búsqueda de fondos",
-      detail: "Encuentra fondos recibidos en Signal o en otra billetera",
+      detail: "Encuentra fondos recibidos en otra billetera",
       offerTitle: "¿Usaste esta frase de recuperación en otra billetera?",
       offerText:
-        "Puede que los fondos recibidos en Signal o en la billetera de escritorio no aparezcan hasta que hagas una búsqueda de fondos.",
+        "Puede que los fondos recibidos en la billetera de escritorio o mediante otro proveedor de Fog no aparezcan hasta que hagas una búsqueda de fondos.",
       providerTitle: "Tu proveedor de Fog cambió",
       providerText:
         "Puede que los fondos enviados a tu dirección anterior no aparezcan hasta que hagas una búsqueda de fondos.",

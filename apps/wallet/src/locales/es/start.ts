@@ -63,10 +63,10 @@ export const start: Pick<
       signalTitle: "¿Vienes de Signal?",
       signalPhrase:
         "En Signal, abre Ajustes, luego Pagos y elige Frase de recuperación en el menú. Escribe esas 24 palabras. El PIN y la clave de copia de seguridad de Signal no sirven aquí.",
-      signalScan:
-        "Signal usa otra dirección para la misma cuenta, así que tu saldo puede estar incompleto hasta que hagas una búsqueda de fondos. Si después recibes pagos en Signal, puede que debas repetirla.",
+      signalBalance:
+        "Signal usa el servicio Fog de MobileCoin. Si esta billetera también lo usa, ambas muestran el mismo saldo y no necesitas una búsqueda de fondos.",
       signalLimits:
-        "Los nombres y las notas de Signal no aparecerán. Después de enviar desde esta billetera, puede que Signal deje de mostrar tu saldo completo.",
+        "Los nombres y las notas de Signal no aparecerán. Signal para Android muestra otra dirección para la misma cuenta. Puedes usar cualquiera de las dos.",
       desktopTitle: "¿Vienes de la billetera de escritorio?",
       desktopPhrase:
         "Escribe la frase de 24 palabras de tu cuenta. Si es una cuenta antigua, pega su entropía de 64 caracteres. Nunca escribas la frase de una billetera de hardware.",

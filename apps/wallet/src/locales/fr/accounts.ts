@@ -72,7 +72,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       action: (amount) => `Transférer ${amount}`,
       hold: "Maintenir pour transférer",
       otherWallet:
-        "Les fonds restent sur ce compte, mais Signal ou un autre portefeuille utilisant la même phrase de récupération pourrait ne plus les afficher.",
+        "Les fonds restent sur ce compte, mais un autre portefeuille utilisant la même phrase de récupération pourrait ne plus les afficher.",
       waiting: "En attente de la fin d’un paiement en cours",
       checking: "Vérification des fonds à transférer…",
       failed: "Impossible de vérifier les fonds à transférer. Vérifiez votre connexion.",
@@ -90,10 +90,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     },
     scan: {
       title: "Recherche de fonds",
-      detail: "Retrouver les fonds reçus dans Signal ou un autre portefeuille",
+      detail: "Retrouver les fonds reçus dans un autre portefeuille",
       offerTitle: "Vous avez utilisé cette phrase de récupération dans un autre portefeuille ?",
       offerText:
-        "Les fonds reçus dans Signal ou le portefeuille de bureau peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
+        "Les fonds reçus dans le portefeuille de bureau ou via un autre fournisseur Fog peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",
       providerTitle: "Votre fournisseur Fog a changé",
       providerText:
         "Les fonds envoyés à votre ancienne adresse peuvent ne pas apparaître tant que vous n’avez pas lancé de recherche de fonds.",

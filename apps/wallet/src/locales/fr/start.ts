@@ -61,10 +61,10 @@ export const start: Pick<
       signalTitle: "Vous utilisiez Signal ?",
       signalPhrase:
         "Dans Signal, ouvrez Paramètres, puis Paiements, et choisissez « Phrase de récupération » dans le menu. Saisissez ces 24 mots. Votre code PIN et votre clé de sauvegarde Signal ne fonctionneront pas ici.",
-      signalScan:
-        "Signal utilise une autre adresse pour le même compte. Votre solde peut donc être incomplet tant que vous n’avez pas lancé de recherche de fonds. Les paiements reçus par la suite dans Signal pourront nécessiter une nouvelle recherche.",
+      signalBalance:
+        "Signal utilise le service Fog de MobileCoin. Si ce portefeuille l’utilise aussi, les deux applications affichent le même solde, et aucune recherche de fonds n’est nécessaire.",
       signalLimits:
-        "Les noms et les notes de Signal n’apparaîtront pas. Après un envoi depuis ce portefeuille, il se peut que Signal n’affiche plus la totalité de votre solde.",
+        "Les noms et les notes de Signal n’apparaîtront pas. Signal pour Android affiche une autre adresse pour le même compte. Vous pouvez utiliser l’une ou l’autre.",
       desktopTitle: "Vous utilisiez le portefeuille de bureau ?",
       desktopPhrase:
         "Saisissez la phrase de 24 mots de votre compte. Pour un compte plus ancien, collez plutôt son entropie de 64 caractères. Ne saisissez jamais la phrase d’un portefeuille matériel.",

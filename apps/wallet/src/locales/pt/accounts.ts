@@ -65,7 +65,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       action: (amount) => `Mover ${amount}`,
       hold: "Segure para mover",
       otherWallet:
-        "Os valores continuam nesta conta, mas o Signal ou outra carteira com a mesma frase de recuperação pode deixar de mostrá-los.",
+        "Os valores continuam nesta conta, mas outra carteira com a mesma frase de recuperação pode deixar de mostrá-los.",
       waiting: "Aguardando a conclusão de um pagamento pendente",
       checking: "Verificando se há saldo para mover…",
       failed: "Não foi possível verificar se há saldo para mover. Confira sua conexão.",
@@ -83,10 +83,10 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     },
     scan: {
       title: "Busca de saldo",
-      detail: "Encontre valores recebidos no Signal ou em outra carteira",
+      detail: "Encontre valores recebidos em outra carteira",
       offerTitle: "Já usou esta frase de recuperação em outra carteira?",
       offerText:
-        "Valores recebidos no Signal ou na carteira para computador podem não aparecer até você fazer uma busca de saldo.",
+        "Valores recebidos na carteira para computador ou por outro provedor Fog podem não aparecer até você fazer uma busca de saldo.",
       providerTitle: "Seu provedor Fog mudou",
       providerText:
         "Valores enviados ao seu endereço antigo podem não aparecer até você fazer uma busca de saldo.",

@@ -61,10 +61,10 @@ export const start: Pick<
       signalTitle: "Veio do Signal?",
       signalPhrase:
         "No Signal, abra Configurações, toque em Pagamentos e escolha Frase de recuperação no menu. Digite essas 24 palavras. O PIN e a chave de backup do Signal não funcionam aqui.",
-      signalScan:
-        "O Signal usa outro endereço para a mesma conta, então seu saldo pode aparecer incompleto até você fazer uma busca de saldo. Se você receber mais pagamentos no Signal depois, pode ser preciso repetir a busca.",
+      signalBalance:
+        "O Signal usa o serviço Fog da MobileCoin. Se esta carteira também usar esse serviço, os dois apps mostram o mesmo saldo, e você não precisa fazer uma busca de saldo.",
       signalLimits:
-        "Os nomes e as anotações do Signal não vão aparecer. Depois que você fizer um envio por esta carteira, o Signal pode deixar de mostrar seu saldo completo.",
+        "Os nomes e as anotações do Signal não vão aparecer. O Signal para Android mostra outro endereço para a mesma conta. Você pode usar qualquer um dos dois.",
       desktopTitle: "Veio da carteira para computador?",
       desktopPhrase:
         "Digite a frase de 24 palavras da sua conta. Se a conta for antiga, cole a entropia de 64 caracteres. Nunca digite a frase de uma carteira de hardware.",

@@ -71,7 +71,7 @@ export const messages = defineMessages("settings/accounts", {
     action: (amount: string) => `Move ${amount}`,
     hold: "Hold to move funds",
     otherWallet:
-      "The funds stay in this account, but Signal or another wallet with the same recovery phrase may no longer show them.",
+      "The funds stay in this account, but another wallet with the same recovery phrase may no longer show them.",
     waiting: "Waiting for a pending payment to finish",
     checking: "Checking for funds to move…",
     failed: "Couldn’t check for funds to move. Check your connection.",
@@ -89,9 +89,10 @@ export const messages = defineMessages("settings/accounts", {
   },
   scan: {
     title: "Recovery scan",
-    detail: "Find funds received in Signal or another wallet",
+    detail: "Find funds received in another wallet",
     offerTitle: "Used this recovery phrase in another wallet?",
-    offerText: "Funds received in Signal or the desktop wallet may not appear until you run a recovery scan.",
+    offerText:
+      "Funds received in the desktop wallet or through another Fog provider may not appear until you run a recovery scan.",
     providerTitle: "Your Fog provider has changed",
     providerText: "Funds sent to your old address may not appear until you run a recovery scan.",
     missingTitle: "Your balance may be too low",
