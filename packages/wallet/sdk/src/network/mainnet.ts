@@ -41,7 +41,7 @@ export const mainnet: Network = {
     reportId: "",
     authoritySpki: base64.decode(FOG_AUTHORITY),
   },
-  // signalapp/Signal-Android, MobileCoinMainNetConfig.java; signalapp/Signal-iOS, MobileCoinAPI+Configuration.swift
+  // signalapp/Signal-Android, MobileCoinMainNetConfig.java. Addresses from older Signal for iOS releases also have it.
   reportServers: ["fog://fog-rpt-prd.namda.net"],
   // full-service 2.10.9, python/mobilecoin/token.py; MobileCoin-Swift 6.0.5, TokenId.swift
   tokens: [
@@ -55,7 +55,8 @@ export const mainnet: Network = {
   },
   // mobilecoinfoundation/mobilecoin 7.0.0, tools/release/.shared_functions
   signerTrust: signedBy("2c1a561c4ab64cbc04bfa445cdf7bed9b2ad6f6b04d38d3137f3622b29fdb30e"),
-  // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml (July 2025)
+  // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml, which last changed the
+  // archives and the quorum in August 2024
   archives: [
     "https://ledger.mobilecoinww.com/node1.prod.mobilecoinww.com/",
     "https://ledger.mobilecoinww.com/node2.prod.mobilecoinww.com/",

@@ -53,7 +53,8 @@ export const testnet: Network = {
   },
   // mobilecoinfoundation/mobilecoin 7.0.0, tools/release/.shared_functions
   signerTrust: signedBy("bf7fa957a6a94acb588851bc8767e0ca57706c79f4fc2aa6bcb993012c3c386c"),
-  // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml (July 2025)
+  // mobilecoinfoundation/mobilecoin 7.0.0, .github/workflows/refresh-ledger-bootstrap.yaml, which last changed the
+  // archives and the quorum in March 2024
   archives: [
     "https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node1.test.mobilecoin.com/",
     "https://s3-us-west-1.amazonaws.com/mobilecoin.chain/node2.test.mobilecoin.com/",
