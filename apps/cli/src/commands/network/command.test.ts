@@ -2,7 +2,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
+import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, ed25519PublicKey, encodeEd25519PrivateDer, encodePem } from "@mobilecoin-ts/crypto";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { mainnet, parseNetwork, updatedNetwork } from "@mobilecoin-ts/sdk";
 import { Command } from "commander";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -89,3 +91,19 @@ it("warns about a misspelled key", async () => {
   writeFileSync(input, (await run("show", "main")).out.replace('"archives"', '"archive"'));
   expect((await run("show", input)).err).toMatch(/^warning: .*archive is not a known key.*archives/);
 });
+
+it.each([
+  { accounts: 1, flags: [], total: 200n },
+  { accounts: 3, flags: [], total: 201n },
+  { accounts: 14, flags: [], total: 224n },
+  { accounts: 2, flags: ["--outputs", "8"], total: 16n },
+])(
+  "creates an origin of $total outputs for $accounts accounts with flags $flags",
+  async ({ accounts, flags, total }) => {
+    const ledger = join(directory, `origin-${accounts}`);
+    const addresses = Array.from({ length: accounts }, () => String(AccountKey.random().defaultSubaddress));
+    await run("new-origin", ledger, ...flags, "--pay", ...addresses);
+    await using store = LedgerStore.open(ledger, { readOnly: true });
+    expect(store.txOutCount()).toBe(total);
+  },
+);

@@ -23,6 +23,20 @@ Description format (TOML; paths are relative to its directory):
 import type { ConfigureOptions } from "./network-generator.ts";
 
 const MAX_OUTPUTS = 10_000;
+const MIN_DEFAULT_OUTPUTS = 16;
+
+/** The official Swift SDK draws mixins from a window of 177 outputs, and fails if the ledger is smaller. */
+const MIN_DEFAULT_TOTAL = 200;
+
+interface OriginOptions {
+  readonly pay: readonly string[];
+  readonly outputs?: number;
+}
+
+/** Returns the default number of outputs per account. */
+function chooseOutputs(accountCount: number): number {
+  return Math.max(MIN_DEFAULT_OUTPUTS, Math.ceil(MIN_DEFAULT_TOTAL / accountCount));
+}
 
 /** Adds the `mobilecoin network` subcommands that create the files for a new network. */
 export function addNewNetworkCommands(network: Command, terminal: Terminal): void {
@@ -51,16 +65,17 @@ export function addNewNetworkCommands(network: Command, terminal: Terminal): voi
       "create a network's initial ledger: one origin block that splits all MOB evenly among the accounts",
     )
     .requiredOption("--pay <address...>", "address codes, or .pub files")
-    .option("--outputs <n>", "number of outputs per account", parseWholeNumber(1, MAX_OUTPUTS), 16)
+    .option(
+      "--outputs <n>",
+      `number of outputs per account (default: at least ${MIN_DEFAULT_OUTPUTS}, and ${MIN_DEFAULT_TOTAL} in total, because iOS apps need 177 to pay)`,
+      parseWholeNumber(1, MAX_OUTPUTS),
+    )
     .addHelpText(
       "after",
       examples('mobilecoin network new-origin origin --pay "$(mobilecoin account address treasury)"'),
     )
-    .action(
-      async (
-        ledger: string,
-        { pay, outputs }: { readonly pay: readonly string[]; readonly outputs: number },
-      ) => (await load()).makeOrigin(ledger, pay, outputs),
+    .action(async (ledger: string, { pay, outputs = chooseOutputs(pay.length) }: OriginOptions) =>
+      (await load()).makeOrigin(ledger, pay, outputs),
     );
 
   addOverwriteOption(
