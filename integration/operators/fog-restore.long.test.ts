@@ -53,7 +53,7 @@ describe.skipIf(!hasPostgres())("fog-restore", () => {
       const declined = await site.restore("--new", listUris(fresh));
       expect(declined.status).toBe(1);
       expect(declined.out).toMatch(
-        /Blocks 4 to 21 will be marked as missed: 18 in total[\s\S]*Android[\s\S]*iOS/,
+        /Blocks 4 to 21 will be marked as missed: 18 in total[\s\S]*Android[\s\S]*iOS account can then be unable to send/,
       );
       expect(await site.database.missedBlockRanges()).toEqual([]);
       const ranges = [{ startBlock, endBlock: site.blockCount + 6n }];

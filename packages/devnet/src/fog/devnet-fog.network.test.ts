@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Code } from "@connectrpc/connect";
@@ -11,11 +11,13 @@ import { NetworkAccess } from "../client/network-access.ts";
 import { Devnet } from "../devnet.ts";
 import { devnetAccount } from "../ledger/devnet-accounts.ts";
 import { readNetworkPlan } from "../plan/network-file.ts";
+import { DEFAULT_PORTS as NODE_PORTS } from "../plan/network-plan.ts";
 import { readTrustedEnclave } from "../plan/trusted-enclave.ts";
 import { connectPhone, PHONE_PROTOCOLS } from "../testing/connect-phone.ts";
 import { readFogTrust } from "./fog-access.ts";
 import { devnetFogAccount } from "./fog-accounts.ts";
 import { SeenBlocks } from "./seen-blocks.ts";
+import { DEFAULT_PORTS, formatFogUrl } from "./service-urls.ts";
 
 const dataDir = mkdtempSync(join(tmpdir(), "devnet-fog-"));
 const failures: string[] = [];
@@ -86,6 +88,59 @@ test("apps and web pages can discover the network and get test funds", async () 
       [1n, 3_000_000n],
     ]),
   );
+});
+
+test.each([
+  {
+    page: "operators/phone-sdks.md",
+    ports: `? ${NODE_PORTS.client} : ${DEFAULT_PORTS.fogReport}`,
+    field: /(network|fog)\["(\w+)"\]/g,
+    accountIndex: /accountIndex: (\d+)/,
+  },
+  {
+    page: "sdk/android.md",
+    ports: `ports ${DEFAULT_PORTS.app}, ${NODE_PORTS.client} and ${DEFAULT_PORTS.fogReport}`,
+    field: /(network|fog)\.get\w+\("(\w+)"\)/g,
+    accountIndex: /"art", (\d+)/,
+  },
+])("the phone setup in $page has the devnet's ports, fields and account", async (setup) => {
+  const page = readFileSync(new URL(`../../../../docs/${setup.page}`, import.meta.url), "utf8");
+  const gateway = `http://localhost:${DEFAULT_PORTS.app}`;
+  for (const text of [setup.ports, `${gateway}/network.json`, `${gateway}/faucet`])
+    expect(page).toContain(text);
+
+  const { nodes, services } = devnet.plan;
+  const network = await (await fetch(`${services!.app}/network.json`)).json();
+  const paths = Array.from(page.matchAll(setup.field), ([, parent, name]) =>
+    parent === "fog" ? `fog.${name}` : `${name}`,
+  );
+  expect(new Set(paths)).toEqual(
+    new Set(["trust", "consensus", "fog", "fog.report_url", "fog.authority_spki"]),
+  );
+  expect(network.consensus[0]).toMatch(new RegExp(`^insecure-mc://localhost:${nodes[0]!.clientPort}/?$`));
+  // The Swift program reads `fog` as a dictionary of strings.
+  for (const value of Object.values(network.fog)) expect(value).toBeTypeOf("string");
+  expect(network.fog.report_url).toBe(formatFogUrl(services!.fogReport));
+
+  const enclaves = new Set(
+    Array.from(page.matchAll(/trust\((?:network, )?"(.+?)"\)/g), ([, name]) => `${name}`),
+  );
+  expect(enclaves).toEqual(new Set(Object.keys(network.trust)));
+  for (const name of enclaves) expect(network.trust[name][0].MRENCLAVE).toMatch(/^[0-9a-f]{64}$/);
+
+  const account = AccountKey.fromMnemonic(
+    `${"abandon ".repeat(23)}art`,
+    Number(setup.accountIndex.exec(page)?.[1]),
+    {
+      reportUrl: network.fog.report_url,
+      reportId: "",
+      authoritySpki: new Uint8Array(Buffer.from(network.fog.authority_spki, "base64")),
+    },
+  );
+  expect(String(account.defaultSubaddress)).toBe(
+    String(devnetFogAccount(0, devnet.fog!.info).defaultSubaddress),
+  );
+  expect(devnet.store.txOutCount(), "the Swift SDK's window of mixins").toBeGreaterThanOrEqual(177n);
 });
 
 test("the explorer matches the nodes from the first request", async () => {

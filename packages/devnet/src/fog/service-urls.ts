@@ -34,7 +34,7 @@ export interface ServiceUrls extends OwnPorts {
  * The default ports. They match the reference implementation's local network. That network has no gateway, so the
  * gateway uses the port that apps expect.
  */
-const DEFAULT_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
+export const DEFAULT_PORTS: Readonly<Record<keyof OwnPorts, number>> = {
   fogReport: 6200,
   fogView: 5200,
   fogLedger: 7200,

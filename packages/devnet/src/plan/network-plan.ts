@@ -18,7 +18,7 @@ import { topologyOf } from "./topology.ts";
  * The ports of node 0, which match the reference implementation's local network. Node `i` uses these port numbers
  * plus `i`.
  */
-const DEFAULT_PORTS = { client: 3200, peer: 3300, admin: 3400 } as const;
+export const DEFAULT_PORTS = { client: 3200, peer: 3300, admin: 3400 } as const;
 
 /** Returns a node's ledger directory. */
 export function nodeLedgerFolder(node: Pick<NodePlan, "folder">): string {
