@@ -134,7 +134,7 @@ function createGift(options: { readonly idempotencyKey: string }) {
     });
 }
 
-/** Offers 10 MOB for 5,000 units of token 1. Ann is funded afterwards, so that her output is not in the offer's ring. */
+/** Offers 10 MOB for 5,000 units of token 1. Ann is funded afterwards, because releases up to 0.9 cannot spend a member of the offer's ring. */
 function createOffer(ledger: MemoryLedger): Promise<string> {
   return useWallet(payer, ledger, async ({ swaps }) => {
     const want = { value: 5000n, tokenId: 1n };

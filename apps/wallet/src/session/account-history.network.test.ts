@@ -90,7 +90,6 @@ test("release 0.3's taken offers are swaps, and its other spends without memos r
   await using taker = await openWallet({ account: AccountKey.random(), network: ledger });
   const swap = async () => {
     const { bytes } = await maker.swaps.offer(5n * MOB, PRICE);
-    // An older output could be in the offer's ring, and then cannot pay for it.
     ledger.fund(taker.address, [100_000n], 1n);
     return (await taker.swaps.accept(bytes)).confirmed();
   };

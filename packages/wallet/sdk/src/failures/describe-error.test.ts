@@ -65,7 +65,6 @@ test.each([
   [reportLag({ synced: 1n, network: 3n, usesFog: true }), "catching up"],
   [reportLag({ synced: 1n, network: 3n, usesFog: false }), "catching up"],
   [new SdkError("NotEnoughMixins", MESSAGE, { retryable: true }), "catching up"],
-  [new SdkError("InsufficientFunds", MESSAGE, { cause: create("InsufficientFunds") }), "new offer"],
   [
     create("InsufficientFunds", { tokenId: 0n, required: 2n, available: 1n, blocksBehind: 1n }),
     "still syncing",

@@ -228,10 +228,7 @@ function describeData(error: SdkError): string | undefined {
   }
 }
 
-function describeShortfall({ data, cause }: SdkError): string | undefined {
-  // Only a swap wraps a shortfall: the account has the funds, but they are in the offer's ring.
-  if (cause instanceof SdkError && cause.is("InsufficientFunds"))
-    return "Your funds cannot be used for this offer. Ask for a new offer.";
+function describeShortfall({ data }: SdkError): string | undefined {
   if (data.reserved !== undefined)
     return "A pending payment is holding these funds. Wait for it to finish, or cancel it.";
   const { required, available, tokenId } = data;

@@ -68,7 +68,6 @@ describe("a wallet with a Ledger device", () => {
     await using maker = await walletOf(bob, ledger);
     const options = fill === undefined ? {} : { partial: { minFill: 1n } };
     const offer = await maker.swaps.offer({ value: 100_000n, tokenId: 1n }, MOB, options);
-    // An output that existed earlier could be a mixin in the offer's ring, and the swap could not spend it.
     ledger.fund(wallet.address, [10n * MOB]);
     await (await wallet.swaps.accept(offer.bytes, fill === undefined ? {} : { fill })).confirmed();
     expect((await wallet.sync()).balance(1n).total).toBeGreaterThanOrEqual((fill ?? 100_000n) - OTHER_FEE);

@@ -1,12 +1,15 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import {
   impliedMerkleRoot,
   isMembershipProofValid,
+  sciKeyImage,
   signedContingentInputCodec,
   type TxOutMembershipProof,
   withMembershipProofs,
 } from "@mobilecoin-ts/transaction";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
+import { Planner } from "../payments/plan/planner.ts";
 import { sampleRings } from "../payments/plan/ring-sampler.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -24,10 +27,6 @@ beforeEach(() => {
   ledger.fund(alice.defaultSubaddress, [8n * MOB, 5n * MOB]);
 });
 
-/**
- * Call this after making the offer. Otherwise the offer's ring might include the new output, which would make it
- * unusable for the swap.
- */
 const fundBob = () => ledger.fund(bob.defaultSubaddress, [20_000_000n], 1n);
 
 type ProofChange = (proofs: readonly TxOutMembershipProof[]) => readonly TxOutMembershipProof[];
@@ -114,38 +113,60 @@ test("reserves the funds of an offer that the account made with another store", 
   await expect(other.swaps.reserve(offer)).rejects.toMatchObject({ code: "InvalidOffer" });
 });
 
-/** Returns an offer whose ring contains the output at this index. About one in six accounts derives such a ring. */
+/** Returns an offer whose ring has the output at this index, but not first. About one in six accounts derives one. */
 async function offerHidingAmong(index: bigint): Promise<Uint8Array> {
-  const { txOutCount: globalIndex } = await ledger.networkState();
   for (;;) {
+    const { txOutCount: globalIndex } = await ledger.networkState();
     const account = AccountKey.random();
     const input = { globalIndex, secret: account.viewPrivateKey.toBytes() };
-    if (
-      !sampleRings([input], globalIndex + 1n)
-        .flat()
-        .includes(index)
-    )
-      continue;
+    const [ring] = sampleRings([input], globalIndex + 1n);
+    if (!ring!.includes(index)) continue;
     ledger.fund(account.defaultSubaddress, [5n * MOB]);
     await using maker = await walletOf(account, ledger);
-    return (await maker.swaps.offer(give, want)).bytes;
+    const { bytes } = await maker.swaps.offer(give, want);
+    if (signedContingentInputCodec.decode(bytes).txOutGlobalIndices[0] !== index) return bytes;
   }
 }
 
-test("reports that a taker's funds are in the offer's ring, and succeeds after a payment to self", async () => {
+test("a taker spends an output that is a mixin in the offer's ring", async () => {
+  ledger.validates = true;
   fundBob();
   const bytes = await offerHidingAmong((await ledger.networkState()).txOutCount - 1n);
-  const shortOf = (fragment: string) => ({
-    code: "InsufficientFunds",
-    message: expect.stringContaining(fragment),
-  });
   await using poor = await walletOf(AccountKey.random(), ledger);
-  await expect(poor.swaps.accept(bytes)).rejects.toMatchObject(shortOf("does not cover"));
+  await expect(poor.swaps.accept(bytes)).rejects.toMatchObject({ code: "InsufficientFunds" });
   await using taker = await walletOf(bob, ledger);
-  await expect(taker.swaps.accept(bytes)).rejects.toMatchObject(shortOf("in the offer's ring"));
-  await (await taker.pay({ to: taker.address, amount: want.value, tokenId: 1n })).confirmed(QUICKLY);
   await (await taker.swaps.accept(bytes)).confirmed(QUICKLY);
   expect(await taker.swaps.inspect(bytes)).toMatchObject({ state: "taken" });
+  expect(ledger.proposed).toHaveLength(1);
+});
+
+test("an account that takes its own offer spends the offered output once", async () => {
+  ledger.validates = true;
+  await using maker = await walletOf(alice, ledger);
+  const { bytes } = await maker.swaps.offer(give, want);
+  ledger.fund(alice.defaultSubaddress, [20_000_000n], 1n);
+  await (await maker.swaps.accept(bytes)).confirmed(QUICKLY);
+  expect((await maker.sync()).balance().total).toBe(13n * MOB - FEE);
+});
+
+test("a rebuilt acceptance does not add the offered output to its inputs", async () => {
+  await using maker = await walletOf(alice, ledger);
+  const offer = signedContingentInputCodec.decode((await maker.swaps.offer(give, want)).bytes);
+  ledger.fund(alice.defaultSubaddress, [20_000_000n], 1n);
+  const plan = vi.spyOn(Planner.prototype, "plan");
+  await using restored = await walletOf(alice, ledger);
+  const { outputs } = await restored.sync();
+  ledger.fates.push("forgotten");
+  await restored.swaps.accept(signedContingentInputCodec.encode(offer));
+  const [intent] = plan.mock.calls[0]!;
+  const planner = plan.mock.contexts.find((context) => context instanceof Planner)!;
+  plan.mockRestore();
+
+  // A rebuild that cannot repeat the lock passes all outputs whose key images the earlier transaction has.
+  const own = outputs.filter(({ amount }) => amount.tokenId === 1n);
+  const offered = outputs.filter(({ keyImage }) => equalBytes(keyImage, sciKeyImage(offer)));
+  expect(offered).toHaveLength(1);
+  expect((await planner.plan(intent, { fixed: [...offered, ...own] })).inputs).toEqual(own);
 });
 
 test("a partial fill pays a proportional price", async () => {

@@ -22,7 +22,7 @@ import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { deriveLegacySwapId } from "./legacy-swaps.ts";
 import { isSameOffer, readTombstone } from "./offer-log.ts";
-import { acceptanceIntent, shortByRing } from "./swap-acceptance.ts";
+import { acceptanceIntent } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
@@ -208,8 +208,7 @@ export class Swaps {
    *
    * @param options.fill The amount to take from an offer that allows partial fills. Defaults to the full amount.
    * @param options.maxFee The maximum acceptable fee, in the offered token.
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and any error from `OpenWallet.pay`. `InsufficientFunds` is
-   * also thrown if the payment would have to spend outputs that appear in the offer's ring.
+   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and any error from `OpenWallet.pay`.
    * @example
    * ```ts
    * // Review the terms with `inspect` first.
@@ -255,9 +254,7 @@ export class Swaps {
             : Promise.reject(error),
         );
       });
-    return this.#withOfferState(taken, terms, payOrFind).catch((error: unknown) => {
-      throw shortByRing(error, this.#core, taken, terms) ?? error;
-    });
+    return this.#withOfferState(taken, terms, payOrFind);
   }
 
   /**

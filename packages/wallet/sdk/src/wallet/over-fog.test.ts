@@ -21,7 +21,6 @@ test("Fog wallets can merge, create and claim gifts, swap and prove reserves lik
   expect(await giver.gifts.inspect(gift.code)).toMatchObject({ state: "claimed" });
 
   const offer = await giver.swaps.offer({ value: MOB, tokenId: 0n }, { value: 10n ** 8n, tokenId: 1n });
-  // Do this afterwards, so that the output is not in the offer's ring.
   network.fund(bob.defaultSubaddress, [10n ** 9n], 1n);
   await (await taker.swaps.accept(offer)).confirmed(QUICKLY);
   expect((await taker.sync()).balance().total).toBe(2n * (MOB - FEE));

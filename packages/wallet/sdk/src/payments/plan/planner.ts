@@ -259,9 +259,10 @@ export class Planner {
    * `SpentByAnotherPayment`, `OutputReserved`.
    */
   async plan(intent: Intent, options: PlanOptions = {}): Promise<PaymentPlan> {
-    const { fixed = [], tombstoneDistance = this.#options.tombstoneDistance } = options;
+    const { tombstoneDistance = this.#options.tombstoneDistance } = options;
     const { terms, taken } = intent;
     const { tokenId, purpose } = terms;
+    const fixed = (options.fixed ?? []).filter((input) => !isOffered(input, intent));
     await this.#options.ledger.owned.load(intent.inputKeys ?? []);
     const named = intent.inputs?.();
     await this.#requireUnspent(named ?? [], intent);
@@ -388,4 +389,9 @@ function shuffled<T>(items: readonly T[], random: RandomBytes): readonly T[] {
     [result[chosen], result[end - 1]] = [result[end - 1]!, result[chosen]!];
   }
   return result;
+}
+
+/** Returns whether the accepted offer already spends this output, as it does if the account made the offer. */
+function isOffered(input: PaymentInput, { taken }: Intent): boolean {
+  return taken !== undefined && "keyImage" in input && equalBytes(input.keyImage, sciKeyImage(taken.offer));
 }

@@ -108,7 +108,7 @@ test("if the first group is used up, the next group supplies the rest", () => {
 
 test("a stored ring is kept, and only its colliding members are replaced", () => {
   const storedRing = [5n, ...range(10, 70_000)];
-  const [ring] = sampleRings([{ globalIndex: 5n, secret, storedRing }], OUTPUTS, { offered: [70_003n] });
+  const [ring] = sampleRings([{ globalIndex: 5n, secret, storedRing }], OUTPUTS, { unusable: [70_003n] });
   expect(storedRing.filter((index) => !ring!.includes(index))).toEqual([70_003n]);
 });
 
@@ -160,11 +160,6 @@ test.each([176n, 400n, 3000n, OUTPUTS])(
   },
 );
 
-test("an offer's ring changes only the slots that collide with it", () => {
-  const ring = sampleOne(5n);
-  expect(listChangedSlots(ring, sample([5n], OUTPUTS, { offered: [ring[3]!, 600n] }).flat())).toEqual([3]);
-});
-
 test.each([1, 2, 5])(
   "any %i witnesses displace the same slots, whatever the order of the inputs",
   (count) => {
@@ -182,8 +177,8 @@ test.each([1, 2, 5])(
 
 test("a witness that is already a member displaces nothing, and is not displaced", () => {
   const ring = sampleOne(5n);
-  const witnesses = [1000n, 1000n, 5n, 600n, ring[1]!];
-  expect(sample([5n], OUTPUTS, { offered: [600n], witnesses })).toEqual([ring.with(2, 1000n)]);
+  const witnesses = [1000n, 1000n, 5n, ring[1]!];
+  expect(sample([5n], OUTPUTS, { witnesses })).toEqual([ring.with(2, 1000n)]);
 });
 
 test("samples no ring from a ledger that is too small or lacks the input", () => {

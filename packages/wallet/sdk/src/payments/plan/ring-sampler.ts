@@ -25,8 +25,6 @@ export interface SampledInput {
 }
 
 interface RingConstraints {
-  /** The members of presigned rings. No output may appear in two rings of a transaction. */
-  readonly offered?: readonly bigint[];
   /** Up to `MAX_WITNESSES` outputs that must appear in the transaction's rings. */
   readonly witnesses?: readonly bigint[];
   /**
@@ -53,12 +51,13 @@ interface Slot {
 export function sampleRings(
   inputs: readonly SampledInput[],
   txOutCount: bigint,
-  { offered = [], witnesses = [], unusable = [] }: RingConstraints = {},
+  { witnesses = [], unusable = [] }: RingConstraints = {},
 ): readonly (readonly bigint[])[] {
   const real = inputs.map(({ globalIndex }) => globalIndex);
-  requireMixins(real, txOutCount, [...offered, ...unusable]);
-  const rings = inputs.map(({ globalIndex, secret, storedRing = [] }) => {
-    const seed = blake2b256("mobilecoin-ts ring", secret, u64le(globalIndex));
+  requireMixins(real, txOutCount, unusable);
+  const rings = inputs.map((input) => {
+    const { globalIndex, storedRing = [] } = input;
+    const seed = deriveSeed(input);
     const candidates = listCandidates(seed, globalIndex, txOutCount, storedRing);
     // Complete each ring separately first, so that other inputs affect only the slots that they collide with.
     const slots = Array.from(
@@ -72,7 +71,7 @@ export function sampleRings(
   });
   // A rank is independent of the input's position, and reveals neither the seed nor which input is older.
   const slots = [...rings].sort((a, b) => compareBytes(a.rank, b.rank)).flatMap((ring) => ring.slots);
-  const members = new Set([...real, ...offered, ...unusable]);
+  const members = new Set([...real, ...unusable]);
   resolveCollisions(slots, members);
   // A displaced member is known to be a mixin, so witnesses always take the first slots.
   const missing = [...new Set(witnesses)].filter((index) => !members.has(index));
@@ -80,6 +79,27 @@ export function sampleRings(
     if (!witnesses.includes(slot.index)) slot.index = missing.shift() ?? slot.index;
   }
   return rings.map((ring) => [ring.globalIndex, ...ring.slots.map(({ index }) => index)]);
+}
+
+/** Returns the input's next `count` possible mixins that are not in `taken`, which must include the input. A small ledger has fewer. */
+export function listSpareMixins(
+  input: SampledInput,
+  txOutCount: bigint,
+  taken: ReadonlySet<bigint>,
+  count: number,
+): readonly bigint[] {
+  const candidates = listCandidates(deriveSeed(input), input.globalIndex, txOutCount, []);
+  const unused = Number(txOutCount) - [...taken].filter((index) => index < txOutCount).length;
+  const spares: bigint[] = [];
+  while (spares.length < Math.min(count, unused)) {
+    const { value } = candidates.next();
+    if (!taken.has(value)) spares.push(value);
+  }
+  return spares;
+}
+
+function deriveSeed({ secret, globalIndex }: SampledInput): Uint8Array {
+  return blake2b256("mobilecoin-ts ring", secret, u64le(globalIndex));
 }
 
 /**

@@ -236,7 +236,6 @@ test("a transfer code that is too small to claim is rejected", async () => {
 });
 
 test("tokens are swapped, in full and in part", async () => {
-  // Some of these outputs may appear in the offers' rings, and then cannot be spent in the same transaction.
   ledger.fund(shop.defaultSubaddress, Array<bigint>(20).fill(MOB));
   await settled();
   ledger.validates = true;
@@ -261,6 +260,28 @@ test("tokens are swapped, in full and in part", async () => {
   await take(whole.sci!, 0n);
   expect(await balanceOf(customerId, 7n)).toBe((5n * MOB) / 2n);
   expect(await balanceOf(shopId, 8n, 1n)).toBe(20_000_000n);
+});
+
+test("an account that takes its own offer cannot also select the offered output", async () => {
+  ledger.fund(customer.subaddress(3n), [2n * MOB]);
+  await settled();
+  const [input] = await utxosOf(customerId, 3n);
+  const order = { senderMonitorId: customerId, input: input!, counterValue: 5000n, counterTokenId: 1n };
+  const { sci } = await client.generateSwap(order);
+  ledger.fund(customer.subaddress(4n), [3n * MOB]);
+  ledger.fund(customer.subaddress(4n), [5000n], 1n);
+  await settled();
+  const [[other], [price]] = await Promise.all([utxosOf(customerId, 4n), utxosOf(customerId, 4n, 1n)]);
+  const take = (inputList: (typeof order.input)[]) =>
+    client.generateMixedTx({
+      senderMonitorId: customerId,
+      inputList,
+      scis: [{ sci: sci! }],
+      outlayList: [{ value: 3n * MOB, receiver: publicAddressToApi(shop.defaultSubaddress) }],
+    });
+  await expect(take([input!, price!])).rejects.toThrow("InsufficientFunds");
+  const { txProposal } = await take([input!, other!, price!]);
+  expect(txProposal!.inputList.map(({ value }) => value)).toEqual([3n * MOB, 5000n]);
 });
 
 test("many small outputs are merged into one", async () => {

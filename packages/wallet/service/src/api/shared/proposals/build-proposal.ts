@@ -1,5 +1,5 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { withChangeIndex } from "@mobilecoin-ts/sdk";
 import { threadSigner } from "@mobilecoin-ts/sdk/files";
 import {
@@ -17,6 +17,7 @@ import {
 import type { MemoBuilder } from "@mobilecoin-ts/transaction/memos";
 import {
   sciBalance,
+  sciKeyImage,
   validateSignedContingentInput,
   withMembershipProofs,
 } from "@mobilecoin-ts/transaction/swaps";
@@ -60,11 +61,10 @@ export async function buildFromSome(
     throw failed("TxBuild", "Must have at least one destination");
   }
   for (const { offer } of offers) validateSignedContingentInput(offer);
-  // An output that appears in an offer's ring cannot be spent in the same transaction.
-  const offerRingKeys = new Set(
-    offers.flatMap(({ offer }) => offer.txIn.ring.map(({ publicKey }) => bytesToHex(publicKey))),
+  // An offer already spends its own output, which is among `utxos` if the account made the offer.
+  const free = utxos.filter(
+    ({ keyImage }) => !offers.some(({ offer }) => equalBytes(sciKeyImage(offer), keyImage)),
   );
-  const free = utxos.filter(({ txOut }) => !offerRingKeys.has(bytesToHex(txOut.publicKey)));
   const chosen: UnspentTxOut[] = [];
   const needs = balance({ value: terms.fee, tokenId: feeTokenId }, outlays, offers, []);
   for (const { tokenId, value } of needs) {
