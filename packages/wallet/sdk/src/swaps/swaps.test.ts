@@ -163,10 +163,10 @@ test("a rebuilt acceptance does not add the offered output to its inputs", async
   plan.mockRestore();
 
   // A rebuild that cannot repeat the lock passes all outputs whose key images the earlier transaction has.
-  const own = outputs.filter(({ amount }) => amount.tokenId === 1n);
-  const offered = outputs.filter(({ keyImage }) => equalBytes(keyImage, sciKeyImage(offer)));
-  expect(offered).toHaveLength(1);
-  expect((await planner.plan(intent, { fixed: [...offered, ...own] })).inputs).toEqual(own);
+  const others = outputs.filter(({ keyImage }) => !equalBytes(keyImage, sciKeyImage(offer)));
+  expect([outputs.length, others.length]).toEqual([3, 2]);
+  expect((await planner.plan(intent, { fixed: outputs })).inputs).toEqual(others);
+  expect((await planner.plan({ ...intent, taken: undefined }, { fixed: outputs })).inputs).toEqual(outputs);
 });
 
 test("a partial fill pays a proportional price", async () => {
