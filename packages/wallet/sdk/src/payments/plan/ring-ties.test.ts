@@ -7,9 +7,12 @@ import { MOB, walletOf } from "../../testing/people.ts";
 import { newAttempt, preparedPaymentOf } from "../journal/attempt.ts";
 import { fetchRings } from "./rings.ts";
 
+/** More than a swap requests, so that the ledger's size does not limit the request. */
+const OUTPUT_COUNT = 320;
+
 const account = AccountKey.random();
 const ledger = new MemoryLedger();
-ledger.fund(account.defaultSubaddress, Array<bigint>(80).fill(MOB));
+ledger.fund(account.defaultSubaddress, Array<bigint>(OUTPUT_COUNT).fill(MOB));
 const wallet = await walletOf(account, ledger);
 /** All outputs of the ledger, in ascending order of public key. */
 const outputs = (await wallet.sync()).outputs.toSorted((a, b) =>
@@ -29,6 +32,9 @@ async function draw(real: readonly bigint[], offered: readonly bigint[] = []) {
   return rings.map((ring) => ring.map(({ index }) => index));
 }
 
+/** Returns whether so many outputs have lower keys than a ring's members that the spares include one. */
+const hasLowerSpares = (ring: readonly bigint[]) => byKey.indexOf(sort(ring)[0]!) >= 15;
+
 /** Returns the first input whose usual ring satisfies a condition, and that ring. */
 async function findRing(isWanted: (ring: readonly bigint[]) => boolean) {
   for (const index of byKey) {
@@ -47,11 +53,14 @@ test("an overlap with an offer changes neither the rings nor the number of reque
   const requests = vi.spyOn(ledger, "provenTxOuts");
   for (const shared of [[], [real[0]!], [rings[0]![3]!], members.slice(5, 15)])
     expect(await draw(real, [...others.slice(shared.length, 11), ...shared])).toEqual(rings);
-  expect(requests.mock.calls.map(([indices]) => new Set(indices).size)).toEqual([33, 33, 33, 33]);
+  const tied = sort(rings[0]!);
+  expect(await draw(real, tied)).not.toEqual(rings);
+  const sizes = requests.mock.calls.map(([indices]) => new Set(indices).size);
+  expect(sizes).toEqual(Array<number>(5).fill(3 * 11 + 256));
 });
 
 test("a ring that starts with the offer's first member keeps it, and gains a lower one", async () => {
-  const ring = await findRing((ring) => sort(ring)[0] !== byKey[0] && sort(ring)[0] !== ring[0]);
+  const ring = await findRing((ring) => hasLowerSpares(ring) && sort(ring)[0] !== ring[0]);
   const [after] = await draw([ring[0]!], sort(ring));
   expect(after!.filter((index) => ring.includes(index))).toHaveLength(10);
   expect(after![0]).toBe(ring[0]);
@@ -59,7 +68,7 @@ test("a ring that starts with the offer's first member keeps it, and gains a low
 });
 
 test("a real input that is the offer's first member gains a lower mixin", async () => {
-  const ring = await findRing((ring) => ring[0] !== byKey[0] && sort(ring)[0] === ring[0]);
+  const ring = await findRing((ring) => hasLowerSpares(ring) && sort(ring)[0] === ring[0]);
   const [after] = await draw([ring[0]!], sort(ring));
   expect([after![0], sort(after!)[1]]).toEqual([ring[0], ring[0]]);
 });
@@ -68,8 +77,8 @@ test("if no key is lower than the shared member's, a mixin is replaced and an in
   const lowest = byKey[0]!;
   const offered = byKey.slice(0, 11);
   await expect(draw([lowest], offered)).rejects.toMatchObject({ code: "InvalidOffer" });
-  // Six rings use most outputs, so most such sets of inputs have the lowest one as a mixin.
-  for (let first = 1; first < 70; first++) {
+  // Six rings use a fifth of the outputs, so many such sets of inputs have the lowest one as a mixin.
+  for (let first = 1; first < OUTPUT_COUNT - 6; first++) {
     const real = byKey.slice(first, first + 6);
     const before = (await draw(real)).flat();
     if (!before.includes(lowest)) continue;

@@ -10,7 +10,7 @@ import type { ProvenTxOut } from "../../network/ledger-access.ts";
 type Ring = readonly ProvenTxOut[];
 
 /** Returns whether a ring is tied with an offer. `offered` lists the offers' sorted rings, one after another. */
-export function isTied(ring: Ring, offered: readonly bigint[]): boolean {
+function isTied(ring: Ring, offered: readonly bigint[]): boolean {
   const { index } = findLowest(ring);
   return offered.some((member, i) => i % RING_SIZE === 0 && member === index);
 }
