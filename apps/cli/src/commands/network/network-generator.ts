@@ -80,7 +80,7 @@ export class NetworkGenerator {
     await store.flush();
     printLine(
       this.#terminal,
-      `The origin block pays ${outputs} outputs to each of ${addresses.length} accounts.`,
+      `The origin block has ${outputs * addresses.length} outputs, ${outputs} per account.`,
     );
     printLine(this.#terminal, `Its id is ${bytesToHex(origin.block.id)}`);
   }

@@ -11,8 +11,8 @@ export function describeEffects(ranges: readonly BlockRange[], blockCount = 0n):
       "Affected users must move those funds with another wallet.",
     "  The iOS SDK downloads them in one call, which fails above 16 MiB of outputs. " +
       "It counts a payment twice if Fog also delivers it under another key.",
-    "  An iOS account can then be unable to send (duplicateRingElements). After these blocks, sweep it to its " +
-      "own address with this project's wallet, and restart the app.",
+    "  An iOS account can then be unable to send (duplicateRingElements). After these blocks, sweep each " +
+      "token to its own address with mobilecoin send --all, and restart the app.",
   ];
   const last = greatest(0n, ...ranges.map(({ endBlock }) => endBlock)) - 1n;
   if (last >= blockCount) {
