@@ -128,12 +128,14 @@ export class SyncMonitor {
     const isServing = this.#hasCaughtUp && state !== "unreachable" && !isStalled && !isFailing && isKeepingUp;
     const isReady = isServing && scanning.length === 0;
     this.#trailingSince = isServing && !areOthersSynced ? (this.#trailingSince ?? now) : undefined;
+    const isTrailing = now - (this.#trailingSince ?? now) > MAX_TRAILING_MS;
     return {
       state,
       isSynced,
       isReady,
       isServing,
-      hasCompleteFeeds: areOthersSynced || now - (this.#trailingSince ?? now) > MAX_TRAILING_MS,
+      isTrailing,
+      hasCompleteFeeds: areOthersSynced || isTrailing,
       networkBlockCount: heights.network,
       syncedBlockCount: synced,
       blocksBehind: heights.network - synced,

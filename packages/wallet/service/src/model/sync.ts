@@ -56,6 +56,8 @@ export interface SyncStatus {
   readonly progress?:
     | { readonly blocksPerSecond: number; readonly remainingSeconds: number | undefined }
     | undefined;
+  /** @internal Whether the service keeps up, but blocks arrive so often that waiting for `isSynced` may never end. */
+  readonly isTrailing?: boolean;
   /** @internal Whether the feeds have every event that an earlier store can have delivered, except those of `scanningAccountIds`. */
   readonly hasCompleteFeeds?: boolean;
   /** @internal The accounts that are reading old blocks: in an import, a rescan or a background scan. */
