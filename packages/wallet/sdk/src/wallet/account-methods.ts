@@ -88,6 +88,11 @@ export abstract class AccountMethods {
     return this.#core.options.source.outputs.blockCount;
   }
 
+  /** @internal Whether syncing waits for scanned blocks to be read again, which can take long. */
+  get isRereading(): boolean {
+    return (this.#core.options.source.rereadCount ?? 0) > 0;
+  }
+
   /** The value of `snapshot.coverage`, without computing any balances. */
   get coverage(): Coverage {
     return limitCoverage(this.#core.options.source.outputs.coverage, this.blockCount);

@@ -33,6 +33,7 @@ export class LedgerSource implements AccountSource {
   readonly outputs: WalletState;
   readonly pollInterval = 50;
   readonly prepareRepair?: NonNullable<AccountSource["prepareRepair"]>;
+  rereadCount = 0;
   readonly #ledger: LedgerAccess;
   readonly #viewPrivateKey: Scalar;
   readonly #logRecords: WalletRecords | undefined;
@@ -265,6 +266,8 @@ export class LedgerSource implements AccountSource {
     const wanted = new Set(keyImages.map((keyImage) => bytesToHex(keyImage)));
     const spends = new Map<string, Spending>();
     let next = this.#ledger.verifiesBlocks ? from : this.outputs.firstBlock;
+    this.rereadCount++;
+    using _ = { [Symbol.dispose]: () => void this.rereadCount-- };
     for await (const block of this.#ledger.blocks(next, blockCount)) {
       signal?.throwIfAborted();
       if (block.index !== next) break;
