@@ -86,6 +86,7 @@ const PERMITTED_COMPARISONS: Readonly<Record<string, number>> = {
   [`${TRANSACTION}/tx/tx-summary.ts`]: 1,
   [`${TRANSACTION}/tx/validate.ts`]: 2,
   "packages/wallet/sdk/src/payments/plan/ring-sampler.ts": 2,
+  "packages/wallet/sdk/src/payments/plan/ring-ties.ts": 1,
   "packages/wallet/sdk/src/swaps/swap-terms.ts": 1,
   "packages/wallet/service/src/api/json-rpc/models/tx-proposal.ts": 1,
   "packages/wallet/service/src/engine/indexing/payment-view.ts": 1,
