@@ -7,7 +7,7 @@ import type { SyncStatus } from "./sync.ts";
 
 export type FeedStatus = Pick<SyncStatus, "hasCompleteFeeds" | "scanningAccountIds">;
 
-/** Returns the `UnknownCursor` error that tells a reader to wait, or undefined if waiting cannot make a cursor valid. */
+/** Returns a retryable `UnknownCursor` error if waiting can still make a cursor valid, and otherwise undefined. */
 export function findReasonToWait({
   hasCompleteFeeds = false,
   scanningAccountIds: [accountId] = [],
