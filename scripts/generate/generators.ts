@@ -52,7 +52,7 @@ export const GENERATORS: readonly Generator[] = [
         ? undefined
         : "deploy/kubernetes, because Helm 4 is not on the PATH. If you changed deploy/helm, install Helm 4 and run this command again.",
   },
-  { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/*.md"] },
+  { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/**/*.md"] },
   {
     name: "indexes",
     script: "scripts/generate/write-indexes.ts",
