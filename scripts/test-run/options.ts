@@ -15,7 +15,7 @@ test files if you specify a FILE or -t.
   browser    tests that need Chromium (*.browser.test.ts)
   long       tests that take a long time (*.long.test.ts), and soak tests at full size
 
-  --changed    check the files that changed since main, and run the unit tests (or each TIER) in their directories
+  --changed    check all types, lint the files changed since main, and run the unit tests (or each TIER) next to them
   -t PATTERN   run only the tests whose name matches this regular expression
   --watch      rerun the affected tests whenever a file changes; runs no static checks
   --verbose    list every test, and show the logs of passing tests

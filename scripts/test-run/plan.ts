@@ -60,7 +60,7 @@ function planChanged(
   return {
     tiers: selected.length > 0 ? (tiers ?? OFFLINE_TIERS) : [],
     files: selected,
-    checks: runsChecks ? { [STATIC]: createChangedChecks(root, changes) } : {},
+    checks: runsChecks ? { [STATIC]: createChangedChecks(root, changes.modified) } : {},
     notice:
       runsChecks || selected.length === 0
         ? notice

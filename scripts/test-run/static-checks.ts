@@ -1,4 +1,3 @@
-import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { checkDirectories } from "../checks/directories.ts";
 import { checkDirectoryLayers } from "../checks/directory-layers.ts";
@@ -6,8 +5,8 @@ import { checkEnclaveImports } from "../checks/enclave-imports.ts";
 import { checkImportCycles } from "../checks/import-cycles.ts";
 import { checkLayers } from "../checks/layers.ts";
 import { checkTiers } from "../checks/tiers.ts";
-import type { Changes } from "./changed-files.ts";
-import { checkChangedTypes } from "./changed-types.ts";
+import { runTool } from "./run-tool.ts";
+import { checkTypes } from "./type-check.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -19,7 +18,7 @@ const MAX_LINTED_FILES = 200;
 
 /** The checks of the static tier. */
 export const STATIC_CHECKS: Checks = {
-  "type check": () => checkAllTypes(root),
+  "type check": () => checkTypes(root),
   "lint and format": () => lint(root, ["."]),
   layering: () => [...checkLayers(root), ...checkDirectoryLayers(root), ...checkDirectories(root)].join("\n"),
   "import cycles": () => checkImportCycles(root).join("\n"),
@@ -30,17 +29,11 @@ export const STATIC_CHECKS: Checks = {
 /** The checks that run next to the slow tier's test files. */
 export const SLOW_CHECKS: Checks = { "unused code": () => runTool(root, "knip/bin/knip.js", []) };
 
-/** Returns the static checks, with types and lint limited to the changed files unless the tool's configuration has changed. */
-export function createChangedChecks(
-  directory: string,
-  changes: Pick<Changes, "modified" | "deleted">,
-): Checks {
-  const { modified } = changes;
+/** Returns the static checks, with lint limited to the modified files unless the linter's configuration has changed. */
+export function createChangedChecks(directory: string, modified: readonly string[]): Checks {
   const lintsAll = modified.includes("biome.json") || modified.length > MAX_LINTED_FILES;
   return {
     ...STATIC_CHECKS,
-    "type check": () =>
-      modified.includes("tsconfig.json") ? checkAllTypes(directory) : checkChangedTypes(directory, changes),
     "lint and format": () => {
       if (lintsAll) return lint(directory, ["."]);
       // The prefix keeps a name that starts with a dash from being read as an option.
@@ -50,23 +43,6 @@ export function createChangedChecks(
   };
 }
 
-function checkAllTypes(cwd: string): Promise<string> {
-  // Parallel checkers repeat part of the work, which takes CPU time from the tests.
-  return runTool(cwd, "typescript/bin/tsc", ["-p", ".", "--checkers", "1"]);
-}
-
 function lint(cwd: string, args: readonly string[]): Promise<string> {
   return runTool(cwd, "@biomejs/biome/bin/biome", ["check", "--error-on-warnings", ...args]);
-}
-
-/** Runs a tool, and returns its output if it fails or an empty string if it succeeds. */
-function runTool(cwd: string, script: string, args: readonly string[]): Promise<string> {
-  const path = join(root, "node_modules", script);
-  return new Promise((resolve) => {
-    execFile(process.execPath, [path, ...args], { cwd, maxBuffer: 2 ** 26 }, (error, stdout, stderr) =>
-      resolve(
-        error === null ? "" : `${stdout}${stderr}`.trim() || `exited with ${error.signal ?? error.code}`,
-      ),
-    );
-  });
 }
