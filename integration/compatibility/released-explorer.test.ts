@@ -3,14 +3,20 @@ import { join } from "node:path";
 import * as schemas from "@mobilecoin-ts/explorer-api/schemas";
 import { expect, test } from "vitest";
 import { openApiDocument } from "../../packages/node/explorer-api/src/http/openapi.ts";
+import { findOpenApiBreaks } from "../../scripts/release/openapi-comparison.ts";
 import { describeReleases } from "./released.ts";
 
 const FILE = "explorer-openapi.json";
 
-/** Removes the prose from a document, and flattens nested `anyOf` lists, which does not change their meaning. */
+/** The prose, and the lists that may grow, which `findOpenApiBreaks` compares. */
+const OMITTED = ["description", "summary", "info", "required", "enum"];
+
+/** Returns the parts of a document that must not change, in a form that does not depend on order or nesting. */
 function contractOf(json: string) {
   return JSON.parse(json, (name, value) => {
-    if (name === "description" || name === "summary" || name === "info") return undefined;
+    if (OMITTED.includes(name)) return undefined;
+    if (name === "parameters")
+      return Object.fromEntries(value.map((one: { name: string }) => [one.name, one]));
     return name === "anyOf" ? value.flatMap((one: { anyOf?: object[] }) => one.anyOf ?? [one]) : value;
   });
 }
@@ -18,9 +24,15 @@ function contractOf(json: string) {
 describeReleases(
   "the explorer API",
   (directory) => {
-    const released = contractOf(readFileSync(join(directory, FILE), "utf8"));
+    const document = readFileSync(join(directory, FILE), "utf8");
+    const released = contractOf(document);
 
-    test("the OpenAPI document has the same routes, parameters and schemas", () => {
+    test("the OpenAPI document is compatible", () => {
+      const breaks = findOpenApiBreaks(JSON.parse(document), openApiDocument());
+      expect(breaks, "see docs/releases.md#http-compatibility").toEqual([]);
+    });
+
+    test("the OpenAPI document keeps its component names, patterns and limits", () => {
       expect(contractOf(JSON.stringify(openApiDocument()))).toMatchObject(released);
     });
 
@@ -29,7 +41,8 @@ describeReleases(
       const { Token, ActiveMinting, ActiveMintConfig, SignerSet } = released.components.schemas;
       expect(json).toEqual({ $ref: "#/components/schemas/Token" });
       expect(parts).toMatchObject({ Token, ActiveMinting, ActiveMintConfig, SignerSet });
-      expect(Object.keys(parts)).toHaveLength(4);
+      const referenced = JSON.stringify(parts).match(/(?<=#\/components\/schemas\/)\w+/g);
+      expect(new Set(Object.keys(parts))).toEqual(new Set(["Token", ...(referenced ?? [])]));
     });
   },
   FILE,

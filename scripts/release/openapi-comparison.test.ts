@@ -80,6 +80,19 @@ test("compares a schema that has moved to the components", () => {
   expect(compare({ A: { type: "string" } })).toEqual([]);
   expect(compare({ A: { type: "number" } })).toEqual(["POST /a body: no longer string"]);
   expect(() => compare({})).toThrow("does not define");
-  expect(() => compare({ A: { items: reference } })).toThrow("recursive");
   expect(() => compare({ A: { allOf: [] } })).toThrow("allOf");
+});
+
+test("compares a recursive schema, including the member that refers to it", () => {
+  const tree = { $ref: "#/components/schemas/Tree" };
+  const id = { type: "string" };
+  const createTree = (properties: object) => ({
+    ...createDocument({ responses: { 200: createBody(tree) } }),
+    components: { schemas: { Tree: { type: "object", properties } } },
+  });
+  const compare = (properties: object) =>
+    findOpenApiBreaks(createTree({ id, parent: tree }), createTree(properties));
+  expect(compare({ id, parent: tree, added: id })).toEqual([]);
+  expect(compare({ parent: tree })).toEqual(["POST /a 200.id: removed"]);
+  expect(compare({ id, parent: id })).toContain("POST /a 200.parent: may now be string");
 });

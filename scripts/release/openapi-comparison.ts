@@ -36,7 +36,7 @@ type Direction = "sent" | "received";
 const UPPER_LIMITS = ["maximum", "exclusiveMaximum", "maxLength", "maxItems"];
 const LOWER_LIMITS = ["minimum", "exclusiveMinimum", "minLength", "minItems"];
 
-/** Returns one line per breaking change. Throws if a document is malformed, recursive or uses `allOf`. */
+/** Returns one line per breaking change. Throws if a document is malformed or uses `allOf`. */
 export function findOpenApiBreaks(released: unknown, current: unknown): string[] {
   const before = documentSchema.parse(inlineReferences(released, released));
   const now = documentSchema.parse(inlineReferences(current, current));
@@ -59,8 +59,8 @@ function inlineReferences(value: unknown, document: unknown, parents: readonly s
   if (!("$ref" in value))
     return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, inline(member)]));
   const reference = String(value.$ref);
-  if (parents.includes(reference))
-    throw new Error(`the comparison does not support the recursive ${reference}`);
+  // The enclosing copy of a recursive schema is compared in full, so this one only has to refer to it again.
+  if (parents.includes(reference)) return { type: reference };
   let target = document;
   for (const key of reference.split("/").slice(1)) target = Reflect.get(Object(target), key);
   if (target === undefined) throw new Error(`the document does not define ${reference}`);
