@@ -19,6 +19,7 @@ jobs:
       fail-fast: false
       matrix:
         part:
+          - long
           - consensus
           - wallet
           - payment-model

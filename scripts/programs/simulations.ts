@@ -131,7 +131,10 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/long-tests.ts",
       summary: "the long tier of test files",
       needs: TIER_NEEDS.long,
-      tiers: { nightly: { minutes: 37, queue: "background", runs: ["--seed SEED"] } },
+      tiers: {
+        nightly: { minutes: 37, queue: "background", runs: ["--seed SEED"] },
+        weekly: { minutes: 90, runs: ["--seed SEED --weekly"] },
+      },
     },
     fog: {
       entry: "simulations/fog-test.ts",

@@ -13,7 +13,7 @@ test files if you specify a FILE or -t.
   network    tests that start servers or other processes (*.network.test.ts)
   postgres   tests that need PostgreSQL (*.postgres.test.ts)
   browser    tests that need Chromium (*.browser.test.ts)
-  long       tests that take a long time (*.long.test.ts), and soak tests at full size
+  long       tests that take a long time (*.long.test.ts, *.long.weekly.test.ts), and soak tests at full size
 
   --changed    check all types, lint the files changed since main, and run the unit tests (or each TIER) next to them
   -t PATTERN   run only the tests whose name matches this regular expression

@@ -19,6 +19,9 @@ export const TEST_DIRECTORIES = [
 /** The tiers whose tests need no server, and must not listen on a port. They differ only in their duration. */
 export const OFFLINE_TIERS: readonly Tier[] = ["unit", "slow"];
 
+/** The ending of the long tests that `.ci/run weekly` runs. `.ci/run nightly` runs the other long tests. */
+export const WEEKLY_ENDING = ".long.weekly.test.ts";
+
 /**
  * The endings of each tier's file names. A `soak` test runs a sample in the unit or slow tier, and at full size in the long
  * tier. A `reload` test reloads or mocks modules.
@@ -29,7 +32,7 @@ export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
   network: [".network.test.ts"],
   postgres: [".postgres.test.ts"],
   browser: [".browser.test.ts"],
-  long: [".long.test.ts", ".soak.test.ts", ".slow.soak.test.ts"],
+  long: [".long.test.ts", WEEKLY_ENDING, ".soak.test.ts", ".slow.soak.test.ts"],
 };
 
 export function isTier(name: string): name is Tier {
