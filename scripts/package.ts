@@ -1,7 +1,8 @@
 /**
  * `npm run package` writes tarballs to `dist/`: the combined `mobilecoin-ts` package, the self-contained client package
  * and the other scoped packages. npm runs this script with `--prepare` before packing the repository, including for
- * installs from git. That mode only builds `lib/`.
+ * installs from git. That mode only builds `lib/`. The release workflow passes `--repository URL`, which prepares the
+ * combined and client packages for npm, and marks the others as private, because they depend on unpublished names.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
@@ -27,11 +28,16 @@ import {
   type PackageFiles,
   scopedPackageFiles,
 } from "./package/published.ts";
+import { createReleaseFields, parseRelease } from "./package/release.ts";
 import { readManifest, readWorkspace, type WorkspacePackage } from "./package/workspace.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const staging = join(root, ".state/package");
-const { values: options } = parseArgs({ options: { prepare: { type: "boolean", default: false } } });
+const { values: options } = parseArgs({
+  options: { prepare: { type: "boolean", default: false }, repository: { type: "string" } },
+});
+const release =
+  options.repository === undefined ? undefined : parseRelease(options.repository, readManifest(root).version);
 
 if (!options.prepare && updateRootManifest(root)) {
   process.stdout.write(
@@ -76,8 +82,10 @@ function buildScopedPackage(own: WorkspacePackage): { files: PackageFiles; manif
 function stage(name: string, files: PackageFiles, manifest: object, own?: WorkspacePackage): string {
   const directory = join(staging, name);
   writeFiles(join(directory, BUILT_FOLDER), files);
-  writeJson(join(directory, "package.json"), manifest);
-  for (const [path, { source, text }] of collectDocumentation(root, own)) {
+  const isPublished = own === undefined || own.name === CLIENT;
+  const fields = release && (isPublished ? createReleaseFields(release, own?.folder) : { private: true });
+  writeJson(join(directory, "package.json"), { ...manifest, ...fields });
+  for (const [path, { source, text }] of collectDocumentation(root, own, release)) {
     cpSync(join(root, source), join(directory, path));
     if (text !== undefined) writeFileSync(join(directory, path), text);
   }

@@ -27,7 +27,7 @@ jobs:
             echo "::error::expected the tag $expected, got $GITHUB_REF_NAME; run npm run set-version before you tag"
             exit 1
           fi
-      - run: npm run package
+      - run: npm run package -- --repository "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: npm run apps
       - name: Build the documentation site
         run: npm run docs -- build
@@ -36,25 +36,25 @@ jobs:
           DOCS_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}
       - name: Check that the build changed no source file
         run: git diff --exit-code
-      - name: Archive the web apps and the site, and write the checksums
+      - name: Collect the release's files, and write their checksums
         working-directory: dist
         run: |
+          version=${GITHUB_REF_NAME#v}
+          mkdir release
+          # The other packages depend on names that are not published, and that anyone could claim on npm.
+          cp "mobilecoin-ts-$version.tgz" "mobilecoin-ts-client-$version.tgz" ../deploy/install.sh release
           archive() {
-            tar --create --gzip --file "mobilecoin-$1-${GITHUB_REF_NAME#v}.tar.gz" --directory "$2" \
+            tar --create --gzip --file "release/mobilecoin-$1-$version.tar.gz" --directory "$2" \
               --sort=name --owner=0 --group=0 --numeric-owner --mtime="@$(git log -1 --format=%ct)" "$3"
           }
           archive web-wallet apps wallet
           archive web-explorer apps explorer
           archive docs . docs
-          cp ../deploy/install.sh .
+          cd release
           sha256sum -- *.tgz *.tar.gz install.sh > SHA256SUMS
           cat SHA256SUMS
       - uses: actions/upload-artifact@v6
         with:
           name: mobilecoin-ts-${{ github.ref_name }}
-          path: |
-            dist/*.tgz
-            dist/*.tar.gz
-            dist/install.sh
-            dist/SHA256SUMS
+          path: dist/release
           if-no-files-found: error

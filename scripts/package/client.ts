@@ -43,10 +43,18 @@ export async function buildClientPackage(
     ...scripts.files,
     ...collectDeclarations(root, rootManifest, entries, combined.files),
   ]);
-  const peers = [...scripts.peers].sort();
+  return { files, manifest: createClientManifest(client, rootManifest, [...scripts.peers].sort()) };
+}
+
+/** Returns the client package's manifest. It has no dependencies except for the optional `peers`. */
+export function createClientManifest(
+  client: WorkspacePackage,
+  rootManifest: Manifest,
+  peers: readonly string[],
+): object {
   const packed = packedManifest(client, rootManifest, { namesNodeTypes: false });
   const { [NODE_ENTRY]: node, ...exports } = packed.exports ?? {};
-  const manifest = {
+  return {
     ...packed,
     exports: {
       ...exports,
@@ -58,7 +66,6 @@ export async function buildClientPackage(
     peerDependencies: Object.fromEntries(peers.map((name) => [name, rootManifest.peerDependencies?.[name]])),
     peerDependenciesMeta: Object.fromEntries(peers.map((name) => [name, { optional: true }])),
   };
-  return { files, manifest };
 }
 
 interface Scripts {

@@ -6,6 +6,7 @@ import { globSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { COMMANDS_FOLDER } from "./manifests.ts";
 import { BUILT_FOLDER } from "./published.ts";
+import { locateFile, type Release } from "./release.ts";
 import { readManifest, type WorkspacePackage } from "./workspace.ts";
 
 const README = "README.md";
@@ -21,6 +22,15 @@ const CLIENT_PAGES = [
 const CODE_OR_LINK =
   /```[\s\S]*?```|`[^`\n]*`|(!?)\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?![a-z]+:)([^()#\s]+)(#[^)\s]+)?\)/g;
 
+interface Link {
+  /** An exclamation mark for an image, and otherwise empty. */
+  readonly prefix: string;
+  readonly label: string;
+  /** The linked file's path in the repository. */
+  readonly target: string;
+  readonly anchor: string;
+}
+
 export interface Document {
   /** The file's path in the repository. */
   readonly source: string;
@@ -28,8 +38,16 @@ export interface Document {
   readonly text: string | undefined;
 }
 
-/** Returns the documentation of the scoped package `own`, or by default of the combined package, by installed path. */
-export function collectDocumentation(root: string, own?: WorkspacePackage): ReadonlyMap<string, Document> {
+/**
+ * Returns the documentation of the scoped package `own`, or by default of the combined package, by installed path. In a
+ * release, the README links to the tagged source, because npmjs.com resolves a relative link against the repository's
+ * default branch instead of the package.
+ */
+export function collectDocumentation(
+  root: string,
+  own?: WorkspacePackage,
+  release?: Release,
+): ReadonlyMap<string, Document> {
   // npm reads this list for installs from git, so they get the same files as the tarball.
   const { name, files = [] } = readManifest(root);
   const manual = listFiles(
@@ -48,9 +66,12 @@ export function collectDocumentation(root: string, own?: WorkspacePackage): Read
     manual.includes(target) ? `the \`${name}\` package` : "the source repository";
   return new Map(
     Array.from(paths, ([source, path]) => {
-      const text = source.endsWith(".md")
-        ? relinkPage(readFileSync(join(root, source), "utf8"), source, paths, describeLocation)
-        : undefined;
+      if (!source.endsWith(".md")) return [path, { source, text: undefined }];
+      const page = readFileSync(join(root, source), "utf8");
+      const text =
+        release !== undefined && path === README
+          ? linkToRelease(page, source, release)
+          : relinkPage(page, source, paths, describeLocation);
       return [path, { source, text }];
     }),
   );
@@ -67,16 +88,31 @@ export function relinkPage(
   describeLocation: (target: string) => string,
 ): string {
   const directory = posix.dirname(paths.get(source) ?? source);
+  return replaceLinks(text, source, ({ prefix, label, target, anchor }) => {
+    const isDirectory = [...paths.values()].some((path) => path.startsWith(`${target}/`));
+    const installed = isDirectory ? target : paths.get(target);
+    if (installed === undefined) return `${label} (\`${target}\` in ${describeLocation(target)})`;
+    return `${prefix}[${label}](${posix.relative(directory, installed) || "."}${anchor})`;
+  });
+}
+
+function linkToRelease(text: string, source: string, release: Release): string {
+  return replaceLinks(
+    text,
+    source,
+    ({ prefix, label, target, anchor }) =>
+      `${prefix}[${label}](${locateFile(release, target, prefix === "!")}${anchor})`,
+  );
+}
+
+/** Returns the page at `source` with each relative link and image replaced by the result of `format`. */
+function replaceLinks(text: string, source: string, format: (link: Link) => string): string {
   return text.replace(
     CODE_OR_LINK,
-    (code, prefix: string, rawLabel: string, href?: string, anchor: string = "") => {
+    (code, prefix: string, label: string, href?: string, anchor: string = "") => {
       if (href === undefined) return code;
-      const label = relinkPage(rawLabel, source, paths, describeLocation);
       const target = posix.join(posix.dirname(source), href).replace(/\/$/, "");
-      const isDirectory = [...paths.values()].some((path) => path.startsWith(`${target}/`));
-      const installed = isDirectory ? target : paths.get(target);
-      if (installed === undefined) return `${label} (\`${target}\` in ${describeLocation(target)})`;
-      return `${prefix}[${label}](${posix.relative(directory, installed) || "."}${anchor})`;
+      return format({ prefix, label: replaceLinks(label, source, format), target, anchor });
     },
   );
 }
