@@ -1,10 +1,11 @@
 /** The documentation site. `npm run docs` serves it, and `npm run docs -- build` writes it to dist/docs. */
-import { defineConfig } from "vitepress";
+import { defineConfigWithTheme } from "vitepress";
 import { escapeVueSyntax, githubSlug, renderDiagrams, rewriteLinks } from "./markdown.ts";
-import { LANDING_PAGE, PAGES, sitePath } from "./pages.ts";
-import { sidebar } from "./sidebar.ts";
+import { LANDING_PAGE, MOVED_PAGES, PAGES, sitePath } from "./pages.ts";
+import { SIDEBARS } from "./sidebar.ts";
+import type { ThemeConfig } from "./theme/navigation.ts";
 
-export default defineConfig({
+export default defineConfigWithTheme<ThemeConfig>({
   title: "mobilecoin-ts",
   description: "MobileCoin in TypeScript: ledger, consensus, Fog, SDK and wallets.",
   base: process.env.DOCS_BASE ?? "/",
@@ -27,17 +28,14 @@ export default defineConfig({
     config: (md) => md.use(rewriteLinks).use(renderDiagrams).use(escapeVueSyntax),
   },
   themeConfig: {
-    nav: [
-      { text: "Start", link: "/getting-started" },
-      { text: "Build an app", link: "/packages/wallet/sdk/" },
-      { text: "Accept payments", link: "/docs/wallet-service/accept-payments" },
-      { text: "Operate", link: "/docs/operators/" },
-      { text: "Fog", link: "/docs/operators/fog-manual" },
-      { text: "Reference", link: "/docs/sdk/api/" },
-    ],
-    sidebar,
+    sidebars: SIDEBARS,
     outline: [2, 3],
-    search: { provider: "local" },
+    search: {
+      provider: "local",
+      options: {
+        _render: (text, env, md) => (MOVED_PAGES.includes(env.relativePath) ? "" : md.render(text, env)),
+      },
+    },
   },
   vite: {
     // Mermaid and the search index are large, but they load on demand.

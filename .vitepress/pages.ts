@@ -1,4 +1,5 @@
-import { globSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export const root = fileURLToPath(new URL("..", import.meta.url));
@@ -10,6 +11,11 @@ export const PAGES = globSync(
 )
   .map((page) => page.replaceAll("\\", "/"))
   .sort();
+
+/** The pages that only lead to their new location. They keep released links working, and are not listed or searched. */
+export const MOVED_PAGES = PAGES.filter((page) =>
+  /^# .+\s+This page has moved to /.test(readFileSync(join(root, page), "utf8")),
+);
 
 /** The page that the site shows at its root. */
 export const LANDING_PAGE = "docs/README.md";

@@ -1,12 +1,28 @@
-/** A sidebar group. Each entry is a page, a glob pattern, a page with its label, or a nested group. */
+import {
+  ENTRY_POINTS,
+  LOW_LEVEL_PAGES,
+  PLATFORM_PAGES,
+  SERVICE_PAGES,
+  TASK_PAGES,
+} from "../scripts/reference/pages.ts";
+
+/** A sidebar or a group in it. Each entry is a page, a glob pattern, a page with its label, or a nested group. */
 export interface Section {
   readonly title: string;
+  /** Whether the group starts expanded, even if the current page is not in it. */
+  readonly isOpen?: boolean;
   readonly entries: readonly (string | readonly [page: string, label: string] | Section)[];
 }
 
+/** Returns the entries for pages of the API reference. */
+function listApiPages(pages: readonly { readonly path: string; readonly title: string }[]) {
+  return pages.map(({ path, title }) => [`docs/sdk/api/${path}`, title] as const);
+}
+
 /**
- * The sidebar, ordered by task. A page that is not named here appears under the first pattern that matches it, and the
- * last pattern matches every page. A page's default label is its heading.
+ * The entries of the top navigation, each with its sidebar. An entry leads to its first page. A page that is not named
+ * here appears under the first pattern that matches it, and the last pattern matches every page. A page's default label
+ * is its heading.
  */
 export const SECTIONS: readonly Section[] = [
   {
@@ -23,42 +39,115 @@ export const SECTIONS: readonly Section[] = [
     title: "Build an app",
     entries: [
       ["packages/wallet/sdk/README.md", "SDK guide"],
-      "docs/sdk/react.md",
-      "docs/sdk/browser.md",
-      "docs/sdk/react-native.md",
-      "docs/sdk/chat.md",
-      "docs/sdk/bot.md",
-      "docs/sdk/receive.md",
-      "docs/sdk/send.md",
-      "docs/sdk/history.md",
-      "docs/sdk/testing.md",
-      "docs/sdk/release.md",
-      "docs/sdk/*.md",
-      ["packages/devnet/README.md", "Devnet and test kit"],
+      {
+        title: "Guides",
+        isOpen: true,
+        entries: [
+          "docs/sdk/chat.md",
+          "docs/sdk/bot.md",
+          "docs/sdk/receive.md",
+          "docs/sdk/send.md",
+          "docs/sdk/history.md",
+          "docs/sdk/gifts.md",
+          "docs/sdk/testing.md",
+          "docs/sdk/release.md",
+        ],
+      },
+      {
+        title: "API reference",
+        isOpen: true,
+        entries: [
+          ...listApiPages(TASK_PAGES),
+          "docs/sdk/api/errors.md",
+          { title: "Platform APIs", entries: listApiPages(PLATFORM_PAGES) },
+          { title: "Low-level API", entries: listApiPages(LOW_LEVEL_PAGES) },
+        ],
+      },
+      {
+        title: "Platforms",
+        entries: [
+          "docs/sdk/react.md",
+          "docs/sdk/browser.md",
+          "docs/sdk/react-native.md",
+          "docs/sdk/android.md",
+          "docs/reference/mobile-sdks.md",
+          "docs/sdk/large-wallets.md",
+        ],
+      },
+      { title: "Keys and recovery", entries: ["docs/sdk/*.md"] },
+      {
+        title: "Rules and guarantees",
+        entries: [
+          "docs/reference/entry-points.md",
+          "docs/reference/payments.md",
+          "docs/reference/amounts.md",
+          "docs/reference/wallets.md",
+          "docs/reference/history.md",
+          "docs/reference/messages.md",
+          "docs/reference/networks.md",
+          "docs/reference/react-native.md",
+          "docs/reference/ledger-device.md",
+          "docs/reference/low-level-wallet.md",
+        ],
+      },
+      {
+        title: "Devnet",
+        entries: [["packages/devnet/README.md", "Devnet and test kit"], "docs/reference/devnet.md"],
+      },
     ],
   },
   {
     title: "Accept payments",
     entries: [
       "docs/wallet-service/accept-payments.md",
-      "docs/wallet-service/shop.md",
-      "docs/wallet-service/exchange.md",
-      "docs/wallet-service/client.md",
-      "docs/wallet-service/invoices.md",
-      "docs/wallet-service/deposits.md",
-      "docs/wallet-service/withdrawals.md",
-      "docs/wallet-service/access.md",
-      "docs/wallet-service/migration.md",
-      "docs/wallet-service/*.md",
+      {
+        title: "Guides",
+        isOpen: true,
+        entries: [
+          "docs/wallet-service/shop.md",
+          "docs/wallet-service/exchange.md",
+          ["docs/wallet-service/client.md", "TypeScript client"],
+          "docs/wallet-service/invoices.md",
+          "docs/wallet-service/deposits.md",
+          "docs/wallet-service/withdrawals.md",
+          "docs/wallet-service/access.md",
+          "docs/wallet-service/*.md",
+        ],
+      },
+      { title: "API reference", isOpen: true, entries: listApiPages(SERVICE_PAGES) },
+      {
+        title: "Run the service",
+        entries: [
+          "docs/operators/wallet-service.md",
+          "docs/wallet-service/backup.md",
+          "docs/wallet-service/standby.md",
+          "docs/wallet-service/verified-blocks.md",
+          "docs/wallet-service/migration.md",
+        ],
+      },
+      {
+        title: "Rules and guarantees",
+        entries: [
+          "docs/reference/wallet-service.md",
+          "docs/reference/invoices.md",
+          "docs/reference/deposits.md",
+          "docs/reference/withdrawals.md",
+          "docs/reference/cancellations.md",
+          "docs/reference/restores.md",
+          "docs/wallet-service/compatibility.md",
+        ],
+      },
     ],
   },
   {
-    title: "Use a wallet",
+    title: "Wallets",
     entries: [
       "docs/web-wallet.md",
       ["apps/cli/README.md", "Command line"],
       "docs/payouts.md",
       "docs/proxy.md",
+      "docs/reference/web-wallet.md",
+      "docs/reference/cli.md",
     ],
   },
   {
@@ -67,6 +156,7 @@ export const SECTIONS: readonly Section[] = [
       ["docs/operators/README.md", "Operator manual"],
       {
         title: "Overview",
+        isOpen: true,
         entries: [
           "docs/operators/consensus.md",
           "docs/operators/archives.md",
@@ -77,67 +167,45 @@ export const SECTIONS: readonly Section[] = [
         ],
       },
       {
-        title: "Tasks",
+        title: "Setup",
         entries: [
-          {
-            title: "Setup",
-            entries: [
-              "docs/operators/first-hour.md",
-              "docs/operators/deployment.md",
-              "docs/operators/migration.md",
-              "docs/operators/systemd.md",
-              "docs/operators/kubernetes.md",
-              "docs/operators/sgx.md",
-              "docs/operators/monitoring.md",
-              "docs/operators/wallet-service.md",
-              "docs/wallet-service/verified-blocks.md",
-              "docs/wallet-service/standby.md",
-              "docs/operators/gateway.md",
-              ["docs/operators/explorer.md", "Explorer"],
-            ],
-          },
-          {
-            title: "Routine",
-            entries: [
-              "docs/operators/maintenance.md",
-              "docs/operators/tasks/mint.md",
-              "docs/upgrading.md",
-              "docs/operators/tasks/09-upgrade-enclave.md",
-              "docs/operators/tasks/10-update-microcode.md",
-              "docs/operators/kubernetes-upgrades.md",
-              "docs/operators/drills.md",
-            ],
-          },
-          {
-            title: "Emergency",
-            entries: ["docs/operators/restarts.md", "docs/wallet-service/backup.md"],
-          },
+          "docs/operators/first-hour.md",
+          "docs/operators/deployment.md",
+          "docs/operators/migration.md",
+          "docs/operators/systemd.md",
+          "docs/operators/kubernetes.md",
+          "docs/operators/sgx.md",
+          "docs/operators/monitoring.md",
+          "docs/operators/gateway.md",
+          ["docs/operators/explorer.md", "Explorer"],
         ],
       },
+      {
+        title: "Routine",
+        entries: [
+          "docs/operators/maintenance.md",
+          "docs/operators/tasks/mint.md",
+          "docs/operators/tasks/09-upgrade-enclave.md",
+          "docs/operators/tasks/10-update-microcode.md",
+          "docs/operators/kubernetes-upgrades.md",
+          "docs/operators/drills.md",
+        ],
+      },
+      { title: "Emergency", entries: ["docs/operators/restarts.md"] },
       {
         title: "Errors and alerts",
         entries: ["docs/operators/alerts.md", "docs/operators/messages.md", "docs/operators/doctor.md"],
-      },
-      {
-        title: "Moved pages",
-        entries: [
-          "docs/operators/fog-lost-database.md",
-          "docs/operators/fog-lost-host.md",
-          "docs/operators/fog-restore.md",
-          "docs/operators/kubernetes-stores.md",
-          "docs/operators/lost-votes.md",
-          "docs/operators/tasks/07-lost-key.md",
-        ],
       },
       "docs/operators/**",
     ],
   },
   {
-    title: "Operate Fog",
+    title: "Fog",
     entries: [
       ["docs/operators/fog-manual.md", "About this manual"],
       {
         title: "Overview",
+        isOpen: true,
         entries: [
           "docs/operators/fog.md",
           "docs/operators/fog-sizing.md",
@@ -148,6 +216,7 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         title: "Tasks",
+        isOpen: true,
         entries: [
           "docs/operators/fog-quick-start.md",
           "docs/operators/fog-go-live.md",
@@ -174,60 +243,45 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Reference",
     entries: [
+      ["docs/sdk/api/README.md", "API reference"],
       {
-        title: "API reference",
-        entries: [
-          ["docs/sdk/api/README.md", "Entry points"],
-          ["docs/sdk/api/client.md", "Client package"],
-          "docs/sdk/api/client-*.md",
-          ["docs/sdk/api/sdk.md", "Wallets and payments"],
-          ["docs/sdk/api/account.md", "Accounts and addresses"],
-          ["docs/sdk/api/sdk-files.md", "File stores and local ledgers"],
-          ["docs/sdk/api/sdk-proxy.md", "Proxies"],
-          ["docs/sdk/api/sdk-worker.md", "Browser workers"],
-          ["docs/sdk/api/sdk-react-native.md", "React Native"],
-          ["docs/sdk/api/sdk-ledger-device.md", "Ledger hardware wallets"],
-          "docs/sdk/api/*.md",
-        ],
+        title: "Entry points",
+        isOpen: true,
+        entries: listApiPages(ENTRY_POINTS),
       },
       {
-        title: "SDK",
-        entries: [
-          "docs/reference/entry-points.md",
-          "docs/reference/payments.md",
-          "docs/reference/amounts.md",
-          "docs/reference/wallets.md",
-          "docs/reference/history.md",
-          "docs/reference/messages.md",
-          "docs/reference/networks.md",
-          "docs/reference/react-native.md",
-          "docs/reference/ledger-device.md",
-          "docs/reference/low-level-wallet.md",
-          "docs/reference/mobile-sdks.md",
-        ],
+        title: "Security and privacy",
+        entries: ["SECURITY.md", "docs/fog-privacy.md", "docs/reference/fee-privacy.md"],
       },
       {
-        title: "Wallet service",
-        entries: [
-          "docs/reference/wallet-service.md",
-          "docs/reference/deposits.md",
-          "docs/reference/withdrawals.md",
-          "docs/reference/invoices.md",
-          "docs/reference/cancellations.md",
-          "docs/reference/restores.md",
-          "docs/wallet-service/compatibility.md",
-        ],
+        title: "Releases",
+        entries: ["CHANGELOG.md", "docs/upgrading.md", "docs/releases.md", "docs/stored-data.md"],
       },
-      "docs/reference/cli.md",
-      "docs/reference/*.md",
-      "docs/fog-privacy.md",
-      "docs/stored-data.md",
-      "docs/reference/ledger-formats.md",
-      "bench/README.md",
-      "bench/**",
       {
         title: "Protocol",
-        entries: [["docs/protocol/README.md", "Conventions and versions"], "docs/protocol/**/*.md"],
+        entries: [
+          ["docs/protocol/README.md", "Conventions and versions"],
+          "docs/protocol/**/*.md",
+          "docs/reference/ledger-formats.md",
+        ],
+      },
+      "docs/{reference,sdk/api}/**",
+      "bench/**",
+    ],
+  },
+  {
+    title: "Contribute",
+    entries: [
+      "CONTRIBUTING.md",
+      {
+        title: "Internals",
+        isOpen: true,
+        entries: [
+          ["docs/internals/README.md", "Index"],
+          "docs/internals/architecture.md",
+          ["docs/internals/rules.md", "Validation rules"],
+          "docs/internals/*.md",
+        ],
       },
       {
         title: "Packages",
@@ -264,22 +318,11 @@ export const SECTIONS: readonly Section[] = [
           },
         ],
       },
-      { title: "Releases", entries: ["CHANGELOG.md", "docs/releases.md"] },
-      "SECURITY.md",
       {
-        title: "Internals",
-        entries: [
-          ["docs/internals/README.md", "Index"],
-          "CONTRIBUTING.md",
-          "docs/internals/architecture.md",
-          ["docs/internals/rules.md", "Validation rules"],
-          "docs/internals/*.md",
-          "conformance/**",
-          "testkit/**",
-          { title: "Simulations", entries: ["simulations/README.md", "simulations/**"] },
-          { title: "Design decisions", entries: ["docs/internals/adr/**"] },
-        ],
+        title: "Tests and simulations",
+        entries: ["conformance/**", "testkit/**", "simulations/README.md", "simulations/**"],
       },
+      { title: "Design decisions", entries: ["docs/internals/adr/**"] },
       "**",
     ],
   },

@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import type { DefaultTheme } from "vitepress";
-import { LANDING_PAGE, PAGES, root, sitePath } from "./pages.ts";
+import { LANDING_PAGE, MOVED_PAGES, PAGES, root, sitePath } from "./pages.ts";
 import { SECTIONS, type Section } from "./sections.ts";
+import type { Sidebar } from "./theme/navigation.ts";
 
 /** Returns the pages and patterns of a section and its nested sections, in order. */
 function listPatterns({ entries }: Section): string[] {
@@ -16,12 +17,12 @@ const PATTERNS = SECTIONS.flatMap(listPatterns);
 
 /** The pages that each entry lists. An entry that names a page takes precedence over any pattern. */
 const PAGES_BY_PATTERN = Map.groupBy(
-  PAGES.filter((page) => page !== LANDING_PAGE),
+  PAGES.filter((page) => page !== LANDING_PAGE && !MOVED_PAGES.includes(page)),
   (page) => (PATTERNS.includes(page) ? page : PATTERNS.find((pattern) => matchesGlob(page, pattern))),
 );
 
 /** Returns a page's title, as the sidebar shows it. */
-export function readHeading(page: string): string {
+function readHeading(page: string): string {
   const heading = /^# (.+)$/m.exec(readFileSync(join(root, page), "utf8"))?.[1] ?? page;
   return heading.replaceAll("`", "").replace(/^@mobilecoin-ts\/(.+)/, "<code>$1</code>");
 }
@@ -33,13 +34,17 @@ function buildLinks(pattern: string, label?: string): DefaultTheme.SidebarItem[]
   }));
 }
 
-/** Builds a section's group, unless it has no pages. VitePress expands the group that contains the current page. */
-function buildGroup({ title, entries }: Section): DefaultTheme.SidebarItem[] {
-  const items = entries.flatMap((entry) => {
+/** Builds a section's links and groups, and omits empty groups. VitePress expands the group of the current page. */
+function buildItems({ entries }: Section): DefaultTheme.SidebarItem[] {
+  return entries.flatMap((entry) => {
     if (typeof entry === "string") return buildLinks(entry);
-    return "title" in entry ? buildGroup(entry) : buildLinks(...entry);
+    if (!("title" in entry)) return buildLinks(...entry);
+    const items = buildItems(entry);
+    return items.length === 0 ? [] : [{ text: entry.title, collapsed: entry.isOpen !== true, items }];
   });
-  return items.length === 0 ? [] : [{ text: title, collapsed: true, items }];
 }
 
-export const sidebar = SECTIONS.flatMap(buildGroup);
+export const SIDEBARS: readonly Sidebar[] = SECTIONS.map((section) => ({
+  text: section.title,
+  items: buildItems(section),
+}));

@@ -1,6 +1,7 @@
 import { type Theme, useData } from "vitepress";
 import DefaultTheme from "vitepress/theme-without-fonts";
 import { defineComponent, h, onMounted, ref, watch } from "vue";
+import { addNavigation } from "./navigation.ts";
 import "./theme.css";
 import "./landing.css";
 
@@ -24,5 +25,8 @@ const MermaidDiagram = defineComponent({
 
 export default {
   extends: DefaultTheme,
-  enhanceApp: ({ app }) => void app.component("MermaidDiagram", MermaidDiagram),
+  enhanceApp({ app, siteData }) {
+    app.component("MermaidDiagram", MermaidDiagram);
+    siteData.value = { ...siteData.value, themeConfig: addNavigation(siteData.value.themeConfig) };
+  },
 } satisfies Theme;

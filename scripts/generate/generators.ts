@@ -53,9 +53,7 @@ export const GENERATORS: readonly Generator[] = [
         : "deploy/kubernetes, because Helm 4 is not on the PATH. If you changed deploy/helm, install Helm 4 and run this command again.",
   },
   { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/**/*.md"] },
-  {
-    name: "indexes",
-    script: "scripts/generate/write-indexes.ts",
-    files: ["docs/README.md", "docs/reference/cli.md"],
-  },
+  { name: "commands", script: "scripts/generate/write-commands-page.ts", files: ["docs/reference/cli.md"] },
+  { name: "landing", script: "scripts/generate/write-landing-page.ts", files: ["docs/README.md"] },
+  { name: "audit-scope", script: "scripts/generate/write-audit-scope.ts", files: ["SECURITY.md"] },
 ];

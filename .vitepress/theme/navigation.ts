@@ -1,0 +1,32 @@
+import type { DefaultTheme } from "vitepress";
+
+/** An entry of the top navigation, with its sidebar. */
+export interface Sidebar {
+  readonly text: string;
+  readonly items: DefaultTheme.SidebarItem[];
+}
+
+export interface ThemeConfig extends DefaultTheme.Config {
+  readonly sidebars: readonly Sidebar[];
+}
+
+/**
+ * Returns the configuration with the top navigation and each page's sidebar. VitePress selects both by path, but a
+ * directory's pages belong to different sidebars, so each page needs its own key. The theme adds them when it starts,
+ * because the configuration is copied into every HTML file.
+ */
+export function addNavigation(config: ThemeConfig) {
+  const nav: DefaultTheme.NavItemWithLink[] = [];
+  const sidebar: Record<string, DefaultTheme.SidebarItem[]> = {};
+  for (const { text, items } of config.sidebars) {
+    const links = listLinks(items);
+    nav.push({ text, link: links[0]!, activeMatch: `^(${links.join("|")})$` });
+    for (const link of links) sidebar[`${link.replace(/\/$/, "/index")}.md`] = items;
+  }
+  return { ...config, nav, sidebar };
+}
+
+/** Returns the links of a sidebar and its groups, in order. */
+export function listLinks(items: readonly DefaultTheme.SidebarItem[]): string[] {
+  return items.flatMap((item) => item.link ?? listLinks(item.items ?? []));
+}

@@ -1,0 +1,8 @@
+/** Updates the table of security-critical code. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { SCOPE } from "./audit-scope/areas.ts";
+import { buildSecurityPage, SECURITY_PAGE } from "./audit-scope/table.ts";
+
+const root = join(import.meta.dirname, "../..");
+writeFileSync(join(root, SECURITY_PAGE), buildSecurityPage(root, SCOPE));
