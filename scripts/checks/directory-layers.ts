@@ -1,4 +1,7 @@
-/** Enforces the direction of imports between a package's directories, including type imports. See each package's README. */
+/**
+ * Enforces the direction of imports between a package's directories, including type imports. See each package's README,
+ * and docs/internals/architecture.md for the SDK.
+ */
 import { globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { cyclesIn, importsOf, type SourceFile } from "./layers.ts";
