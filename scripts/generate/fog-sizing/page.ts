@@ -162,9 +162,14 @@ function buildOutputs(): Table {
 }
 
 function buildOutputMemory(): Table {
-  const capacities = [5e6, 14e6, 32e6, MAX_OUTPUT_CAPACITY];
+  const ordinary = [5e6, 14e6, 32e6];
+  const capacities = [...ordinary, MAX_OUTPUT_CAPACITY];
   return [
-    ["Output map capacity", ...capacities.map(formatCount)],
+    [
+      "Output map capacity",
+      ...ordinary.map(formatCount),
+      `${formatCount(MAX_OUTPUT_CAPACITY)} (the maximum)`,
+    ],
     [
       "Bytes per unit of capacity",
       ...capacities.map((capacity) => round(sum(planOutputManifest(capacity).memories) / capacity)),
