@@ -55,12 +55,13 @@ export async function generateTypes(rpcDocument: unknown, httpDocument: unknown)
     ),
   );
   // Each schema with a title becomes one named type.
-  const $defs = { ...components.schemas };
+  const $defs = rewrite(components.schemas, isolateReference);
   const source = { Methods: toObject(calls), Routes: toObject(routes) };
-  const named = rewrite(source, ({ title, ...rest }) => {
-    if (typeof title !== "string") return rest;
+  const named = rewrite(source, (one) => {
+    const { title, description, ...rest } = one;
+    if (typeof title !== "string") return isolateReference(one);
     $defs[title] ??= rest;
-    return { $ref: `#/$defs/${title}` };
+    return isolateReference({ $ref: `#/$defs/${title}`, description });
   });
   const root = {
     anyOf: Object.keys(named).map((name) => ({ $ref: `#/$defs/${name}` })),
@@ -83,6 +84,12 @@ export async function generateTypes(rpcDocument: unknown, httpDocument: unknown)
 }
 
 type Schema = z.output<typeof schema>;
+
+/** Separates a reference from its description. The compiler would otherwise declare a copy of the type for each field. */
+function isolateReference(one: Schema): Schema {
+  const { $ref, description } = one;
+  return $ref === undefined || description === undefined ? one : { description, allOf: [{ $ref }] };
+}
 
 function describeCall(name: string, params: Schema, result: Schema) {
   // The client converts numbers to the decimal strings that the service expects.

@@ -55,8 +55,9 @@ function withReferences(value: unknown, schemas: Record<string, Json>): Json {
     ([name, member]) => [name, withReferences(member, schemas)] as const,
   );
   const described = Object.fromEntries(members);
-  const { title, ...schema } = described;
+  // A description belongs to the field that refers to the schema.
+  const { title, description, ...schema } = described;
   if (typeof title !== "string") return described;
   schemas[title] = schema;
-  return { $ref: `#/components/schemas/${title}` };
+  return { $ref: `#/components/schemas/${title}`, ...(description !== undefined && { description }) };
 }

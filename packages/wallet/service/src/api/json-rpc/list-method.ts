@@ -8,7 +8,7 @@ import type { Scope } from "../../guard/api-key.ts";
 import type { Page } from "../../model/engine.ts";
 import { formatJsonLine, type JsonText, jsonName } from "../shared/values/json.ts";
 import { listFields } from "../shared/values/json-schema.ts";
-import { listOf, mapOf, object, type Result, text } from "../shared/values/results.ts";
+import { described, listOf, mapOf, object, type Result, text } from "../shared/values/results.ts";
 import { type Declaration, defineMethod, type Method, type MethodContext } from "./method.ts";
 import { IdList } from "./values/id-list.ts";
 import type { Parameters, ValuesOf } from "./values/parameters.ts";
@@ -38,8 +38,16 @@ export function listMethod<Fields extends Parameters, T>(
 ): Method {
   const { result, run, selectIds } = options;
   const { schema } = object({
-    ...(result.ids && { [result.ids]: listOf(text) }),
-    [result.map]: mapOf(result.item),
+    ...(result.ids && {
+      [result.ids]: described(
+        listOf(text),
+        `The keys of \`${jsonName(result.map)}\`, in the order of the list.`,
+      ),
+    }),
+    [result.map]: described(
+      mapOf(result.item),
+      "The listed entries, keyed by their id or, for addresses, by their Base58 code.",
+    ),
   });
   const listFilters = () => [...LIST_FILTERS, ...listFields(schema).flatMap(listAbbreviations)];
   return defineMethod(name, scope, { ...options, listFilters }, schema, async (context, params) =>

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { integer, listOf, object, text } from "../shared/values/results.ts";
+import * as about from "../shared/values/descriptions.ts";
+import { described, integer, listOf, object, text } from "../shared/values/results.ts";
 import { keySettingsRequest, toKeySettings } from "./key-settings-request.ts";
 import { pageLimit, queryCount } from "./parameters.ts";
 import { apiKeyJson, approvalJson, auditEntryJson } from "./record-json.ts";
@@ -15,7 +16,9 @@ export const GUARD_ROUTES = [
     scope: "manage",
     spends: false,
     request: z.object({}),
-    response: object({ keys: listOf(apiKeyJson) }),
+    response: object({
+      keys: described(listOf(apiKeyJson), "All API keys, including revoked ones, without their secrets."),
+    }),
     handle: async (_, { guard }) => ({ keys: guard.keys }),
   }),
   defineRoute({
@@ -27,7 +30,10 @@ export const GUARD_ROUTES = [
     needsUnrestrictedKey: true,
     spends: false,
     request: keySettingsRequest,
-    response: object({ key: apiKeyJson, secret: text }),
+    response: object({
+      key: described(apiKeyJson, about.apiKey),
+      secret: described(text, "The value for the `X-API-KEY` header. It cannot be retrieved later."),
+    }),
     handle: (settings, { guard, key }) => guard.createKey(key, toKeySettings(settings)),
   }),
   defineRoute({
@@ -38,8 +44,11 @@ export const GUARD_ROUTES = [
     scope: "manage",
     needsUnrestrictedKey: true,
     spends: false,
-    request: z.strictObject({ id: z.string(), settings: keySettingsRequest }),
-    response: object({ key: apiKeyJson }),
+    request: z.strictObject({
+      id: z.string().describe(about.apiKeyId),
+      settings: keySettingsRequest.describe("The key's complete new settings. Omitted limits are removed."),
+    }),
+    response: object({ key: described(apiKeyJson, about.apiKey) }),
     handle: async ({ id, settings }, { guard, key }) => ({
       key: await guard.changeKey(key, id, toKeySettings(settings)),
     }),
@@ -51,10 +60,10 @@ export const GUARD_ROUTES = [
     summary: "Revokes an API key permanently.",
     scope: "manage",
     spends: false,
-    request: z.object({ id: z.string() }),
+    request: z.object({ id: z.string().describe(about.apiKeyId) }),
     // A part of the record, such as some of its scopes, may be meant to restrict the call.
     accepts: [{ markers: [["name", "scopes", "created_at"]], schemas: [apiKeyJson.schema] }],
-    response: object({ key: apiKeyJson }),
+    response: object({ key: described(apiKeyJson, about.apiKey) }),
     handle: async ({ id }, { guard, key }) => ({ key: await guard.revokeKey(key, id) }),
   }),
   defineRoute({
@@ -65,7 +74,9 @@ export const GUARD_ROUTES = [
     scope: "read",
     spends: false,
     request: z.object({}),
-    response: object({ approvals: listOf(approvalJson) }),
+    response: object({
+      approvals: described(listOf(approvalJson), "The requests whose `status` is `pending`."),
+    }),
     handle: async (_, { guard }) => ({
       approvals: guard.log.approvals.filter(({ status }) => status === "pending"),
     }),
@@ -77,8 +88,15 @@ export const GUARD_ROUTES = [
     summary: "Approves or rejects a payment that another API key requested.",
     scope: "approve",
     spends: true,
-    request: z.strictObject({ id: z.int().min(0), approve: z.boolean() }),
-    response: object({ approval: approvalJson }),
+    request: z.strictObject({
+      id: z.int().min(0).describe("The `id` of the approval request."),
+      approve: z
+        .boolean()
+        .describe(
+          "True to approve the payment, or false to reject it. An approved payment is sent when its request is repeated.",
+        ),
+    }),
+    response: object({ approval: described(approvalJson, "The request after the decision.") }),
     handle: async ({ id, approve }, { guard, key }) => ({ approval: await guard.decide(key, id, approve) }),
   }),
   defineRoute({
@@ -88,8 +106,16 @@ export const GUARD_ROUTES = [
     summary: "Lists the audit log's entries from a zero-based position.",
     scope: "manage",
     spends: false,
-    request: z.object({ from: queryCount.default(0), limit: pageLimit }),
-    response: object({ entries: listOf(auditEntryJson), length: integer }),
+    request: z.object({
+      from: queryCount
+        .default(0)
+        .describe("The zero-based position of the first entry to return. Default: 0."),
+      limit: pageLimit.describe(about.pageLimit),
+    }),
+    response: object({
+      entries: described(listOf(auditEntryJson), "One page of entries, oldest first."),
+      length: described(integer, "The number of entries in the whole log."),
+    }),
     async handle({ from, limit }, { guard: { log } }) {
       const entries = (await log.read(from, limit)).map(({ position, value }) => ({ position, ...value }));
       return { entries, length: log.length };

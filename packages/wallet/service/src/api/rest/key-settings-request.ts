@@ -2,6 +2,7 @@ import { u64String } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import { type ApiKeySettings, SCOPES } from "../../guard/api-key.ts";
 import { printableAddress, readAddress } from "../../model/shapes.ts";
+import * as about from "../shared/values/descriptions.ts";
 
 /** The schema for a public address. Parsing converts the address to its canonical encoding. */
 const address = z.string().transform((code, context) => {
@@ -24,13 +25,13 @@ const ignored = z
 
 /** The settings of an API key. Unknown fields are rejected, because a misspelled limit would leave the key unlimited. */
 export const keySettingsRequest = z.strictObject({
-  name: z.string().min(1).max(100),
-  scopes: z.array(z.enum(SCOPES)),
-  calls_per_minute: z.uint32().nullish(),
-  daily_limits: valuesByToken.nullish(),
-  approval_above: valuesByToken.nullish(),
-  allowed_addresses: z.array(address).nullish(),
-  max_fees: valuesByToken.nullish(),
+  name: z.string().min(1).max(100).describe(about.keyName),
+  scopes: z.array(z.enum(SCOPES)).describe(about.scopes),
+  calls_per_minute: z.uint32().nullish().describe(about.callsPerMinute),
+  daily_limits: valuesByToken.nullish().describe(about.dailyLimits),
+  approval_above: valuesByToken.nullish().describe(about.approvalAbove),
+  allowed_addresses: z.array(address).nullish().describe(about.allowedAddresses),
+  max_fees: valuesByToken.nullish().describe(about.maxFees),
   id: ignored,
   created_at: ignored,
 });

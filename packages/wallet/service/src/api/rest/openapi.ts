@@ -4,13 +4,23 @@ import { jsonSchemaOf } from "../shared/values/json-schema.ts";
 import type { Route } from "./route.ts";
 
 const errorJson = z.object({
-  error: z.object({
-    code: z.string(),
-    message: z.string(),
-    retryable: z.boolean(),
-    recovery: z.enum(["wait", "redeliver"]).optional(),
-    account_id: z.string().optional(),
-  }),
+  error: z
+    .object({
+      code: z.string().describe("A stable name for programs to compare, such as `InvoiceNotFound`."),
+      message: z.string().describe("An explanation for people. Its wording can change."),
+      retryable: z.boolean().describe("Whether the same request may succeed later."),
+      recovery: z
+        .enum(["wait", "redeliver"])
+        .optional()
+        .describe(
+          "Present for `UnknownCursor`. `wait`: retry with the same cursor. `redeliver`: restore the missing data, or pass `redeliver=true`.",
+        ),
+      account_id: z
+        .string()
+        .optional()
+        .describe("The account whose scan a cursor is waiting for, if there is one."),
+    })
+    .describe("The reason why the request failed."),
 });
 
 /** Returns the OpenAPI document of routes, and of the webhooks that deliver their feeds. */

@@ -42,7 +42,11 @@ function defineDocument(
     scope: "read",
     spends: false,
     request: z.object({}),
-    response: plain(z.object({ openapi: z.string() })),
+    response: plain(
+      z.object({
+        openapi: z.string().describe("The version of the OpenAPI specification that the document follows."),
+      }),
+    ),
     handle: async (_, { http }) =>
       sendJson(http, 200, `${JSON.stringify(describeRoutes(title, routes ?? ROUTES))}\n`),
   });

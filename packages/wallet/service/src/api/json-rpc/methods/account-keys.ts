@@ -1,10 +1,12 @@
 import { type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import type { AccountOptions, ImportedKeys, ServiceAccount, WalletEngine } from "../../../model/engine.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   address,
   bool,
   decimal,
+  described,
   hex,
   integer,
   model,
@@ -32,19 +34,35 @@ const MIN_NEXT_SUBADDRESS = 2n;
 const MAX_NEXT_SUBADDRESS = 10_000_000n;
 
 const creation = {
-  name: take.optional(take.text),
-  requireSpendSubaddress: take.withDefault(take.bool, false),
+  name: take
+    .optional(take.text)
+    .describe("Your label for the account, of at most 10,000 characters. Default: empty."),
+  requireSpendSubaddress: take
+    .withDefault(take.bool, false)
+    .describe(
+      "Whether every payment must specify `spend_subaddress`. Such an account cannot create invoices. Default: false.",
+    ),
 };
 
-const firstBlockIndex = take.optional(take.u64);
+const firstBlockIndex = take
+  .optional(take.u64)
+  .describe(
+    "The block at which the scan starts. It must not be later than the account's first payment. Default: 0.",
+  );
 
-const subaddressIndexLimit = take.optional(take.u64);
+const subaddressIndexLimit = take
+  .optional(take.u64)
+  .describe(
+    "A number above the highest index, to recover an account whose addresses you assigned by `subaddress_index`. The service tracks every subaddress below it. Use it instead of `next_subaddress_index`.",
+  );
 
 const importing = {
   ...creation,
   firstBlockIndex,
   subaddressIndexLimit,
-  nextSubaddressIndex: take.optional(take.u64),
+  nextSubaddressIndex: take
+    .optional(take.u64)
+    .describe("The index below which all addresses count as assigned, at most 10,000,000. Default: 2."),
 };
 
 const deviceAccountIndex = take.converted(
@@ -53,7 +71,13 @@ const deviceAccountIndex = take.converted(
   `is not an integer in the range 0..${2 ** 31 - 1}`,
 );
 
-const withFog = { fogInfo: take.optional(fogInfoParameter) };
+const withFog = {
+  fogInfo: take
+    .optional(fogInfoParameter)
+    .describe(
+      "The Fog service that the account's addresses name. A new account in a service without a ledger defaults to the network's. An import has no default, and needs the original settings.",
+    ),
+};
 
 type Importing = Partial<ValuesOf<typeof importing & typeof withFog>>;
 
@@ -113,20 +137,26 @@ function key<T>(wanted: string, decode: (bytes: Uint8Array) => T): Parameter<T> 
 const importRequest = model(
   "ImportRequest",
   {
-    method: text,
-    params: object({
-      viewPrivateKey: hex,
-      spendPublicKey: hex,
-      name: text,
-      firstBlockIndex: decimal,
-      nextSubaddressIndex: decimal,
-      subaddressIndexLimit: omitIfUndefined(decimal),
-      requireSpendSubaddress: bool,
-      fogEnabled: bool,
-      defaultPublicAddress: address,
-    }),
-    jsonrpc: text,
-    id: integer,
+    method: described(text, "Always `import_view_only_account`."),
+    params: described(
+      object({
+        viewPrivateKey: described(hex, "The account's private view key, in hex."),
+        spendPublicKey: described(hex, "The account's public spend key, in hex."),
+        name: described(text, about.accountName),
+        firstBlockIndex: described(decimal, "The block at which the account's scan starts."),
+        nextSubaddressIndex: described(decimal, "The index below which all addresses count as assigned."),
+        subaddressIndexLimit: described(
+          omitIfUndefined(decimal),
+          "A number above all indices that callers have assigned. Absent if the service chooses the indices.",
+        ),
+        requireSpendSubaddress: described(bool, about.requireSpendSubaddress),
+        fogEnabled: described(bool, "Whether the account's addresses name a Fog service."),
+        defaultPublicAddress: described(address, "The account's main address, in Base58."),
+      }),
+      "The parameters of the import, which reveal the account's incoming payments.",
+    ),
+    jsonrpc: described(text, "Always `2.0`."),
+    id: described(integer, "The JSON-RPC request id, which is always 1."),
   },
   (account: ServiceAccount) => {
     const { viewPrivateKey, spendPublicKey } = account.secrets().viewAccountKey;
@@ -157,35 +187,53 @@ export const accountKeyMethods = [
     accepts: [WHOLE_ACCOUNT],
     summary: "Creates an account with a new 24-word recovery phrase.",
     params: { ...creation, ...withFog },
-    result: { account: accountModel },
+    result: { account: described(accountModel, about.account) },
     run: async ({ engine }, params) => ({ account: await engine.createAccount(accountOptions(params)) }),
   }),
   method("import_account", "export", {
     accepts: [WHOLE_ACCOUNT],
     ignores: EXPORTED_NAMES,
     summary: "Imports an account from its recovery phrase.",
-    params: { mnemonic: take.code, ...importing, ...withFog },
-    result: { account: accountModel },
+    params: {
+      mnemonic: take.code.describe("The recovery phrase, with spaces between its words."),
+      ...importing,
+      ...withFog,
+    },
+    result: { account: described(accountModel, about.account) },
     run: ({ engine }, { mnemonic, ...params }) => importKeys(engine, { mnemonic }, params),
   }),
   method("import_account_from_legacy_root_entropy", "export", {
     ignores: EXPORTED_NAMES,
     summary: "Imports a legacy account from its 32 bytes of root entropy.",
-    params: { entropy: take.bytes32, ...importing, ...withFog },
-    result: { account: accountModel },
+    params: {
+      entropy: take.bytes32.describe("The account's 32 bytes of root entropy, in hex."),
+      ...importing,
+      ...withFog,
+    },
+    result: { account: described(accountModel, about.account) },
     run: ({ engine }, { entropy, ...params }) => importKeys(engine, { rootEntropy: entropy }, params),
   }),
   method("import_view_only_account", "export", {
     ignores: EXPORTED_NAMES,
     summary: "Imports a view-only account, whose spend key stays elsewhere.",
     params: {
-      viewPrivateKey: key("a private key", Scalar.fromBytes),
-      spendPublicKey: key("a public key", Point.decode),
+      viewPrivateKey: key("a private key", Scalar.fromBytes).describe(
+        "The account's 32-byte private view key, in hex.",
+      ),
+      spendPublicKey: key("a public key", Point.decode).describe(
+        "The account's 32-byte public spend key, in hex.",
+      ),
       ...importing,
-      fogEnabled: take.withDefault(take.bool, false),
-      defaultPublicAddress: take.optional(take.address),
+      fogEnabled: take
+        .withDefault(take.bool, false)
+        .describe("Whether `default_public_address` is a Fog address. Default: false."),
+      defaultPublicAddress: take
+        .optional(take.address)
+        .describe(
+          "The account's main address, in Base58. It is required with Fog, because view keys cannot derive a Fog address.",
+        ),
     },
-    result: { account: accountModel },
+    result: { account: described(accountModel, about.account) },
     run({ engine }, { viewPrivateKey, spendPublicKey, fogEnabled, defaultPublicAddress, ...params }) {
       const viewAccountKey = new ViewAccountKey(viewPrivateKey, spendPublicKey);
       return importKeys(engine, viewOnlyKeys(viewAccountKey, fogEnabled, defaultPublicAddress), params);
@@ -198,25 +246,36 @@ export const accountKeyMethods = [
       firstBlockIndex,
       subaddressIndexLimit,
       ...withFog,
-      accountIndex: take.optional(deviceAccountIndex),
-      since: take.optional(take.code),
+      accountIndex: take
+        .optional(deviceAccountIndex)
+        .describe("The account's index on the device, below 2^31. Default: 0."),
+      since: take
+        .optional(take.code)
+        .describe(
+          "The time of the account's first payment: `new`, `all` or a month such as `2024-03`. Use it instead of `first_block_index`.",
+        ),
     },
-    result: { account: accountModel },
+    result: { account: described(accountModel, about.account) },
     run: async ({ engine }, { accountIndex, since, ...params }) => ({
       account: await engine.importFromHardwareWallet({ ...accountOptions(params), accountIndex, since }),
     }),
   }),
   method("create_view_only_account_import_request", "export", {
     summary: "Returns the request that imports an account into another service as view-only.",
-    params: { accountId: take.code },
-    result: { jsonRpcRequest: importRequest },
+    params: { accountId: take.code.describe(about.accountId) },
+    result: { jsonRpcRequest: described(importRequest, "A complete request to send to the other service.") },
     run: ({ engine }, { accountId }) => ({ jsonRpcRequest: engine.account(accountId) }),
   }),
   method("export_account_secrets", "export", {
     summary:
       "Returns the recovery phrase and private keys of an account, which give full control of its funds.",
-    params: { accountId: take.code },
-    result: { accountSecrets: accountSecretsModel },
+    params: { accountId: take.code.describe(about.accountId) },
+    result: {
+      accountSecrets: described(
+        accountSecretsModel,
+        "The keys that control the account's funds or, for a view-only account, reveal its activity.",
+      ),
+    },
     run: ({ engine }, { accountId }) => ({ accountSecrets: engine.account(accountId) }),
   }),
 ];

@@ -1,3 +1,4 @@
+import * as about from "../../shared/values/descriptions.ts";
 import {
   bool,
   decimal,
@@ -20,22 +21,28 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
   method(name, "read", {
     accepts: WHOLE_OBJECTS,
     summary,
-    params: { accountId: take.code },
+    params: { accountId: take.code.describe(about.accountId) },
     result: {
-      account: accountModel,
-      networkBlockHeight: decimal,
-      localBlockHeight: decimal,
-      balancePerToken: balancesModel,
+      account: described(accountModel, about.account),
+      networkBlockHeight: described(decimal, about.networkBlockHeight),
+      localBlockHeight: described(decimal, about.localBlockHeight),
+      balancePerToken: described(balancesModel, about.balances),
       backupOnlyPerToken: omitIfUndefined(
         described(
           mapOf(decimal),
           "The invoice funds that the recovery phrase alone does not find, in smallest units by token id.",
         ),
       ),
-      coverage: omitIfUndefined(coverageModel),
+      coverage: described(
+        omitIfUndefined(coverageModel),
+        "The payments that the balances include. Absent if the service has a ledger.",
+      ),
       stalledScan: omitIfUndefined(
         described(
-          object({ blockIndex: decimal, reason: text }),
+          object({
+            blockIndex: described(decimal, "The index of the block that the scan cannot read."),
+            reason: described(text, "A description of the problem and its fix."),
+          }),
           "The block at which this account's scan cannot continue, and the fix. Other accounts are not affected.",
         ),
       ),
@@ -65,8 +72,11 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
 export const defineRename = (format: typeof accountModel) =>
   method("update_account_name", "build", {
     summary: "Renames an account.",
-    params: { accountId: take.code, name: take.text },
-    result: { account: format },
+    params: {
+      accountId: take.code.describe(about.accountId),
+      name: take.text.describe("The new label, of at most 10,000 characters."),
+    },
+    result: { account: described(format, about.account) },
     async run({ engine }, { accountId, name }) {
       const account = engine.account(accountId);
       await account.rename(name);
@@ -77,7 +87,10 @@ export const defineRename = (format: typeof accountModel) =>
 export const accountMethods = [
   listMethod("get_accounts", "read", {
     summary: "Lists the accounts, oldest first.",
-    params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
+    params: {
+      offset: take.withDefault(take.count, 0).describe(about.offset),
+      limit: take.optional(take.count).describe(about.limit),
+    },
     result: { ids: "accountIds", map: "accountMap", item: accountModel, identify: ({ id }) => id },
     run: ({ engine }, { offset, limit }) =>
       engine.accounts.slice(offset, limit === undefined ? undefined : offset + limit),
@@ -87,8 +100,11 @@ export const accountMethods = [
   defineRename(accountModel),
   method("set_require_spend_subaddress", "build", {
     summary: "Sets whether every payment from an account must specify spend_subaddress.",
-    params: { accountId: take.code, requireSpendSubaddress: take.bool },
-    result: { account: accountModel },
+    params: {
+      accountId: take.code.describe(about.accountId),
+      requireSpendSubaddress: take.bool.describe(about.requireSpendSubaddress),
+    },
+    result: { account: described(accountModel, about.account) },
     async run({ engine }, { accountId, requireSpendSubaddress }) {
       const account = engine.account(accountId);
       await account.requireSpendSubaddress(requireSpendSubaddress);
@@ -97,7 +113,7 @@ export const accountMethods = [
   }),
   method("resync_account", "build", {
     summary: "Rescans the ledger for an account.",
-    params: { accountId: take.code },
+    params: { accountId: take.code.describe(about.accountId) },
     async run({ engine }, { accountId }) {
       await engine.account(accountId).resync();
       return {};
@@ -106,8 +122,13 @@ export const accountMethods = [
   method("recover_account", "build", {
     summary:
       "Starts a scan of all blocks for funds that Fog cannot find. get_account_status reports its progress.",
-    params: { accountId: take.code },
-    result: { coverage: coverageModel },
+    params: { accountId: take.code.describe(about.accountId) },
+    result: {
+      coverage: described(
+        coverageModel,
+        "The payments that the balances include so far, and the scan's progress.",
+      ),
+    },
     async run({ engine }, { accountId }) {
       const account = engine.account(accountId);
       await account.recover();
@@ -117,8 +138,8 @@ export const accountMethods = [
   method("remove_account", "export", {
     needsUnrestrictedKey: true,
     summary: "Removes an account with its keys, addresses and transaction logs.",
-    params: { accountId: take.code },
-    result: { removed: bool },
+    params: { accountId: take.code.describe(about.accountId) },
+    result: { removed: described(bool, "Always true, because a failure is an error.") },
     async run({ engine }, { accountId }) {
       await engine.removeAccount(accountId);
       return { removed: true };

@@ -2,7 +2,17 @@ import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { z } from "zod";
 import { requirePayable } from "../../../engine/accounts/admission.ts";
 import type { AssignedAddress, WalletEngine } from "../../../model/engine.ts";
-import { bool, decimal, formatAddress, hex, model, nullable, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import {
+  bool,
+  decimal,
+  described,
+  formatAddress,
+  hex,
+  model,
+  nullable,
+  text,
+} from "../../shared/values/results.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { addressModel } from "../models/account.ts";
@@ -28,10 +38,13 @@ export async function readPayable(
 const detailsModel = model(
   "PublicAddress",
   {
-    viewPublicKey: hex,
-    spendPublicKey: hex,
-    fogReportUrl: nullable(text),
-    fogAuthoritySig: nullable(hex),
+    viewPublicKey: described(hex, "The address's 32-byte public view key, in hex."),
+    spendPublicKey: described(hex, "The address's 32-byte public spend key, in hex."),
+    fogReportUrl: described(nullable(text), "The Fog report server, or null for an address without Fog."),
+    fogAuthoritySig: described(
+      nullable(hex),
+      "The owner's signature of the Fog authority's key in hex, or null for an address without Fog.",
+    ),
   },
   ({ viewPublicKey, spendPublicKey, fogReportUrl, fogAuthoritySig }: PublicAddress) => ({
     ...{ viewPublicKey, spendPublicKey },
@@ -50,11 +63,19 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
     summary:
       "Assigns the next subaddress of an account, or the one at subaddress_index, which makes the call repeatable.",
     params: {
-      accountId: take.code,
-      metadata: take.optional(take.text),
-      subaddressIndex: take.optional(take.u64),
+      accountId: take.code.describe(about.accountId),
+      metadata: take
+        .optional(take.text)
+        .describe(
+          "Your label, such as a customer's id, of at most 10,000 characters. The address's deposits report it as `comment`. Default: empty.",
+        ),
+      subaddressIndex: take
+        .optional(take.u64)
+        .describe(
+          "The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment.",
+        ),
     },
-    result: { address: format },
+    result: { address: described(format, about.assignedAddress) },
     run: async ({ engine }, { accountId, metadata, subaddressIndex }) => ({
       address: await engine.account(accountId).assignAddress(metadata, subaddressIndex),
     }),
@@ -63,8 +84,11 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns the assigned address of an account at a subaddress index.",
-    params: { accountId: take.code, index: take.subaddressIndex },
-    result: { address: format },
+    params: {
+      accountId: take.code.describe(about.accountId),
+      index: take.subaddressIndex.describe("The address's subaddress index."),
+    },
+    result: { address: described(format, about.assignedAddress) },
     run: async ({ engine }, { accountId, index }) => ({
       address: await readPayable(engine, accountId, index),
     }),
@@ -84,8 +108,8 @@ export const addressMethods = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns the account, index and metadata of an assigned address.",
-    params: { publicAddressB58: take.address },
-    result: { address: addressModel },
+    params: { publicAddressB58: take.address.describe("An assigned address of any account, in Base58.") },
+    result: { address: described(addressModel, about.assignedAddress) },
     run: async ({ engine }, { publicAddressB58 }) => ({
       address: await findAssigned(engine, publicAddressB58),
     }),
@@ -94,9 +118,9 @@ export const addressMethods = [
     accepts: WHOLE_OBJECTS,
     summary: "Lists the assigned addresses of one account or of all accounts.",
     params: {
-      accountId: take.optional(take.code),
-      offset: take.withDefault(take.count, 0),
-      limit: take.optional(take.count),
+      accountId: take.optional(take.code).describe(about.accountFilter),
+      offset: take.withDefault(take.count, 0).describe(about.offset),
+      limit: take.optional(take.count).describe(about.limit),
     },
     result: addressList,
     run: ({ engine }, { accountId, ...page }) => listAddresses(engine, accountId, known(page)),
@@ -104,13 +128,16 @@ export const addressMethods = [
   method("get_address_status", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Returns the balances of an assigned address, by token.",
-    params: { address: take.address },
+    params: { address: take.address.describe("An assigned address of any account, in Base58.") },
     result: {
-      address: addressModel,
-      accountBlockHeight: decimal,
-      networkBlockHeight: decimal,
-      localBlockHeight: decimal,
-      balancePerToken: balancesModel,
+      address: described(addressModel, about.assignedAddress),
+      accountBlockHeight: described(
+        decimal,
+        "The number of blocks that the account has scanned, which the balances apply to.",
+      ),
+      networkBlockHeight: described(decimal, about.networkBlockHeight),
+      localBlockHeight: described(decimal, about.localBlockHeight),
+      balancePerToken: described(balancesModel, about.balances),
     },
     async run(context, { address }) {
       const { engine } = context;
@@ -128,14 +155,28 @@ export const addressMethods = [
     accepts: WHOLE_OBJECTS,
     summary: "Decodes any public address.",
     params: { address: take.address },
-    result: { details: detailsModel, addressHash: hex },
+    result: {
+      details: described(detailsModel, "The keys and Fog settings that the address contains."),
+      addressHash: described(hex, "The 16-byte hash by which memos identify the address, in hex."),
+    },
     run: (_context, { address }) => ({ details: address, addressHash: shortAddressHash(address) }),
   }),
   method("verify_address", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Checks whether a string is a public address.",
-    params: { address: z.string("is not a string") },
-    result: { verified: bool, addressHash: nullable(hex) },
+    params: {
+      address: z.string("is not a string").describe("The string to check. An invalid one is not an error."),
+    },
+    result: {
+      verified: described(
+        bool,
+        "Whether the string is a well-formed address. It does not prove that anyone has its keys.",
+      ),
+      addressHash: described(
+        nullable(hex),
+        "The 16-byte hash by which memos identify the address in hex, or null if the address is invalid.",
+      ),
+    },
     run(_context, { address }) {
       const found = take.address.safeParse(address).data;
       return { verified: found !== undefined, addressHash: found && shortAddressHash(found) };

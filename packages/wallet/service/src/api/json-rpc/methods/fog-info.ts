@@ -5,7 +5,15 @@ import { base64 } from "@scure/base";
 import { RpcError } from "../error.ts";
 import * as take from "../values/parameters.ts";
 
-const fields = { reportUrl: take.code, reportId: take.optional(take.code), authoritySpki: take.text };
+const fields = {
+  reportUrl: take.code.describe(
+    "The Fog report server, as `fog://HOST` or `insecure-fog://HOST`. An empty string means no Fog.",
+  ),
+  reportId: take.optional(take.code).describe("The id of the report to use on that server. Default: empty."),
+  authoritySpki: take.text.describe(
+    "The Fog authority's public key, as a DER SubjectPublicKeyInfo in base64.",
+  ),
+};
 
 export const fogInfoParameter = take.object(fields);
 

@@ -1,8 +1,10 @@
 import { z } from "zod";
 import type { TokenBalance, WalletEngine } from "../../../model/engine.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   bool,
   decimal,
+  described,
   listOf,
   model,
   object,
@@ -61,25 +63,52 @@ export function knownBlocks({ heights: { network, local }, accounts, syncStatus 
 const syncStatusModel = model(
   "SyncStatus",
   {
-    state: plain(
-      z.enum([
-        "synced",
-        "starting",
-        "unreachable",
-        "ledgerBehind",
-        "ledgerMismatch",
-        "storeUnavailable",
-        "scanning",
-      ]),
+    state: described(
+      plain(
+        z.enum([
+          "synced",
+          "starting",
+          "unreachable",
+          "ledgerBehind",
+          "ledgerMismatch",
+          "storeUnavailable",
+          "scanning",
+        ]),
+      ),
+      "`synced`: balances and feeds include every known block. `starting`: the network has not responded yet. `unreachable`: it has stopped responding, or no quorum confirms its height. `ledgerBehind`: the ledger or Fog has fewer blocks than the network. `ledgerMismatch`: the stored data belongs to a different chain. `storeUnavailable`: the database cannot be written. `scanning`: an account or a feed has not processed all blocks.",
     ),
-    blocksBehind: decimal,
-    lagSeconds: decimal,
-    progress: omitIfUndefined(
-      object({ blocksPerSecond: decimal, remainingSeconds: omitIfUndefined(decimal) }),
+    blocksBehind: described(decimal, "The number of the network's blocks that some account has not scanned."),
+    lagSeconds: described(decimal, "The time for which a known block has remained unscanned."),
+    progress: described(
+      omitIfUndefined(
+        object({
+          blocksPerSecond: described(decimal, "The scan rate, averaged over the accounts that are behind."),
+          remainingSeconds: described(
+            omitIfUndefined(decimal),
+            "The estimated time until the scan ends. Absent if no block was processed in the last minute.",
+          ),
+        }),
+      ),
+      "The speed of a first sync or a rescan. Absent unless the service is far behind.",
     ),
-    restoreBlocksRemaining: omitIfUndefined(decimal),
-    migration: omitIfUndefined(
-      object({ unverifiedAccountIds: listOf(text), mismatchedAccountIds: listOf(text) }),
+    restoreBlocksRemaining: described(
+      omitIfUndefined(decimal),
+      "The number of blocks for which failed payments still read as pending. Present only during that wait after a restore.",
+    ),
+    migration: described(
+      omitIfUndefined(
+        object({
+          unverifiedAccountIds: described(
+            listOf(text),
+            "The accounts whose balances have not been compared yet.",
+          ),
+          mismatchedAccountIds: described(
+            listOf(text),
+            "The accounts whose balances differed from the old database.",
+          ),
+        }),
+      ),
+      "Present until every migrated balance has matched the old database. It does not affect readiness.",
     ),
   },
   (status: WalletEngine["syncStatus"]) => ({
@@ -96,14 +125,26 @@ export const networkMethods = [
   method("get_wallet_status", "read", {
     summary: "Returns the sync progress and total balances of all accounts.",
     result: {
-      walletStatus: object({
-        networkBlockHeight: decimal,
-        localBlockHeight: decimal,
-        isSyncedAll: bool,
-        minSyncedBlockIndex: decimal,
-        balancePerToken: balancesModel,
-      }),
-      syncStatus: syncStatusModel,
+      walletStatus: described(
+        object({
+          networkBlockHeight: described(decimal, about.networkBlockHeight),
+          localBlockHeight: described(decimal, about.localBlockHeight),
+          isSyncedAll: described(
+            bool,
+            "Whether every account has scanned all known blocks. It is false for a moment after each new block.",
+          ),
+          minSyncedBlockIndex: described(
+            decimal,
+            "The last block that every account has scanned, or 0 if there is none.",
+          ),
+          balancePerToken: described(
+            balancesModel,
+            "The sums over all accounts by token id, in smallest units. `max_spendable` is the highest of any single account.",
+          ),
+        }),
+        "The block heights and total balances, in full-service's format.",
+      ),
+      syncStatus: described(syncStatusModel, "Whether the service is current, and why not."),
     },
     run: (context) => ({
       walletStatus: {
@@ -116,17 +157,32 @@ export const networkMethods = [
   }),
   method("get_network_status", "read", {
     summary: "Returns the block height, fees and block version of the network.",
-    result: { networkStatus: networkStatusModel },
+    result: {
+      networkStatus: described(networkStatusModel, "The network's current heights, fees and limits."),
+    },
     run: async (context) => ({ networkStatus: await networkStatus(context) }),
   }),
   method("get_token_metadata", "read", {
     summary: "Fetches the network's token metadata and verifies its signature.",
-    result: { verified: bool, metadata: text },
+    result: {
+      verified: described(
+        bool,
+        "Whether the metadata's signature is valid. Do not trust the metadata otherwise.",
+      ),
+      metadata: described(text, "The token metadata document, as a JSON string."),
+    },
     run: ({ facts }) => facts.tokenMetadata(),
   }),
   method("version", "read", {
     summary: "Returns the version of the service.",
-    result: { string: text, number: listOf(text), commit: text },
+    result: {
+      string: described(text, "The release as a semantic version, such as `0.9.0`."),
+      number: described(
+        listOf(text),
+        "The major, minor and patch numbers, and then the prerelease label or an empty string.",
+      ),
+      commit: described(text, "The source commit, or an empty string if it is unknown."),
+    },
     run({ facts: { version, commit } }) {
       const [numbers = "", prerelease = ""] = version.split("-", 2);
       return { string: version, number: [...numbers.split("."), prerelease], commit };

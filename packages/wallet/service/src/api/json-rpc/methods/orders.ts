@@ -1,6 +1,7 @@
 import { burnAddress, type PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { OrderMemo, ServiceAccount, ServiceOrder, WalletEngine } from "../../../model/engine.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import { RpcError } from "../error.ts";
 import { plainText } from "../full-service-errors.ts";
 import { amountParameter } from "../models/amounts.ts";
@@ -12,46 +13,91 @@ import { settled } from "./settled.ts";
 
 /** The parameters that all payments share, regardless of their payees. */
 export const orderParameters = {
-  accountId: take.code,
-  inputTxoIds: take.optional(take.listOf(take.code, 16)),
-  feeValue: take.optional(take.u64),
-  feeTokenId: take.optional(take.u64),
-  tombstoneBlock: take.optional(take.u64),
-  maxSpendableValue: take.optional(take.u64),
-  blockVersion: take.optional(take.u64),
-  spendSubaddress: take.optional(take.address),
-  idempotencyKey: take.optional(take.code),
+  accountId: take.code.describe(about.payingAccountId),
+  inputTxoIds: take
+    .optional(take.listOf(take.code, 16))
+    .describe("The ids of the exact outputs to spend, at most 16. By default, the service selects them."),
+  feeValue: take
+    .optional(take.u64)
+    .describe("The network fee, in smallest units. Default: the network's minimum."),
+  feeTokenId: take
+    .optional(take.u64)
+    .describe("The token in which to pay the fee. Default: the payment's token."),
+  tombstoneBlock: take
+    .optional(take.u64)
+    .describe(
+      "The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks.",
+    ),
+  maxSpendableValue: take
+    .optional(take.u64)
+    .describe(
+      "The value above which an output is not selected as an input, in smallest units. Default: no limit.",
+    ),
+  blockVersion: take
+    .optional(take.u64)
+    .describe("The block version that you expect. The call fails if the network has another one."),
+  spendSubaddress: take
+    .optional(take.address)
+    .describe(
+      "An assigned Base58 address whose outputs alone fund the payment, and which receives the change. By default, the whole account funds it.",
+    ),
+  idempotencyKey: take
+    .optional(take.code)
+    .describe(
+      "The key that identifies the payment. Each key pays at most once from each account. Without one, a retry pays again.",
+    ),
 };
 
 export const payeeParameters = {
-  addressesAndAmounts: take.withDefault(take.listOf(take.pairOf(take.address, amountParameter), 15), []),
-  recipientPublicAddress: take.optional(take.address),
-  amount: take.optional(amountParameter),
+  addressesAndAmounts: take
+    .withDefault(take.listOf(take.pairOf(take.address, amountParameter), 15), [])
+    .describe("Up to 15 pairs of a Base58 address and an amount, to pay several payees in one transaction."),
+  recipientPublicAddress: take.optional(take.address).describe(about.payeeAddress),
+  amount: take
+    .optional(amountParameter)
+    .describe("The amount that `recipient_public_address` receives. The fee is charged in addition."),
 };
 
 export const paymentParameters = {
   ...orderParameters,
   ...payeeParameters,
-  senderMemoCredentialSubaddressIndex: take.optional(take.u64),
-  paymentRequestId: take.optional(take.u64),
+  senderMemoCredentialSubaddressIndex: take
+    .optional(take.u64)
+    .describe(
+      "The subaddress that the payee's memo names as the sender. Default: `spend_subaddress`, or else the main address.",
+    ),
+  paymentRequestId: take
+    .optional(take.u64)
+    .describe("A 64-bit number for the payee's memo, such as the id in a payment request. Default: none."),
 };
 
-export const withdrawalParameters = { ...paymentParameters, comment: take.optional(take.text) };
+export const withdrawalParameters = {
+  ...paymentParameters,
+  comment: take.optional(take.text).describe(about.commentParameter),
+};
 
 export const burnParameters = {
   ...orderParameters,
-  amount: amountParameter,
-  redemptionMemoHex: take.optional(take.bytes(64)),
+  amount: amountParameter.describe("The amount to destroy. The fee is charged in addition."),
+  redemptionMemoHex: take
+    .optional(take.bytes(64))
+    .describe("Exactly 64 bytes in hex, for the party that redeems the burn. Default: zeros."),
 };
 
 export const sweepParameters = {
-  accountId: take.code,
-  recipientPublicAddress: take.address,
-  idempotencyKey: take.code,
-  tokenId: take.withDefault(take.u64, 0n),
-  reserveValue: take.optional(take.u64),
-  maxFeeValue: take.optional(take.u64),
-  comment: take.optional(take.text),
+  accountId: take.code.describe(about.payingAccountId),
+  recipientPublicAddress: take.address.describe(about.payeeAddress),
+  idempotencyKey: take.code.describe(
+    "The key that identifies the sweep. Repeating it resumes an interrupted sweep with its original amount, and pays at most once.",
+  ),
+  tokenId: take.withDefault(take.u64, 0n).describe("The token to sweep. Default: 0, which is MOB."),
+  reserveValue: take
+    .optional(take.u64)
+    .describe("The balance that remains after all fees, in smallest units. Default: 0."),
+  maxFeeValue: take
+    .optional(take.u64)
+    .describe("The highest fee for each transaction, in smallest units. Default: none."),
+  comment: take.optional(take.text).describe(about.commentParameter),
 };
 
 type Payee = ServiceOrder["payees"][number];

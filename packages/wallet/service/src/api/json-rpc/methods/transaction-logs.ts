@@ -1,6 +1,7 @@
 import type { WalletEngine } from "../../../model/engine.ts";
 import { WalletServiceError } from "../../../model/error.ts";
-import { decimal, listOf, object, text, wrappedHex } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { decimal, described, listOf, object, text, wrappedHex } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
@@ -10,7 +11,14 @@ import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
-const confirmationModel = object({ txoId: text, txoIndex: decimal, confirmation: wrappedHex });
+const confirmationModel = object({
+  txoId: described(text, about.txoId),
+  txoIndex: described(decimal, "The output's position among all outputs in the ledger."),
+  confirmation: described(
+    wrappedHex,
+    "The output's 32-byte confirmation number in hex, after the prefix `0a20`.",
+  ),
+});
 
 /** Returns the confirmation numbers of the payload outputs of a transaction that is in the ledger. */
 export async function confirmationsOf(engine: WalletEngine, logId: string) {
@@ -24,9 +32,11 @@ export async function confirmationsOf(engine: WalletEngine, logId: string) {
 }
 
 const lookupParameters = {
-  transactionLogId: take.optional(take.code),
-  accountId: take.optional(take.code),
-  idempotencyKey: take.optional(take.code),
+  transactionLogId: take
+    .optional(take.code)
+    .describe("The log's `id`. Without it, `account_id` and `idempotency_key` are required."),
+  accountId: take.optional(take.code).describe(about.payingAccountId),
+  idempotencyKey: take.optional(take.code).describe(about.idempotencyKey),
 };
 
 /** Returns the log that a request names. @throws WalletServiceError `TransactionLogNotFound`, `AccountNotFound` */
@@ -56,7 +66,7 @@ export const transactionLogMethods = [
     summary:
       "Returns the log of a transaction, by its id or by account_id and idempotency_key; it never pays.",
     params: lookupParameters,
-    result: { transactionLog: transactionLogModel },
+    result: { transactionLog: described(transactionLogModel, "The log of the payment's latest attempt.") },
     run: async ({ engine }, params) => ({ transactionLog: await readLog(engine, params) }),
   }),
   listMethod("get_transaction_logs", "read", {
@@ -64,13 +74,19 @@ export const transactionLogMethods = [
     summary:
       "Lists transaction logs, newest first, optionally by account, status, idempotency key and block of submission.",
     params: {
-      accountId: take.optional(take.code),
-      status: take.optional(take.oneOf("built", "pending", "succeeded", "failed")),
-      idempotencyKey: take.optional(take.code),
-      minBlockIndex: take.optional(take.u64),
-      maxBlockIndex: take.optional(take.u64),
-      offset: take.optional(take.count),
-      limit: take.optional(take.count),
+      accountId: take.optional(take.code).describe(about.accountFilter),
+      status: take
+        .optional(take.oneOf("built", "pending", "succeeded", "failed"))
+        .describe("Selects the logs that currently have this `status`. Default: all statuses."),
+      idempotencyKey: take
+        .optional(take.code)
+        .describe(
+          "Selects the logs with this key. An account has one log for each key, which describes the latest attempt.",
+        ),
+      minBlockIndex: take.optional(take.u64).describe("The lowest `submitted_block_index` to include."),
+      maxBlockIndex: take.optional(take.u64).describe("The highest `submitted_block_index` to include."),
+      offset: take.optional(take.count).describe(about.offset),
+      limit: take.optional(take.count).describe(about.limit),
     },
     result: {
       ids: "transactionLogIds",
@@ -87,8 +103,13 @@ export const transactionLogMethods = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns the confirmation numbers that prove to recipients who sent a transaction.",
-    params: { transactionLogId: take.code },
-    result: { confirmations: listOf(confirmationModel) },
+    params: { transactionLogId: take.code.describe(about.transactionLogId) },
+    result: {
+      confirmations: described(
+        listOf(confirmationModel),
+        "One entry for each payee's output. The transaction must be in the ledger.",
+      ),
+    },
     run: async ({ engine }, { transactionLogId }) => ({
       confirmations: await confirmationsOf(engine, transactionLogId),
     }),
@@ -97,8 +118,8 @@ export const transactionLogMethods = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns a transaction in the format that nodes receive.",
-    params: { transactionLogId: take.code },
-    result: { transaction: txModel },
+    params: { transactionLogId: take.code.describe(about.transactionLogId) },
+    result: { transaction: described(txModel, "The signed transaction, in mobilecoind's JSON format.") },
     async run({ engine }, { transactionLogId }) {
       const transaction = await engine.transaction(transactionLogId);
       if (transaction !== undefined) return { transaction };

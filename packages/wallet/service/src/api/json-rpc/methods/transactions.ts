@@ -3,7 +3,16 @@ import { PAYMENT_MARKERS, PAYMENT_OPTIONS } from "@mobilecoin-ts/sdk/internal/va
 import { canSign } from "../../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import type { TransactionLog, WalletEngine } from "../../../model/engine.ts";
-import { bool, decimal, named, nullable, omitIfUndefined, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import {
+  bool,
+  decimal,
+  described,
+  named,
+  nullable,
+  omitIfUndefined,
+  text,
+} from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { VIEW_ONLY } from "../full-service-errors.ts";
 import { method } from "../method.ts";
@@ -28,32 +37,66 @@ import { settled } from "./settled.ts";
 import { WHOLE_OBJECTS, WHOLE_REQUEST } from "./whole-requests.ts";
 
 export const submitParameters = {
-  txProposal: txProposalParameter,
-  comment: take.optional(take.text),
-  accountId: take.optional(take.code),
-  idempotencyKey: take.optional(take.code),
+  txProposal: txProposalParameter.describe(
+    "The signed proposal, as a build method or an offline signer returned it.",
+  ),
+  comment: take.optional(take.text).describe(about.commentParameter),
+  accountId: take
+    .optional(take.code)
+    .describe("The `id` of the paying account. Without it, the result has no log."),
+  idempotencyKey: take.optional(take.code).describe("The key with which the transaction was built."),
 };
 
 const cancelParameters = {
-  accountId: take.code,
-  transactionLogId: take.optional(take.code),
-  idempotencyKey: take.optional(take.code),
-  final: take.optional(take.bool),
-  feeTokenId: take.optional(take.u64),
-  spendSubaddress: paymentParameters.spendSubaddress,
-  maxFeeValue: take.optional(take.u64),
-  dryRun: take.optional(take.bool),
+  accountId: take.code.describe(about.payingAccountId),
+  transactionLogId: take
+    .optional(take.code)
+    .describe("The `id` of the payment's log. Specify it or `idempotency_key`."),
+  idempotencyKey: take
+    .optional(take.code)
+    .describe(
+      "The key of the payment to cancel. Specify it or `transaction_log_id`. If you send both, they must identify the same payment.",
+    ),
+  final: take
+    .optional(take.bool)
+    .describe(
+      "Whether to bar the key permanently and send a cancellation, even if the payment has failed or is unknown to this store. Use it before a refund. Default: false.",
+    ),
+  feeTokenId: take
+    .optional(take.u64)
+    .describe(
+      "The token of the cancellation's fee. It requires `final`. It defaults to that of an earlier cancellation of the key, then to the payment's token, and otherwise to 0.",
+    ),
+  spendSubaddress: paymentParameters.spendSubaddress.describe(
+    "The assigned Base58 address that pays the fee and receives the change if the service has no record of the payment. An account with `require_spend_subaddress` defaults to its main address. It requires `final`.",
+  ),
+  maxFeeValue: take
+    .optional(take.u64)
+    .describe(
+      "The highest fee to pay for the cancellation, in smallest units of the fee's token. The call fails with `FeeTooHigh` if the network requires more.",
+    ),
+  dryRun: take
+    .optional(take.bool)
+    .describe(
+      "Whether to return only the fee, and stop and send nothing. It fails if the payment cannot be cancelled. Default: false.",
+    ),
 };
 
 const quoteModel = named("SweepQuote", {
-  tokenId: decimal,
-  amount: decimal,
-  fee: decimal,
-  merges: decimal,
-  total: decimal,
+  tokenId: described(decimal, about.tokenId),
+  amount: described(decimal, "The value that the payee would receive, in smallest units."),
+  fee: described(decimal, "The fee of each transaction, in smallest units."),
+  merges: described(
+    decimal,
+    "The number of merge transactions before the payment. Each takes at least one block.",
+  ),
+  total: described(decimal, "The amount plus all fees, which would leave the account, in smallest units."),
 });
 
-const proposal = { txProposal: txProposalModel, transactionLogId: text };
+const proposal = {
+  txProposal: described(txProposalModel, "The signed transaction, to pass to `submit_transaction`."),
+  transactionLogId: described(text, about.transactionLogId),
+};
 
 /** Builds and signs a transaction, and returns it with the id of its log. */
 export async function build(order: AccountOrder) {
@@ -120,7 +163,13 @@ export const transactionMethods = [
     summary: "Builds and submits a payment; retries with the same idempotency_key pay only once.",
     params: withdrawalParameters,
     accepts: [WHOLE_LOG, WHOLE_EVENT],
-    result: { transactionLog: transactionLogModel, txProposal: nullable(txProposalModel) },
+    result: {
+      transactionLog: described(transactionLogModel, "The payment's log, which is usually still `pending`."),
+      txProposal: described(
+        nullable(txProposalModel),
+        "The signed transaction, or null if it is not available, for example because the key was paid elsewhere or before a restore.",
+      ),
+    },
     async run({ engine }, { comment, ...params }) {
       const order = await readPaymentOrder(engine, params);
       return buildAndSubmit(order, comment);
@@ -131,8 +180,22 @@ export const transactionMethods = [
     isStrict: true,
     summary:
       "Merges an account's outputs and pays its balance of a token to one address; retries pay only once, and dry_run only returns a quote.",
-    params: { ...sweepParameters, dryRun: take.optional(take.bool) },
-    result: { transactionLog: nullable(transactionLogModel), quote: omitIfUndefined(quoteModel) },
+    params: {
+      ...sweepParameters,
+      dryRun: take
+        .optional(take.bool)
+        .describe("Whether to return only a quote, and send and reserve nothing. Default: false."),
+    },
+    result: {
+      transactionLog: described(
+        nullable(transactionLogModel),
+        "The log of the payment that follows the merges. In a dry run, it is null unless the key already has a payment.",
+      ),
+      quote: described(
+        omitIfUndefined(quoteModel),
+        "The amounts that the sweep would still pay, which are zero if it has succeeded. Present only in a dry run.",
+      ),
+    },
     async run({ engine }, params) {
       const { recipientPublicAddress: to, tokenId, idempotencyKey, comment } = params;
       const options = known({ comment, reserve: params.reserveValue, maxFee: params.maxFeeValue });
@@ -148,7 +211,12 @@ export const transactionMethods = [
     spends: "existing",
     summary: "Submits a signed transaction; repeating the call never pays twice.",
     params: submitParameters,
-    result: { transactionLog: nullable(transactionLogModel) },
+    result: {
+      transactionLog: described(
+        nullable(transactionLogModel),
+        "The payment's log, or null if the request had no `account_id`.",
+      ),
+    },
     run: async ({ engine }, params) => ({ transactionLog: await submit(engine, params) }),
   }),
   method("cancel_transaction", "submit", {
@@ -170,10 +238,22 @@ export const transactionMethods = [
     params: cancelParameters,
     result: {
       outcome: outcomeModel,
-      isCancelled: bool,
-      transactionLog: nullable(transactionLogModel),
-      cancellationLog: nullable(transactionLogModel),
-      feeAmount: amountModel,
+      isCancelled: described(
+        bool,
+        "Whether the ledger contains the cancellation, so that the key can never pay. Only this permits a refund.",
+      ),
+      transactionLog: described(
+        nullable(transactionLogModel),
+        "The payment's log, or null if the payment has never had a transaction in this store.",
+      ),
+      cancellationLog: described(
+        nullable(transactionLogModel),
+        "The log of the transaction that cancels the payment, or null if there is none.",
+      ),
+      feeAmount: described(
+        amountModel,
+        "The cancellation's fee in smallest units, or 0 if none was needed. In a dry run, it is the most that the call would cost now.",
+      ),
     },
     async run({ engine }, params) {
       const { accountId, final: isFinal, dryRun: isDryRun, feeTokenId, spendSubaddress } = params;

@@ -2,17 +2,18 @@ import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import { type Tx, txCodec, txOutCodec } from "@mobilecoin-ts/transaction";
 import { encodeUnsignedTx, type UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { BuiltOutput, BuiltTransaction, Txo } from "../../../model/engine.ts";
-import { address, decimal, hex, listOf, model, nullable } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { address, decimal, described, hex, listOf, model, nullable } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import * as take from "../values/parameters.ts";
 import { amountModel, amountParameter } from "./amounts.ts";
 import { decoded, encoded } from "./encoded.ts";
 
 const spentTxo = {
-  txOutProto: encoded(txOutCodec),
-  txOutPublicKey: hex,
-  amount: amountModel,
-  subaddressIndex: decimal,
+  txOutProto: described(encoded(txOutCodec), about.outputProto),
+  txOutPublicKey: described(hex, about.outputPublicKey),
+  amount: described(amountModel, about.outputAmount),
+  subaddressIndex: described(decimal, "The index of the address that received the output."),
 };
 
 const viewOfSpent = ({ txOut, amount, subaddressIndex }: Txo) => ({
@@ -25,10 +26,20 @@ const viewOfSpent = ({ txOut, amount, subaddressIndex }: Txo) => ({
 
 export const unsignedInputModel = model("UnsignedInputTxo", spentTxo, viewOfSpent);
 
-const inputModel = model("InputTxo", { ...spentTxo, keyImage: nullable(hex) }, (txo: Txo) => ({
-  ...viewOfSpent(txo),
-  keyImage: txo.keyImage,
-}));
+const inputModel = model(
+  "InputTxo",
+  {
+    ...spentTxo,
+    keyImage: described(
+      nullable(hex),
+      "The value that marks the output as spent in the ledger, in hex, or null if it is unknown.",
+    ),
+  },
+  (txo: Txo) => ({
+    ...viewOfSpent(txo),
+    keyImage: txo.keyImage,
+  }),
+);
 
 export const viewOfBuilt = ({ txOut, recipient, ...output }: BuiltOutput) => ({
   ...output,
@@ -40,12 +51,12 @@ export const viewOfBuilt = ({ txOut, recipient, ...output }: BuiltOutput) => ({
 const outputModel = model(
   "OutputTxo",
   {
-    txOutProto: encoded(txOutCodec),
-    txOutPublicKey: hex,
-    amount: amountModel,
-    recipientPublicAddressB58: address,
-    confirmationNumber: hex,
-    sharedSecret: hex,
+    txOutProto: described(encoded(txOutCodec), about.outputProto),
+    txOutPublicKey: described(hex, about.outputPublicKey),
+    amount: described(amountModel, about.outputAmount),
+    recipientPublicAddressB58: described(address, "The address that receives the output, in Base58."),
+    confirmationNumber: described(hex, about.confirmationNumber),
+    sharedSecret: described(hex, about.sharedSecret),
   },
   viewOfBuilt,
 );
@@ -56,12 +67,15 @@ export type SignedTransaction = BuiltTransaction & { readonly tx: Tx };
 export const txProposalModel = model(
   "TxProposal",
   {
-    inputTxos: listOf(inputModel),
-    payloadTxos: listOf(outputModel),
-    changeTxos: listOf(outputModel),
-    feeAmount: amountModel,
-    tombstoneBlockIndex: decimal,
-    txProto: encoded(txCodec),
+    inputTxos: described(listOf(inputModel), about.inputs),
+    payloadTxos: described(listOf(outputModel), about.payeeOutputs),
+    changeTxos: described(listOf(outputModel), about.changeOutputs),
+    feeAmount: described(amountModel, "The network fee, in smallest units."),
+    tombstoneBlockIndex: described(decimal, about.tombstoneBlock),
+    txProto: described(
+      encoded(txCodec),
+      "The signed `Tx` protobuf message, in hex. Anyone who has it can submit it.",
+    ),
   },
   ({ inputs, outputs, change, tx }: SignedTransaction) => ({
     inputTxos: inputs,
@@ -76,10 +90,10 @@ export const txProposalModel = model(
 export const unsignedTxProposalModel = model(
   "UnsignedTxProposal",
   {
-    unsignedTxProtoBytesHex: hex,
-    unsignedInputTxos: listOf(unsignedInputModel),
-    payloadTxos: listOf(outputModel),
-    changeTxos: listOf(outputModel),
+    unsignedTxProtoBytesHex: described(hex, "The `UnsignedTx` protobuf message for the signer, in hex."),
+    unsignedInputTxos: described(listOf(unsignedInputModel), about.inputs),
+    payloadTxos: described(listOf(outputModel), about.payeeOutputs),
+    changeTxos: described(listOf(outputModel), about.changeOutputs),
   },
   ({ inputs, outputs, change, unsigned }: BuiltTransaction & { readonly unsigned: UnsignedTx }) => ({
     unsignedTxProtoBytesHex: encodeUnsignedTx(unsigned),

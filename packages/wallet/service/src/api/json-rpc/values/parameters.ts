@@ -109,7 +109,7 @@ export function converted<From, To>(
 const NOT_AN_ADDRESS = "is not a valid address: it is incomplete or has a wrong character";
 
 export const address: Parameter<PublicAddress> = converted(code, readAddress, NOT_AN_ADDRESS).meta({
-  description: "A public address as a printable code.",
+  description: "A public address, in Base58.",
 });
 
 export function oneOf<const Value extends string>(...values: readonly Value[]): Parameter<Value> {

@@ -2,7 +2,8 @@ import type { IncomingMessage } from "node:http";
 import { RESPONSE_SENT, sendJson } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import { depositFields, depositJson, withdrawalJson } from "../../shared/feed-items.ts";
-import { listOf, nullable, object, serialized, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { described, listOf, nullable, object, serialized, text } from "../../shared/values/results.ts";
 import { pageLimit, readQuery, requireKnown } from "../parameters.ts";
 import { approvalEventJson } from "../record-json.ts";
 import { defineRoute, type Route, type RouteContext } from "../route.ts";
@@ -10,12 +11,30 @@ import { sendEvents } from "./event-stream.ts";
 import type { FeedSource, Follower } from "./feed-source.ts";
 import { startingCursor } from "./starting-cursor.ts";
 
-const pageQuery = z.object({ after: z.string().optional(), limit: pageLimit });
-export const feedQuery = pageQuery.extend({ redeliver: z.stringbool().default(false) });
+const pageQuery = z.object({
+  after: z
+    .string()
+    .optional()
+    .describe(
+      "The `cursor` of the last event that you have processed. By default, the feed starts at its first event.",
+    ),
+  limit: pageLimit.describe(about.pageLimit),
+});
+export const feedQuery = pageQuery.extend({
+  redeliver: z
+    .stringbool()
+    .default(false)
+    .describe(
+      "`true` starts at the first event if `after` cannot be resumed, for example after a restore. Default: `false`.",
+    ),
+});
 
-const cursor = nullable(text);
+const cursor = described(nullable(text), about.pageCursor);
 const REASONS = { unknownSpends: "unknown_spends", ambiguous: "ambiguous" } as const;
-const reason = serialized(z.enum(REASONS), (name: keyof typeof REASONS) => REASONS[name]);
+const reason = described(
+  serialized(z.enum(REASONS), (name: keyof typeof REASONS) => REASONS[name]),
+  "`unknown_spends`: the account may have spent outputs whose key images are unknown. `ambiguous`: the account spent funds in the same block, and the ledger does not show which output is the change.",
+);
 
 export const FEED_ROUTES = [
   defineFeed({
@@ -34,7 +53,13 @@ export const FEED_ROUTES = [
     scope: "read",
     spends: false,
     request: pageQuery,
-    response: object({ deposits: listOf(object({ ...depositFields, reason })), cursor }),
+    response: object({
+      deposits: described(
+        listOf(object({ ...depositFields, reason })),
+        "The outputs that may be change, so they must not be credited automatically. Their cursors are valid only for this route.",
+      ),
+      cursor,
+    }),
     async handle({ after, limit }, { engine }) {
       const deposits = await engine.reads.uncertainDeposits(after, limit);
       return { deposits, cursor: deposits.at(-1)?.cursor ?? after };
@@ -77,7 +102,12 @@ export function defineFeed({ member, ...route }: FeedDeclaration & { readonly me
     request: feedQuery,
     // The source serializes each event, so that all transports deliver the same JSON.
     response: {
-      schema: z.object({ [member]: z.array(route.feed.event), cursor: cursor.schema }),
+      schema: z.object({
+        [member]: z
+          .array(route.feed.event)
+          .describe("The events that follow `after`, in the order of the feed."),
+        cursor: cursor.schema,
+      }),
       write: (page) => page,
     },
     alternativeType: "text/event-stream",

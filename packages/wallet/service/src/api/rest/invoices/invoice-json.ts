@@ -10,6 +10,7 @@ import { encodeRequest, INVOICE_STATES, type InvoiceStatus } from "../../../engi
 import { printableAddress } from "../../../model/shapes.ts";
 import { invoiceJson } from "../../shared/feed-items.ts";
 import { toAmountJson } from "../../shared/values/amount-json.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import { text, webUrl } from "../../shared/values/text.ts";
 import { pageLimit } from "../parameters.ts";
 
@@ -24,27 +25,39 @@ const time = u64String
   .transform(Number);
 
 export const invoiceRequest = z.strictObject({
-  account_id: z.string(),
+  account_id: z.string().describe(about.receivingAccountId),
   idempotency_key: text(200)
     .refine((key) => key.trim() !== "", "must not be blank")
-    .describe("A value that is unique to this invoice within its account."),
-  amount: z.strictObject({
-    value: u64String.refine((value) => value > 0n, "must be above 0"),
-    token_id: u64String,
-  }),
+    .describe(
+      "A value of at most 200 characters that is unique to this invoice within its account, such as your order's id. Repeating it with other terms fails with `InvoiceConflict`.",
+    ),
+  amount: z
+    .strictObject({
+      value: u64String.refine((value) => value > 0n, "must be above 0").describe(about.value),
+      token_id: u64String.describe(about.tokenId),
+    })
+    .describe("The amount to request, which must be above 0."),
   expires_in: u64String
     .refine((seconds) => seconds > 0n && seconds <= MAX_LIFETIME, `must be from 1 to ${MAX_LIFETIME} seconds`)
     .transform(Number)
     .optional()
-    .describe("The number of seconds from the first request until a payment is late."),
+    .describe(
+      "The number of seconds from the first request until a payment is late, at most 366 days. Specify exactly one of `expires_in` and `expires_at`.",
+    ),
   expires_at: time
     .optional()
     .describe("The time from which a payment is late, in Unix seconds. Use it instead of `expires_in`."),
-  return_url: webUrl.nullish().describe("The shop's page that the checkout page links to."),
+  return_url: webUrl
+    .nullish()
+    .describe("An `http` or `https` page of your shop, to which the checkout page links. Default: no link."),
   cancelled_at: time
     .nullish()
-    .describe("Restores a cancellation during a recovery, even if the invoice was paid afterwards."),
-  reference: text(200).default("").describe("The text that the payer sees."),
+    .describe(
+      "The `cancelled_at` of an earlier response, in Unix seconds. It restores the cancellation during a recovery, even if the invoice was paid afterwards.",
+    ),
+  reference: text(200)
+    .default("")
+    .describe("The text that the payer sees, of at most 200 characters. Default: empty."),
   first_block_index: u64String
     .optional()
     .describe(
@@ -52,27 +65,42 @@ export const invoiceRequest = z.strictObject({
     ),
 });
 
-export const invoiceId = z.strictObject({ id: z.string() });
+export const invoiceId = z.strictObject({ id: z.string().describe(about.invoiceId) });
 
 export const invoiceListQuery = z.object({
-  state: z.enum(INVOICE_STATES).optional(),
+  state: z
+    .enum(INVOICE_STATES)
+    .optional()
+    .describe("Selects the invoices that currently have this `state`. Default: all states."),
   expires_from: time.optional().describe("The earliest expiry to include, in Unix seconds."),
   expires_before: time.optional().describe("The earliest expiry to exclude, in Unix seconds."),
-  after: z.string().regex(LIST_CURSOR, "must be the `cursor` of the previous page").optional(),
-  limit: pageLimit.refine((limit) => limit > 0, "must be above 0"),
+  after: z
+    .string()
+    .regex(LIST_CURSOR, "must be the `cursor` of the previous page")
+    .optional()
+    .describe("The `cursor` of the previous page. By default, the list starts at the latest expiry."),
+  limit: pageLimit.refine((limit) => limit > 0, "must be above 0").describe(about.pageLimit),
 });
 
 export const invoicePageJson = z.object({
-  invoices: z.array(invoiceJson),
+  invoices: z.array(invoiceJson).describe("One page of invoices, latest expiry first."),
   cursor: z.string().nullable().describe("The `after` value for the next page, or null after the last page."),
 });
 
 export const invoiceEventJson = z
   .object({
-    id: z.string().describe("The id by which receivers detect duplicates."),
-    cursor: z.string(),
-    cause: z.enum(["deposit", "expiry"]),
-    invoice: invoiceJson.describe("The invoice at the time of delivery."),
+    id: z
+      .string()
+      .describe(
+        "The id by which receivers detect duplicates. A recreated invoice repeats its expiry event with the same id.",
+      ),
+    cursor: z.string().describe(about.eventCursor),
+    cause: z
+      .enum(["deposit", "expiry"])
+      .describe(
+        "`deposit` for each payment to the invoice, or `expiry` if it expired unpaid. Read `invoice.state` to learn whether it is paid.",
+      ),
+    invoice: invoiceJson.describe("The invoice at the time of delivery, which can be later than the event."),
   })
   .meta({ title: "InvoiceEvent" });
 

@@ -16,7 +16,7 @@ import {
   invoiceRequest,
 } from "./invoice-json.ts";
 
-const oneInvoice = z.object({ invoice: invoiceJson });
+const oneInvoice = z.object({ invoice: invoiceJson.describe("The invoice in its current state.") });
 const FILTERS = Object.keys(invoiceListQuery.shape);
 
 export const INVOICE_ROUTES = [
@@ -53,7 +53,13 @@ export const INVOICE_ROUTES = [
     scope: "read",
     narrowScope: "invoices",
     spends: false,
-    request: z.object({ id: z.string().optional(), ...invoiceListQuery.shape }),
+    request: z.object({
+      id: z
+        .string()
+        .optional()
+        .describe("Selects one invoice instead of a page. It cannot be combined with another parameter."),
+      ...invoiceListQuery.shape,
+    }),
     response: plain(z.union([oneInvoice, invoicePageJson])),
     async handle({ id, state, expires_from, expires_before, after, limit }, { invoices, http, call }) {
       const names = [...readQuery(http.env.incoming).keys()];

@@ -1,12 +1,13 @@
 import { z } from "zod";
-import { bool, integer, listOf, nullable, object, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { bool, described, integer, listOf, nullable, object, text } from "../../shared/values/results.ts";
 import { progressJson, webhookJson } from "../record-json.ts";
 import { defineRoute } from "../route.ts";
 import { MAX_REDIRECTS, TOPICS } from "./webhook.ts";
 
 const DAY_SECONDS = 86_400;
 
-const webhookId = z.object({ id: z.string() });
+const webhookId = z.object({ id: z.string().describe(about.webhookId) });
 
 const WHOLE_WEBHOOK = { markers: [["id", "url", "topic", "created_at"]], schemas: [webhookJson.schema] };
 
@@ -20,7 +21,17 @@ export const WEBHOOK_ROUTES = [
     scope: "manage",
     spends: false,
     request: z.object({}),
-    response: object({ webhooks: listOf(object({ webhook: webhookJson, progress: progressJson })) }),
+    response: object({
+      webhooks: described(
+        listOf(
+          object({
+            webhook: described(webhookJson, about.webhook),
+            progress: described(progressJson, "The position and the failures of its deliveries."),
+          }),
+        ),
+        "All webhooks, including stopped ones.",
+      ),
+    }),
     handle: async (_, { webhooks }) => ({ webhooks: webhooks.all }),
   }),
   defineRoute({
@@ -31,15 +42,26 @@ export const WEBHOOK_ROUTES = [
     scope: "manage",
     spends: false,
     request: z.object({
-      url: z.string().min(1).max(2_000),
-      topic: z.enum(TOPICS),
-      allow_private: z.boolean().default(false),
-      redirects: z.uint32().default(0),
-      after: z.string().nullish(),
-      redeliver: z.boolean().nullish(),
+      url: z.string().min(1).max(2_000).describe(about.webhookUrl),
+      topic: z.enum(TOPICS).describe(about.topic),
+      allow_private: z.boolean().default(false).describe(about.allowPrivate),
+      redirects: z.uint32().default(0).describe(about.redirects),
+      after: z
+        .string()
+        .nullish()
+        .describe(
+          "The cursor to start after, or an empty string for all events. By default, only future events are sent.",
+        ),
+      redeliver: z
+        .boolean()
+        .nullish()
+        .describe("Whether to send all events again if `after` cannot be resumed. Default: false."),
     }),
     accepts: [WHOLE_WEBHOOK],
-    response: object({ webhook: webhookJson, secret: text }),
+    response: object({
+      webhook: described(webhookJson, about.webhook),
+      secret: described(text, about.webhookSecret),
+    }),
     async handle(body, { webhooks, guard, key }) {
       const added = await webhooks.add({
         url: body.url,
@@ -62,7 +84,22 @@ export const WEBHOOK_ROUTES = [
     spends: false,
     request: webhookId,
     accepts: [WHOLE_WEBHOOK],
-    response: object({ undelivered: object({ count: nullable(integer), hasMore: bool, after: text }) }),
+    response: object({
+      undelivered: described(
+        object({
+          count: described(
+            nullable(integer),
+            "The number of messages, up to 1,000. It is null if the feed cannot resume from the cursor.",
+          ),
+          hasMore: described(bool, "Whether there are more than 1,000."),
+          after: described(
+            text,
+            "The `after` value with which a replacement webhook skips no event. If `count` is null, also pass `redeliver`.",
+          ),
+        }),
+        "The messages that the receiver has not acknowledged.",
+      ),
+    }),
     async handle({ id }, { webhooks, guard, key }) {
       const undelivered = await webhooks.readBacklog(id);
       await webhooks.remove(id);
@@ -78,13 +115,16 @@ export const WEBHOOK_ROUTES = [
     scope: "manage",
     spends: false,
     request: z.strictObject({
-      id: z.string(),
+      id: z.string().describe(about.webhookId),
       overlap_seconds: z
         .uint32()
         .max(30 * DAY_SECONDS)
-        .default(DAY_SECONDS),
+        .default(DAY_SECONDS)
+        .describe(
+          "The time for which old secrets also sign messages. The default is one day, the maximum is 30 days, and 0 retires them immediately.",
+        ),
     }),
-    response: object({ secret: text }),
+    response: object({ secret: described(text, about.webhookSecret) }),
     async handle({ id, overlap_seconds }, { webhooks, guard, key, call }) {
       const secret = await webhooks.rotate(id, 1000 * overlap_seconds);
       // Earlier releases cannot open an audit log that has a new action.

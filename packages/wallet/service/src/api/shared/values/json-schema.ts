@@ -1,10 +1,11 @@
 import { z } from "zod";
 
-const published = new WeakMap<z.core.$ZodType, z.ZodType>();
+/** Unlike a `WeakMap`, a registry also finds the copies that `describe` returns. */
+const published = z.registry<{ readonly convert: () => object }>();
 
 /** Registers `replacement` as the schema that `jsonSchemaOf` publishes for `schema`, and returns `schema`. */
 export function documentedAs<Schema extends z.ZodType>(schema: Schema, replacement: z.ZodType): Schema {
-  published.set(schema, replacement);
+  published.add(schema, { convert: () => jsonSchemaOf(replacement) });
   return schema;
 }
 
@@ -17,8 +18,9 @@ export function jsonSchemaOf(schema: z.ZodType): object {
     override({ zodSchema, jsonSchema }) {
       const replacement = published.get(zodSchema);
       if (replacement === undefined) return;
+      const { description } = jsonSchema;
       for (const keyword of Object.keys(jsonSchema)) delete jsonSchema[keyword];
-      Object.assign(jsonSchema, jsonSchemaOf(replacement));
+      Object.assign(jsonSchema, replacement.convert(), description !== undefined && { description });
     },
   });
   return described;

@@ -2,9 +2,7 @@ import { z } from "zod";
 import type { TransactionLog } from "../../../model/engine.ts";
 import { decimalSchema } from "./results.ts";
 
-export const logTime = z
-  .nullable(decimalSchema)
-  .describe("Unix seconds by the service's clock, or null if it has no record.");
+export const logTime = z.nullable(decimalSchema);
 
 /** Returns the times of a log, as strings in Unix seconds. */
 export function formatLogTimes({ createdAt, submittedAt, finalizedAt }: TransactionLog) {

@@ -65,16 +65,18 @@ export const wrappedHex = serialized(
   (bytes: Uint8Array) => `0a${bytes.length.toString(16).padStart(2, "0")}${bytesToHex(bytes)}`,
 );
 
-export const address = serialized(
-  z.string().describe("A public address as a printable code."),
-  formatAddress,
-);
+export const address = serialized(z.string().describe("A public address, in Base58."), formatAddress);
 
 export { formatAddress };
 
 /** Makes a result nullable, so that undefined is serialized as null. */
 export function nullable<T>({ schema, write }: Result<T>): Result<T | undefined> {
-  return { schema: schema.nullable(), write: (value) => (value === undefined ? null : write(value)) };
+  // JSON Schema nests the inner schema in `anyOf`, where readers would not find its description.
+  const { description } = schema;
+  return {
+    schema: description === undefined ? schema.nullable() : schema.nullable().describe(description),
+    write: (value) => (value === undefined ? null : write(value)),
+  };
 }
 
 /** Returns a serializer whose member is omitted from the enclosing object if the value is undefined. */
@@ -88,7 +90,7 @@ export function constant<T>({ schema, write }: Result<T>, value: T): Optional<un
 }
 
 /** Adds a description to a serializer's published schema. */
-export function described<T>(inner: Result<T>, description: string): Result<T> {
+export function described<Inner extends Result<never>>(inner: Inner, description: string): Inner {
   return { ...inner, schema: inner.schema.describe(description) };
 }
 
