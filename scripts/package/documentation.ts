@@ -65,7 +65,7 @@ export function collectDocumentation(
   const describeLocation = (target: string) =>
     manual.includes(target) ? `the \`${name}\` package` : "the source repository";
   return new Map(
-    Array.from(paths, ([source, path]) => {
+    Array.from(paths, ([source, path]): [string, Document] => {
       if (!source.endsWith(".md")) return [path, { source, text: undefined }];
       const page = readFileSync(join(root, source), "utf8");
       const text =
