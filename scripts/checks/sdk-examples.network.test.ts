@@ -7,21 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const sources = join(root, "packages");
 
-/** The names that an example may use without declaring or importing them. */
-const PREAMBLE = `
-const wallet: import("@mobilecoin-ts/sdk").OpenWallet;
-const payment: import("@mobilecoin-ts/sdk").Payment;
-const snapshot: import("@mobilecoin-ts/sdk").Snapshot;
-const recipient: import("@mobilecoin-ts/account").PublicAddress;
-const mnemonic: string, giftCode: string;
-const offerBytes: Uint8Array, receiptBytes: Uint8Array;
-const parseAmount: typeof import("@mobilecoin-ts/sdk").parseAmount;
-const formatAmount: typeof import("@mobilecoin-ts/sdk").formatAmount;
-const parseTokenAmount: typeof import("@mobilecoin-ts/sdk").parseTokenAmount;
-const formatTokenAmount: typeof import("@mobilecoin-ts/sdk").formatTokenAmount;
-const readFile: typeof import("node:fs/promises").readFile;
-const writeFile: typeof import("node:fs/promises").writeFile;
-`;
+const PUBLISHED_PACKAGE = /^(?:@mobilecoin-ts\/client|mobilecoin-ts)(?=\/|$)/;
 
 interface Example {
   /** The source file and the line of the tag, in a form that can be used as a file name. */
@@ -39,7 +25,12 @@ function examplesIn(path: string): Example[] {
   }));
 }
 
-const examples = globSync("{wallet/sdk,protocol/account}/src/**/*.ts", {
+/** Returns the specifiers by which an example imports this project's packages. */
+function listPackageImports(code: string): string[] {
+  return [...code.matchAll(/\bfrom "(@?mobilecoin-ts[^"]*)"/g)].map(([, specifier = ""]) => specifier);
+}
+
+const examples = globSync("{wallet/sdk,wallet/client,protocol/account}/src/**/*.ts", {
   cwd: sources,
   exclude: ["**/*.test.ts"],
 }).flatMap(examplesIn);
@@ -54,18 +45,45 @@ test("no SDK example imports a Node.js module", () => {
   expect(examples.filter(({ code }) => code?.includes('"node:'))).toEqual([]);
 });
 
-test("every SDK example type-checks", () => {
-  // The directory is inside the repository, so that imports resolve to the workspace.
+test("every SDK example imports only published entry points, and never mixes the two packages", () => {
+  const isPublished = (specifier: string) => !specifier.includes("/internal");
+  const wrong = examples.filter(({ code = "" }) => {
+    const specifiers = listPackageImports(code);
+    const packages = new Set(specifiers.map((specifier) => PUBLISHED_PACKAGE.exec(specifier)?.[0]));
+    return !specifiers.every(isPublished) || packages.has(undefined) || packages.size > 1;
+  });
+  expect(wrong).toEqual([]);
+});
+
+test("an example imports from the full package only if it needs a name that the client package lacks", async () => {
+  const entries = await Promise.all([
+    import("@mobilecoin-ts/client"),
+    import("@mobilecoin-ts/client/files"),
+    import("@mobilecoin-ts/client/react-native"),
+    import("@mobilecoin-ts/client/worker"),
+  ]);
+  const exported = new Set(entries.flatMap((entry) => Object.keys(entry)));
+  const wrong = examples.filter(({ code = "" }) => {
+    const imports = [...code.matchAll(/^import \{([^}]*)\} from "mobilecoin-ts\//gm)];
+    const names = imports.flatMap(([, list = ""]) => list.split(",").map((name) => name.trim()));
+    return names.length > 0 && names.every((name) => name.startsWith("type ") || exported.has(name));
+  });
+  expect(wrong).toEqual([]);
+});
+
+test("every SDK example type-checks alone", () => {
+  // The directory is inside the repository, so that imports resolve through the `exports` of the workspace's packages.
+  // The installed packages' declarations are emitted from these entry points, so they have the same names and types.
   mkdirSync(join(root, ".state"), { recursive: true });
   const directory = mkdtempSync(join(root, ".state/sdk-examples-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
 
   const config = { extends: join(root, "tsconfig.json"), include: ["*.ts"], exclude: [] };
   writeFileSync(join(directory, "tsconfig.json"), JSON.stringify(config));
-  // The preamble is not a declaration file, because `skipLibCheck` would hide its errors.
-  writeFileSync(join(directory, "preamble.ts"), `export {};\ndeclare global {${PREAMBLE}}`);
   for (const { name, code = "" } of examples) {
-    writeFileSync(join(directory, `${name}.ts`), code.replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/'));
+    const linked = code.replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');
+    // The export makes each example a module, so that it cannot use the variables of another one.
+    writeFileSync(join(directory, `${name}.ts`), `${linked}export {};\n`);
   }
 
   const tsc = join(root, "node_modules/typescript/bin/tsc");

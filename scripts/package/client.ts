@@ -24,6 +24,9 @@ const NATIVE_PEERS = "sdk/react-native/peers.react-native.js";
 const TYPES_DIRECTORY = "types";
 const LIBRARY_PREFIX = "libraries/";
 
+/** Matches the lines of an `@example` tag and its code block in a doc comment. */
+const EXAMPLE = /^ *\* @example\n *\* ```ts\n[\s\S]*?^ *\* ```\n/gm;
+
 interface CombinedPackage {
   readonly files: PackageFiles;
   /** The directory in which the package is staged. */
@@ -160,9 +163,19 @@ function collectDeclarations(
       reached.add(target);
       return pathTo(target, path);
     });
-    files.set(`${TYPES_DIRECTORY}/${path}`, linked);
+    files.set(`${TYPES_DIRECTORY}/${path}`, omitFullPackageExamples(linked));
   }
   return files;
+}
+
+/**
+ * Returns a declaration file without the examples that import from the full package. They describe names that the client
+ * package does not export, and whose declarations it includes only because they share a module with one that it needs.
+ */
+export function omitFullPackageExamples(declarations: string): string {
+  return declarations.replace(EXAMPLE, (example) =>
+    example.includes(' from "mobilecoin-ts/') ? "" : example,
+  );
 }
 
 function readModule(files: PackageFiles, path: string): string {

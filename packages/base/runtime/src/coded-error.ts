@@ -19,8 +19,11 @@ export abstract class CodedError<
   Code extends string,
   DataOf extends { readonly [Known in Code]?: ErrorData } = Readonly<Record<never, never>>,
 > extends Error {
+  /** The kind of failure. It is stable across releases, so branch on it instead of on `message`. */
   readonly code: Code;
+  /** The details of the failure, whose fields depend on `code`. */
   readonly data: ErrorData;
+  /** Whether repeating the same call may succeed. */
   readonly retryable: boolean;
 
   constructor(name: string, code: Code, message: string, options: CodedErrorOptions = {}) {

@@ -33,6 +33,7 @@ export class AccountKey {
   readonly viewPrivateKey: Scalar;
   /** The spend private key (`b` in the protocol). */
   readonly spendPrivateKey: Scalar;
+  /** The Fog service that the account's addresses name, or undefined if the account does not use Fog. */
   readonly fog: FogInfo | undefined;
 
   constructor(keys: AccountPrivateKeys, fog?: FogInfo) {
@@ -46,7 +47,9 @@ export class AccountKey {
    *
    * @example
    * ```ts
-   * import { AccountKey } from "mobilecoin-ts/account";
+   * import { AccountKey } from "@mobilecoin-ts/client";
+   *
+   * declare const mnemonic: string; // The recovery phrase.
    *
    * const account = AccountKey.fromMnemonic(mnemonic);
    * const depositAddress = account.subaddress(42n);

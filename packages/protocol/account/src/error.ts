@@ -110,6 +110,7 @@ export interface AccountErrorData {
 export type AccountErrorCode = keyof AccountErrorData;
 
 export interface AccountErrorOptions {
+  /** The underlying error, which becomes the standard `Error.cause`. */
   readonly cause?: unknown;
   /** Lengths and field names. It never contains a key, a phrase or an address. */
   readonly data?: Readonly<Record<string, number | string>>;

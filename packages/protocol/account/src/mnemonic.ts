@@ -10,9 +10,11 @@ export const MNEMONIC_ENTROPY_LENGTHS: readonly number[] = [16, 20, 24, 28, 32];
 /**
  * Generates a random recovery phrase of 24 English words.
  *
+ * @param random The source of random bytes, for tests. Defaults to the system's secure generator.
+ * @returns The words, separated by spaces.
  * @example
  * ```ts
- * import { AccountKey, generateMnemonic } from "mobilecoin-ts/account";
+ * import { AccountKey, generateMnemonic } from "@mobilecoin-ts/client";
  *
  * const phrase = generateMnemonic(); // Anyone who has it can spend the funds.
  * const account = AccountKey.fromMnemonic(phrase);

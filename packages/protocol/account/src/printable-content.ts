@@ -10,9 +10,11 @@ import { type ApiPublicAddress, publicAddressFromApi, publicAddressToApi } from 
 
 /** A request for a payment to an address. */
 export interface PaymentRequest {
+  /** The address to pay. */
   readonly address: PublicAddress;
   /** The amount in the token's smallest unit (u64), or 0 to let the payer choose. */
   readonly value: bigint;
+  /** The note for the payer, or an empty string. It is not written to the ledger. */
   readonly memo: string;
   /** The token id (u64). MOB is 0. */
   readonly tokenId: bigint;

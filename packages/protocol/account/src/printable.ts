@@ -21,20 +21,41 @@ import { publicAddressFromApi, publicAddressToApi } from "./public-address-codec
 
 /** The contents of a printable code (01 section 2.14). */
 export type Printable =
-  | { readonly kind: "publicAddress"; readonly address: PublicAddress }
-  | { readonly kind: "paymentRequest"; readonly request: PaymentRequest }
-  | { readonly kind: "transferPayload"; readonly payload: TransferPayload }
-  | { readonly kind: "txOutGiftCode"; readonly giftCode: TxOutGiftCode }
+  | {
+      readonly kind: "publicAddress";
+      /** The address, which `wallet.pay` accepts as `to`. */
+      readonly address: PublicAddress;
+    }
+  | {
+      readonly kind: "paymentRequest";
+      /** The address to pay, with the requested amount, note and id. */
+      readonly request: PaymentRequest;
+    }
+  | {
+      readonly kind: "transferPayload";
+      /** A legacy transfer code. Anyone who has it can claim its funds. */
+      readonly payload: TransferPayload;
+    }
+  | {
+      readonly kind: "txOutGiftCode";
+      /** The secrets of a gift. Anyone who has them can claim it. */
+      readonly giftCode: TxOutGiftCode;
+    }
   /** An empty code, or a kind of code that is newer than this software. */
   | { readonly kind: "unknown" };
 
 /**
- * Encodes an address, payment request, transfer payload or gift code as a printable code. Throws `Serialization`,
- * for example if a note makes the content longer than about 2,000 bytes.
+ * Encodes an address, payment request, transfer payload or gift code as a printable code.
  *
+ * @param content The value to encode, with its `kind`.
+ * @returns The base58 code.
+ * @throws `AccountError` with the code `Serialization`, for example if a note makes the content longer than about 2,000
+ * bytes.
  * @example
  * ```ts
- * import { encodePrintable } from "mobilecoin-ts/account";
+ * import { encodePrintable, type OpenWallet } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
  *
  * console.log(encodePrintable({ kind: "publicAddress", address: wallet.address }));
  * ```
@@ -80,16 +101,22 @@ export function decodePrintable(code: string): Printable {
 }
 
 /**
- * Decodes a printable code or `mob:` URI from user input. Ignores whitespace, line breaks, invisible characters, and
- * surrounding quotation marks or brackets. Throws the same errors as `decodePrintable`, and `B58` if the URI is
- * malformed.
+ * Decodes a printable code or `mob:` URI from user input.
  *
+ * Ignores whitespace, line breaks, invisible characters, and surrounding quotation marks or brackets.
+ *
+ * @param text The pasted or scanned text.
+ * @returns The decoded contents. Check `kind` before you use them.
+ * @throws `AccountError` with the code `B58`, `InsufficientBytes`, `ChecksumMismatch` or `Deserialization` if the code
+ * or URI is malformed, and `Key` or `TransferPayloadEntropy` if its contents are invalid.
  * @example
  * ```ts
- * import { readPrintable } from "mobilecoin-ts/account";
+ * import { type OpenWallet, readPrintable } from "@mobilecoin-ts/client";
  *
- * const content = readPrintable(await readFile("payee.txt", "utf8"));
- * if (content.kind === "publicAddress") await wallet.pay({ to: content.address, amount: parseAmount("1 MOB") });
+ * declare const wallet: OpenWallet;
+ *
+ * const content = readPrintable(await navigator.clipboard.readText());
+ * if (content.kind === "publicAddress") await wallet.pay({ to: content.address, amount: "1 MOB" });
  * ```
  */
 export function readPrintable(text: string): Printable {

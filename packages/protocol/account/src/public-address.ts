@@ -16,6 +16,7 @@ export interface PublicAddress {
    * normalize it.
    */
   readonly fogReportUrl: string;
+  /** The id that selects one of the report server's reports. It is usually an empty string. */
   readonly fogReportId: string;
   /** The 64-byte Ristretto signature of the Fog authority's key. Empty if the recipient does not use Fog. */
   readonly fogAuthoritySig: Uint8Array;

@@ -12,6 +12,7 @@ export interface TestFundsOptions {
   readonly amount?: Amount | string;
   /** The devnet's origin or the URL of its `network.json`, as for `localNetwork`. Defaults to `LOCAL_NETWORK`. */
   readonly url?: string;
+  /** Aborts the request, which then rejects with the signal's reason. The faucet may still pay. */
   readonly signal?: AbortSignal;
 }
 
@@ -19,11 +20,15 @@ export interface TestFundsOptions {
  * Requests test funds from a devnet's faucet, and resolves once the recipient's wallet can find them.
  *
  * @param to A wallet's address, or its printable code.
- * @throws SdkError `InvalidPayment` if the address or the amount is rejected, and `NodeUnavailable` if the faucet is
- * unreachable or cannot pay. Also throws the errors of `parseAmount`, and the signal's reason if `signal` aborts.
+ * @param options The amount and the devnet's URL.
+ * @throws `InvalidPayment` if the address or the amount is rejected.
+ * @throws `NodeUnavailable` if the faucet is unreachable or cannot pay.
+ * @throws Any error from `parseAmount`, or the signal's reason if `signal` aborts.
  * @example
  * ```ts
- * import { requestTestFunds } from "@mobilecoin-ts/client";
+ * import { type OpenWallet, requestTestFunds } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
  *
  * await requestTestFunds(wallet.address);
  * await wallet.sync();

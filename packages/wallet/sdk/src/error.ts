@@ -5,9 +5,11 @@ import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-
  * guaranteed not to have processed it.
  */
 export interface ServiceFailure extends ErrorData {
+  /** The kind of service that failed. */
   readonly service: string;
   /** The server's URI, without credentials. */
   readonly uri: string;
+  /** Always `no`, because the server did not process the request. */
   readonly taken: "no";
 }
 
@@ -45,7 +47,9 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly InvalidPayment: ErrorData & {
+    /** The state that prevents the call. It is absent if the arguments are invalid. */
     readonly reason?: "cannotRetry" | "partlyPaid" | "replaced" | "suspended" | "wrongState";
+    /** Set if `cancel` has discarded a payment that was never sent. */
     readonly isCancelRequested?: true;
   };
   /**
@@ -63,14 +67,21 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly InsufficientFunds: {
+    /** The token of all of these amounts. */
     readonly tokenId: bigint;
+    /** The amount to pay in smallest units, without the fee. */
     readonly amount: bigint;
+    /** The fee in smallest units. */
     readonly fee: bigint;
+    /** The amount plus the fee, in smallest units. */
     readonly required: bigint;
+    /** The total value of the outputs that the payment could use, in smallest units. */
     readonly available: bigint;
+    /** The value that pending payments hold, in smallest units. It is set if it would cover the shortfall. */
     readonly reserved?: bigint;
     /** @internal The hook action that lacks the funds. */
     readonly action?: "cancellation" | "review";
+    /** The number of blocks by which the wallet was behind the network. If it is set, more funds may appear. */
     readonly blocksBehind?: bigint;
   };
   /**
@@ -81,9 +92,13 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly WouldNeedDefragmentation: {
+    /** The number of merge transactions that the payment needs first. */
     readonly merges: number;
+    /** The amount of the first merge, in smallest units. */
     readonly mergeAmount: bigint;
+    /** The fee for each merge, in smallest units. */
     readonly mergeFee: bigint;
+    /** The number of blocks by which the wallet was behind the network, if it was. */
     readonly blocksBehind?: bigint;
   };
   /**
@@ -123,13 +138,19 @@ export interface SdkErrorData {
    * @remedy Check that the wallet was opened with the store that contains the payment.
    * @retryable if the payment was discarded or interrupted and can be sent again, except for a waiting call to `pay` that `discard` cancelled, and never after `cancel`
    */
-  readonly UnknownPayment: ErrorData & { readonly isCancelRequested?: true };
+  readonly UnknownPayment: ErrorData & {
+    /** Set if `cancel` has stopped the payment. */
+    readonly isCancelRequested?: true;
+  };
   /**
    * A node rejected the payment, but may still have forwarded it. `result` is the name of the node's result code.
    * @remedy Retry only with the same idempotency key, or call `cancel`. If `retryable` is false, check `result` first.
    * @retryable if the node may accept a rebuilt transaction
    */
-  readonly Rejected: { readonly result: string };
+  readonly Rejected: {
+    /** The name of the node's result code, such as `TombstoneBlockExceeded`. */
+    readonly result: string;
+  };
   /**
    * Another payment, possibly from another device, spent the same inputs. This payment was not made and never will be.
    * @remedy Retry the payment.
@@ -148,7 +169,10 @@ export interface SdkErrorData {
    * @remedy Retry only with the same idempotency key, or call `payment.confirmed()` to keep waiting.
    * @retryable no
    */
-  readonly OutcomeUnknown: ErrorData & { readonly isCancelRequested?: true };
+  readonly OutcomeUnknown: ErrorData & {
+    /** Set if `cancel` has stopped a payment that can still land. */
+    readonly isCancelRequested?: true;
+  };
   /**
    * The ledger has too few outputs to fill a transaction's rings with mixins (decoys).
    * @remedy Wait until the ledger has more outputs. This happens only on new networks, or if the ledger is behind.
@@ -163,8 +187,14 @@ export interface SdkErrorData {
    * @retryable unless the node denied access or may have processed the request
    */
   readonly NodeUnavailable: {
+    /** The status of the failed request, such as `unavailable`. */
     readonly code: string;
+    /** `no` if the node definitely did not process the request. */
     readonly taken: "no" | "unknown";
+    /**
+     * The number of blocks by which the wallet's ledger is behind. It is set if a payment lacks funds, and those blocks
+     * may contain this very payment.
+     */
     readonly blocksBehind?: bigint;
   };
   /**
@@ -184,7 +214,12 @@ export interface SdkErrorData {
    * @retryable if the service may publish a key later
    */
   readonly FogKeyUnavailable: ErrorData &
-    ClockFailure & { readonly reason?: "invalidAddress"; readonly certificateExpiredAt?: string };
+    ClockFailure & {
+      /** Set if the recipient's address has an invalid report URL or authority signature. */
+      readonly reason?: "invalidAddress";
+      /** The ISO 8601 time at which the report server's certificate expired, if it has. */
+      readonly certificateExpiredAt?: string;
+    };
   /**
    * A service is unavailable. Its servers do not respond, belong to another network, or block this client's address or
    * country.
@@ -204,7 +239,10 @@ export interface SdkErrorData {
    * @remedy Wait for `retryAfterMs` milliseconds, then retry.
    * @retryable yes
    */
-  readonly RateLimited: ServiceFailure & { readonly retryAfterMs: number };
+  readonly RateLimited: ServiceFailure & {
+    /** The time to wait before the next request, in milliseconds. */
+    readonly retryAfterMs: number;
+  };
   /**
    * A service does not support a method that this version of the SDK calls.
    * @remedy Update the app.
@@ -226,7 +264,12 @@ export interface SdkErrorData {
    * @retryable no
    */
   readonly AttestationRefused: ServiceFailure &
-    ClockFailure & { readonly found: string; readonly expected: string };
+    ClockFailure & {
+      /** The measurement of the server's enclave, in hex. */
+      readonly found: string;
+      /** The measurement that the network description trusts, in hex. */
+      readonly expected: string;
+    };
   /**
    * A network description is malformed or incomplete.
    * @remedy Correct the field that the message identifies.
@@ -238,7 +281,10 @@ export interface SdkErrorData {
    * @remedy Continue with the app's current network description.
    * @retryable no
    */
-  readonly NetworkNotTrusted: { readonly reason: "signature" | "chain" | "expired" };
+  readonly NetworkNotTrusted: {
+    /** The check that failed: no pinned key signed the file, it is for another chain, or it has expired. */
+    readonly reason: "signature" | "chain" | "expired";
+  };
   /**
    * A store cannot be opened, read or written.
    * @remedy Follow the advice in the message, which covers the common causes.
@@ -271,7 +317,13 @@ export interface SdkErrorData {
    * @remedy Open the wallet without the stored state.
    * @retryable no
    */
-  readonly StoredState: ErrorData & { readonly reason?: "reverted" | "otherLedger" };
+  readonly StoredState: ErrorData & {
+    /**
+     * `reverted` if the network has reverted synced blocks, and `otherLedger` if the store was synced with a
+     * different ledger.
+     */
+    readonly reason?: "reverted" | "otherLedger";
+  };
   /**
    * The local ledger belongs to a different chain than the network, or has blocks that no node has.
    * @remedy Check the network setting, or sync the network's ledger into a new directory.
@@ -369,25 +421,37 @@ export interface SdkErrorData {
    * @remedy Ask the sender for the code again.
    * @retryable no
    */
-  readonly InvalidGift: ErrorData & { readonly reason?: "otherAccount" };
+  readonly InvalidGift: ErrorData & {
+    /** Set if the call needs the account that created the gift. */
+    readonly reason?: "otherAccount";
+  };
   /**
    * The gift cannot be claimed because it is still pending, or was already claimed or cancelled.
    * @remedy If `state` is `pending`, retry in a minute.
    * @retryable while the gift is pending
    */
-  readonly GiftUnavailable: { readonly state: "pending" | "claimed" | "cancelled" };
+  readonly GiftUnavailable: {
+    /** The gift's state. Only a `pending` gift can become claimable. */
+    readonly state: "pending" | "claimed" | "cancelled";
+  };
   /**
    * The swap offer is malformed or cannot be accepted. `reason` is set if the call needs the account that created the offer.
    * @remedy Request a new offer.
    * @retryable no
    */
-  readonly InvalidOffer: ErrorData & { readonly reason?: "otherAccount" };
+  readonly InvalidOffer: ErrorData & {
+    /** Set if the call needs the account that created the offer. */
+    readonly reason?: "otherAccount";
+  };
   /**
    * The swap offer was already accepted, was cancelled, or has expired.
    * @remedy Request a new offer.
    * @retryable no
    */
-  readonly OfferUnavailable: { readonly state: "taken" | "cancelled" | "expired" };
+  readonly OfferUnavailable: {
+    /** The reason why the offer is no longer open. */
+    readonly state: "taken" | "cancelled" | "expired";
+  };
   /**
    * The wallet has no unspent output with this public key.
    *
@@ -413,7 +477,10 @@ export type SdkErrorCode = keyof SdkErrorData;
  *
  * @example
  * ```ts
- * import { formatAmount, parseAmount, SdkError } from "mobilecoin-ts/sdk";
+ * import { formatAmount, type OpenWallet, parseAmount, SdkError } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
+ * declare const recipient: string; // An address's printable code.
  *
  * try {
  *   await wallet.pay({ to: recipient, amount: parseAmount("500 MOB") }, { idempotencyKey: "order-42" });

@@ -17,16 +17,20 @@ const U64_LIMIT = 1n << 64n;
 const NUMBER = /^(\d{1,3}(?: \d{3})+|\d+)(?:\.(\d+))?$/;
 
 /**
- * Parses an amount such as `12.5 MOB`, and returns its value in smallest units together with its token. It accepts the
- * output of `formatAmount` for any non-negative amount, and rejects ambiguous input such as `1,500 MOB`.
+ * Parses an amount such as `12.5 MOB`, and returns its value in smallest units together with its token.
  *
- * @param tokenOrNetwork The expected token's id, with which the text may omit the symbol, or the network whose token list
- * names tokens other than MOB and eUSD.
- * @throws SdkError `AmountFormat` if the text is not a decimal number, does not identify a token, is in a token other
- * than the expected one, or would need rounding. `AmountTooLarge` if the amount exceeds 2^64 - 1 smallest units.
+ * It accepts the output of `formatAmount` for any non-negative amount, and rejects ambiguous input such as `1,500 MOB`.
+ *
+ * @param text A decimal number, followed by a token's symbol.
+ * @param tokenOrNetwork The expected token's id, with which the text may omit the symbol, or the network whose token
+ * list names tokens other than MOB and eUSD.
+ * @returns The amount, whose `value` is in picoMOB for MOB.
+ * @throws `AmountFormat` if the text is not a decimal number, does not identify a token, is in a token other than the
+ * expected one, or would need rounding.
+ * @throws `AmountTooLarge` if the amount exceeds 2^64 - 1 smallest units.
  * @example
  * ```ts
- * import { parseAmount, testnet } from "mobilecoin-ts/sdk";
+ * import { parseAmount, testnet } from "@mobilecoin-ts/client";
  *
  * parseAmount("12.5 MOB"); // { value: 12_500_000_000_000n, tokenId: 0n }
  * parseAmount("2.5 FauxUSD", testnet); // { value: 2_500_000n, tokenId: 8192n }
@@ -35,7 +39,12 @@ const NUMBER = /^(\d{1,3}(?: \d{3})+|\d+)(?:\.(\d+))?$/;
  */
 export function parseAmount(
   text: string,
-  tokenOrNetwork?: bigint | { readonly tokens?: readonly Token[] | undefined },
+  tokenOrNetwork?:
+    | bigint
+    | {
+        /** The tokens whose symbols the text may use, as in `Network.tokens`. */
+        readonly tokens?: readonly Token[] | undefined;
+      },
 ): Amount {
   const [expected, network] =
     typeof tokenOrNetwork === "object" ? [undefined, tokenOrNetwork] : [tokenOrNetwork, undefined];
@@ -63,16 +72,21 @@ function splitAmount(text: string): { readonly number: string; readonly name: st
 }
 
 /**
- * Parses a decimal amount and returns it in the token's smallest unit (picoMOB for token 0). It accepts plain numbers
- * such as `12.5` and the output of `formatTokenAmount`, such as `1 250.5 MOB`. It rejects ambiguous input such as
- * `1,500`. Prefer `parseAmount`, whose result cannot be mistaken for an amount of another token.
+ * Parses a decimal amount and returns it in the token's smallest unit (picoMOB for token 0).
  *
+ * It accepts plain numbers such as `12.5` and the output of `formatTokenAmount`, such as `1 250.5 MOB`. It rejects
+ * ambiguous input such as `1,500`. Prefer `parseAmount`, whose result cannot be mistaken for an amount of another
+ * token.
+ *
+ * @param text A decimal number, optionally followed by the token's symbol.
+ * @param tokenId The expected token. Defaults to 0 (MOB).
  * @param network The network whose symbols the text may use. It never affects a number without a symbol.
- * @throws SdkError `AmountFormat` if the text is not a decimal number, is in a different unit, or would need
- * rounding. `AmountTooLarge` if the amount exceeds 2^64 - 1 smallest units.
+ * @returns The value in smallest units.
+ * @throws `AmountFormat` if the text is not a decimal number, is in a different unit, or would need rounding.
+ * @throws `AmountTooLarge` if the amount exceeds 2^64 - 1 smallest units.
  * @example
  * ```ts
- * import { parseTokenAmount } from "mobilecoin-ts/sdk";
+ * import { parseTokenAmount } from "@mobilecoin-ts/client/worker";
  *
  * parseTokenAmount("12.5"); // 12_500_000_000_000n
  * parseTokenAmount("9.99 eUSD", 1n); // 9_990_000n
@@ -81,7 +95,10 @@ function splitAmount(text: string): { readonly number: string; readonly name: st
 export function parseTokenAmount(
   text: string,
   tokenId = 0n,
-  network?: { readonly tokens?: readonly Token[] | undefined },
+  network?: {
+    /** The tokens whose symbols the text may use, as in `Network.tokens`. */
+    readonly tokens?: readonly Token[] | undefined;
+  },
 ): bigint {
   const formatError = (reason: string) => new SdkError("AmountFormat", `"${text.slice(0, 50)}" ${reason}`);
   const { number, name } = splitAmount(text);

@@ -20,6 +20,8 @@ import { openTunnel, type ProxyAddress, parseProxyUrl } from "./tunnel.ts";
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
  * import { createProxy } from "mobilecoin-ts/sdk/proxy";
  *
+ * declare const mnemonic: string; // The recovery phrase.
+ *
  * const proxy = createProxy("socks5://127.0.0.1:9050");
  * await using wallet = await openWallet({ network: testnet, account: mnemonic, connect: { proxy } });
  * ```

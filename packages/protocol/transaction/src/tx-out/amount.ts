@@ -6,6 +6,7 @@ import { curveScalarCodec } from "./key-codecs.ts";
 export interface Amount {
   /** The value in the token's smallest unit (10^-12 MOB for token 0). */
   readonly value: bigint;
+  /** The token of `value`. MOB is 0, and eUSD is 1. */
   readonly tokenId: bigint;
 }
 

@@ -15,10 +15,31 @@ export interface UseBalanceResult {
   /** Whether the wallet is known to be behind the network, so that recent payments may be missing. */
   readonly isLagging: boolean;
   /** The reason why the last sync failed. The hook keeps the last balance, and retries automatically. */
-  readonly error: (Error & { readonly code?: string }) | undefined;
+  readonly error:
+    | (Error & {
+        /** The code of an `SdkError` or `AccountError`. Other errors may have none. */
+        readonly code?: string;
+      })
+    | undefined;
 }
 
-/** Returns a wallet's balance of one token, and keeps the wallet synced while the component is mounted. */
+/**
+ * Returns a wallet's balance of one token, and keeps the wallet synced while the component is mounted.
+ *
+ * @param wallet The wallet from `useWallet`, or undefined while it is opening.
+ * @param options The token.
+ * @returns The balance, and whether it may be outdated. A failed sync is reported in `error`.
+ * @example
+ * ```ts
+ * import { useBalance } from "@mobilecoin-ts/client/react";
+ * import { formatAmount, type PageWallet } from "@mobilecoin-ts/client/worker";
+ *
+ * function useBalanceText(wallet: PageWallet | undefined) {
+ *   const { balance } = useBalance(wallet);
+ *   return balance ? formatAmount(balance.total) : "Syncing";
+ * }
+ * ```
+ */
 export function useBalance(
   wallet: PageWallet | undefined,
   { tokenId }: UseBalanceOptions = {},

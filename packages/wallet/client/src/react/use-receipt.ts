@@ -19,7 +19,12 @@ export interface UseReceiptResult {
   /** The reason for the status `invalid`. */
   readonly why?: Extract<ReceiptMessageStatus, { state: "invalid" }>["why"];
   /** The reason why the last check failed. The hook retries after the next sync. */
-  readonly error: (Error & { readonly code?: string }) | undefined;
+  readonly error:
+    | (Error & {
+        /** The code of an `SdkError` or `AccountError`. Other errors may have none. */
+        readonly code?: string;
+      })
+    | undefined;
 }
 
 function listTopics(result: ReceiptMessageStatus | undefined): readonly Topic[] {
@@ -28,7 +33,23 @@ function listTopics(result: ReceiptMessageStatus | undefined): readonly Topic[] 
 }
 
 /**
- * Verifies a receipt that a contact has sent, and follows it until the payment arrives. All hooks share one sync loop.
+ * Verifies a receipt that a contact has sent, and follows it until the payment arrives.
+ *
+ * All hooks share one sync loop.
+ *
+ * @param wallet The wallet from `useWallet`, or undefined while it is opening.
+ * @param message The receipt, its author's address and the message's id.
+ * @returns The receipt's status and its verified amount. A failed check is reported in `error`.
+ * @example
+ * ```ts
+ * import { useReceipt } from "@mobilecoin-ts/client/react";
+ * import { formatAmount, type PageWallet, type ReceiptMessage } from "@mobilecoin-ts/client/worker";
+ *
+ * function useReceiptLabel(wallet: PageWallet | undefined, message: ReceiptMessage) {
+ *   const { status, amount } = useReceipt(wallet, message);
+ *   return status === "received" && amount ? `Received ${formatAmount(amount)}` : status;
+ * }
+ * ```
  */
 export function useReceipt(
   wallet: PageWallet | undefined,

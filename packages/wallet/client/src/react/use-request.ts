@@ -12,22 +12,31 @@ import { useStable } from "./use-stable.ts";
 export interface UseRequestResult {
   /** `checking` until the wallet has a result, and then the state from `checkRequest`. `paid` means paid in full. */
   readonly status: "checking" | RequestMessageStatus["state"];
-  /** The requested amount. */
+  /** The requested amount. It is absent while the status is `checking` or `invalid`. */
   readonly amount?: Amount;
   /** The total that the ledger shows as paid. */
   readonly paid?: Amount;
   /** The amount that has yet to be paid. */
   readonly missing?: Amount;
+  /** The text that the request's author wrote. It is absent while the status is `checking` or `invalid`. */
   readonly note?: string;
   /** The reason for the status `invalid`. */
   readonly why?: Extract<RequestMessageStatus, { state: "invalid" }>["why"];
   /** The reason why the last check failed. The hook retries after the next sync. */
-  readonly error: (Error & { readonly code?: string }) | undefined;
+  readonly error:
+    | (Error & {
+        /** The code of an `SdkError` or `AccountError`. Other errors may have none. */
+        readonly code?: string;
+      })
+    | undefined;
   /**
    * The payment of a contact's valid request. It works like `usePayment`, with the request's own terms and key. If any part
    * of the request is paid, it sends nothing.
    */
-  readonly payer?: Omit<UsePaymentFlow, "pay" | "reset" | "review"> & { readonly review: () => void };
+  readonly payer?: Omit<UsePaymentFlow, "pay" | "reset" | "review"> & {
+    /** Loads a `quote` for paying the request, and sends nothing. */
+    readonly review: () => void;
+  };
 }
 
 function createCheck(wallet: PageWallet, message: RequestMessage): MessageCheck<RequestMessageStatus> {
@@ -59,7 +68,26 @@ const PARTLY_PAID = new SdkError(
   { data: { reason: "partlyPaid" } },
 );
 
-/** Follows a payment request in a conversation. If a contact sent it, `payer` pays it at most once across all devices. */
+/**
+ * Follows a payment request in a conversation.
+ *
+ * If a contact sent it, `payer` pays it at most once across all devices.
+ *
+ * @param wallet The wallet from `useWallet`, or undefined while it is opening.
+ * @param options The request's code or URI, and the contact's address as either `from` or `to`.
+ * @returns The request's status and amounts, and `payer` if a contact sent it. A failed check is reported in `error`.
+ * @example
+ * ```ts
+ * import { useRequest } from "@mobilecoin-ts/client/react";
+ * import type { PageWallet } from "@mobilecoin-ts/client/worker";
+ *
+ * function useRequestButton(wallet: PageWallet | undefined, request: string, contact: string) {
+ *   const { status, payer } = useRequest(wallet, { request, from: contact });
+ *   // The first click loads a quote, and the second one pays it.
+ *   return { status, quote: payer?.quote, onClick: payer?.quote ? payer.confirm : payer?.actions.pay };
+ * }
+ * ```
+ */
 export function useRequest(wallet: PageWallet | undefined, options: RequestMessage): UseRequestResult {
   useCancellations(wallet);
   const message = useStable(options);

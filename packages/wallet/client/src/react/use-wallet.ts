@@ -9,7 +9,13 @@ export interface UseWalletResult<Wallet extends PageWallet = PageWallet> {
   readonly status: "idle" | "opening" | "open" | "error";
   /** The wallet, if the status is `open`. */
   readonly wallet: Wallet | undefined;
-  readonly error: (Error & { readonly code?: string }) | undefined;
+  /** The reason why the wallet failed to open, if the status is `error`. */
+  readonly error:
+    | (Error & {
+        /** The code of an `SdkError` or `AccountError`. Other errors may have none. */
+        readonly code?: string;
+      })
+    | undefined;
   /** Opens the wallet again if the status is `error`. */
   readonly retry: () => void;
 }
@@ -67,11 +73,13 @@ class WalletOpener<Wallet extends PageWallet> extends ExternalStore<Omit<UseWall
 }
 
 /**
- * Opens a worker or React Native wallet when the component mounts, and closes it when the component unmounts. Call it once
- * for each wallet, and pass the wallet to other components. It opens nothing during server rendering.
+ * Opens a worker or React Native wallet when the component mounts, and closes it when the component unmounts.
+ *
+ * Call it once for each wallet, and pass the wallet to other components. It opens nothing during server rendering.
  *
  * @param open Opens the wallet. Pass undefined while there is no account.
  * @param dependencies The props and state that `open` uses. If one changes, the wallet is closed and opened again.
+ * @returns The status, and the wallet once it is open. A failure to open it is reported in `error`.
  * @example
  * ```ts
  * import { useWallet } from "@mobilecoin-ts/client/react";

@@ -28,9 +28,11 @@ export interface Counterparty {
 
 /** An entry in an account's transaction history. */
 export type ActivityEntry = {
+  /** The index of the block that contains the transaction. */
   readonly blockIndex: BlockIndex;
   /** The block's timestamp in Unix seconds, if known. */
   readonly time: bigint | undefined;
+  /** The token of `amount`. MOB is 0. */
   readonly tokenId: bigint;
   /** The amount in smallest units. For a sent payment, it excludes `fee`. */
   readonly amount: bigint;
@@ -46,14 +48,20 @@ export type ActivityEntry = {
    * - `received`: this account claimed a gift. An entry of kind `received` with the event `funded` is not income, because its sender
    * may be able to take it back.
    */
-  readonly gift?: { readonly event: "funded" | "claimed" | "cancelled" | "received"; readonly value: bigint };
+  readonly gift?: {
+    readonly event: "funded" | "claimed" | "cancelled" | "received";
+    /** The gift's value in smallest units. */
+    readonly value: bigint;
+  };
 } & (
   | {
+      /** Marks an incoming payment. */
       readonly kind: "received";
       /** The subaddress that received the payment, if known. */
       readonly subaddressIndex?: bigint | undefined;
     }
   | {
+      /** Marks an outgoing payment. */
       readonly kind: "sent";
       /** The fee. If no memo records it, this is 0 and `amount` includes the fee. */
       readonly fee: bigint;

@@ -18,6 +18,7 @@ export interface Freshness extends ServiceHeights {
    * reported. Over Fog, that includes the consensus nodes, whose response can arrive after the sync has finished.
    */
   readonly behind: bigint;
+  /** Whether `behind` is more than two blocks, so that recent payments may be missing. */
   readonly isLagging: boolean;
   /** The kind of `Snapshot.coverage`. With `fogOnly`, the account may have more funds even if `behind` is 0. */
   readonly coverage: Coverage["kind"];
@@ -66,6 +67,7 @@ export class Snapshot {
    * The block count to which the wallet was synced. The snapshot reflects the ledger through block `blockCount - 1`.
    */
   readonly blockCount: BlockCount;
+  /** How far the snapshot and the wallet's services are behind the network. */
   readonly freshness: Freshness;
   /**
    * Which of the account's incoming payments this snapshot includes. Check it before presenting a zero balance as
@@ -119,7 +121,18 @@ export class Snapshot {
   }
 
   /**
-   * Returns the balance of a token, which is zero if the account has never received it. `tokenId` defaults to 0 (MOB).
+   * Returns the balance of one token.
+   *
+   * @param tokenId The token. Defaults to 0 (MOB).
+   * @returns The balance in smallest units, which is zero if the account has never received the token.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * const { spendable } = (await wallet.sync()).balance(1n); // In millionths of an eUSD.
+   * ```
    */
   balance(tokenId = 0n): Balance {
     return this.balances.get(tokenId) ?? NO_BALANCE;
@@ -128,8 +141,14 @@ export class Snapshot {
   /**
    * Returns the balance like `balance`, but as amounts with their token, for `formatAmount` or a payment.
    *
+   * @param tokenId The token. Defaults to 0 (MOB).
+   * @returns The `total`, `spendable` and `unverified` amounts.
    * @example
    * ```ts
+   * import { formatAmount, type Snapshot } from "@mobilecoin-ts/client";
+   *
+   * declare const snapshot: Snapshot;
+   *
    * const { total, spendable } = snapshot.amounts();
    * console.log(`${formatAmount(spendable)} of ${formatAmount(total)} available`);
    * ```
@@ -140,10 +159,19 @@ export class Snapshot {
 
   /**
    * Returns the balances of each subaddress that has received an output, by subaddress index and then by token id.
+   *
    * If the history is paged, subaddresses and tokens whose outputs are all spent are omitted.
    *
+   * Change goes to the account's change subaddress, so spending an output deducts its full value from the subaddress
+   * that held it.
+   *
+   * @returns The balances in smallest units.
    * @example
    * ```ts
+   * import { formatAmount, type Snapshot } from "@mobilecoin-ts/client";
+   *
+   * declare const snapshot: Snapshot;
+   *
    * for (const [index, balances] of snapshot.balancesBySubaddress()) {
    *   console.log(index, formatAmount({ value: balances.get(0n)?.total ?? 0n, tokenId: 0n }));
    * }
@@ -173,12 +201,18 @@ export class Snapshot {
   }
 
   /**
-   * Returns received payments, grouped by the payment request id in their memos. The payer chooses that id, so check
-   * each entry's token, amount and `subaddressIndex` against the request.
+   * Returns received payments, grouped by the payment request id in their memos.
    *
-   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
+   * The payer chooses that id, so check each entry's token, amount and `subaddressIndex` against the request.
+   *
+   * @returns The entries for each request id. A request without payments has no key.
+   * @throws `HistoryPaged` if the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
+   * import { type OpenWallet, parseAmount } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const amount = parseAmount("3.5 MOB");
    * const request = wallet.paymentRequest({ amount });
    * // After the customer has paid:
@@ -200,10 +234,16 @@ export class Snapshot {
   /**
    * Returns the account's snapshot at an earlier block count.
    *
-   * @throws RangeError if `blockCount` is negative or greater than this snapshot's.
-   * @throws SdkError `HistoryPaged` for an earlier block count, if the wallet was opened with `history: "paged"`.
+   * @param blockCount The number of blocks to include.
+   * @returns The snapshot through block `blockCount - 1`.
+   * @throws `RangeError` if `blockCount` is negative or greater than this snapshot's.
+   * @throws `HistoryPaged` if the block count is an earlier one, and the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
+   * import type { Snapshot } from "@mobilecoin-ts/client";
+   *
+   * declare const snapshot: Snapshot;
+   *
    * const previous = snapshot.at(snapshot.blockCount - 1n);
    * console.log("Change in the last block:", snapshot.balance().total - previous.balance().total);
    * ```

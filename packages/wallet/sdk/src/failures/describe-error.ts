@@ -157,13 +157,19 @@ const BY_ACCOUNT_CODE: Readonly<Record<AccountErrorCode, string>> = {
 };
 
 /**
- * Returns a short English sentence that an app can show to its user for any error. If the error belongs to a payment
- * that may have been made, the sentence warns against paying again instead of naming the cause. An error that is not
- * from the SDK gets a generic sentence. The wording can change between releases, so branch and translate by `code`.
+ * Returns a short English sentence that an app can show to its user for any error.
  *
+ * If the error belongs to a payment that may have been made, the sentence warns against paying again instead of naming
+ * the cause. An error that is not from the SDK gets a generic sentence. The wording can change between releases, so
+ * branch and translate by `code`.
+ *
+ * @param error Any thrown value.
+ * @returns The text to show to the user.
  * @example
  * ```ts
- * import { describeError } from "@mobilecoin-ts/client";
+ * import { describeError, type OpenWallet } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
  *
  * await wallet.sync().catch((error) => {
  *   console.error(error);

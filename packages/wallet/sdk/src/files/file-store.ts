@@ -10,14 +10,19 @@ const EXTENSION = ".record";
 const LMDB_FILE = "data.mdb";
 
 /**
- * Returns a store that uses one file per record in a directory. Files are replaced atomically. Several processes or
- * containers can share the store if the file system supports locks. If the directory holds an `lmdbStore` instead, the
- * methods throw SdkError `StoreUnavailable`.
+ * Returns a store that uses one file per record in a directory, which is the usual choice for Node.js.
  *
+ * Files are replaced atomically. Several processes or containers can share the store if the file system supports locks.
+ * If the directory holds an `lmdbStore` instead, the methods throw `StoreUnavailable`.
+ *
+ * @param directory The directory's path. Use a separate one for each network.
+ * @returns The store to pass to `openWallet`. Close it after the wallet.
  * @example
  * ```ts
- * import { openWallet, testnet } from "mobilecoin-ts/sdk";
- * import { fileStore } from "mobilecoin-ts/sdk/files";
+ * import { openWallet, testnet } from "@mobilecoin-ts/client";
+ * import { fileStore } from "@mobilecoin-ts/client/files";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * const store = fileStore("./wallet-data");
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store });

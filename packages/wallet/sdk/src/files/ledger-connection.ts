@@ -46,6 +46,8 @@ export interface ConnectLedgerOptions extends ConnectOptions {
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
  * import { connectLedger } from "mobilecoin-ts/sdk/files";
  *
+ * declare const mnemonic: string; // The recovery phrase.
+ *
  * await using network = connectLedger("./ledger", testnet);
  * await using wallet = await openWallet({ network, account: mnemonic });
  * await wallet.sync();

@@ -23,6 +23,8 @@ const AFTER_NAMES = "\x7f";
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
  * import { lmdbStore } from "mobilecoin-ts/sdk/files";
  *
+ * declare const mnemonic: string; // The recovery phrase.
+ *
  * const store = lmdbStore("./wallet-db");
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store });
  * await wallet.sync();

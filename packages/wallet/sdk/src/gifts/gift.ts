@@ -16,9 +16,11 @@ import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
 export class Gift implements Amount {
   /** The amount in smallest units. */
   readonly value: bigint;
+  /** The token of `value`. MOB is 0. */
   readonly tokenId: bigint;
   /** A private note that only the account can read. */
   readonly note: string;
+  /** The index of the block that funded the gift. */
   readonly createdIn: BlockIndex;
   /** Whether the gift is still available, was claimed, or was cancelled by the account. */
   readonly state: "claimable" | "claimed" | "cancelled";

@@ -12,30 +12,90 @@ import { MIN_PASSWORD_LENGTH } from "./password-problem.ts";
  * blocks storage.
  */
 export interface BrowserKeyStore {
-  /** Returns whether a phrase is stored, even if it is damaged. */
+  /**
+   * Checks whether a phrase is stored, without requiring the password.
+   *
+   * @returns True if a phrase is stored, even if it is damaged.
+   * @example
+   * ```ts
+   * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
+   *
+   * console.log((await browserKeyStore().exists()) ? "Unlock" : "Restore or create a wallet");
+   * ```
+   */
   exists(): Promise<boolean>;
   /**
-   * Returns the phrase, or undefined if none was saved.
+   * Decrypts the recovery phrase.
    *
-   * @throws SdkError `WrongPassword`, `StoreDamaged` or `StoreTooNew`.
+   * @param password The password with which the phrase was saved.
+   * @returns The phrase, or undefined if none was saved.
+   * @throws `WrongPassword` if the password does not decrypt the phrase.
+   * @throws `StoreDamaged` if the stored record is corrupt.
+   * @throws `StoreTooNew` if a newer version of the SDK wrote the record.
+   * @example
+   * ```ts
+   * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const password: string;
+   *
+   * const phrase = await browserKeyStore().load(password);
+   * ```
    */
   load(password: string): Promise<string | undefined>;
   /**
-   * Saves a phrase. Saving the same phrase with the same password again has no effect. It accepts weak passwords, so
-   * check a new one with `findPasswordProblem` first.
+   * Saves a phrase under a password.
    *
-   * @throws SdkError `RecoveryPhraseExists` if the stored phrase or its password differs, `StoreDamaged` or `StoreTooNew`.
-   * RangeError if the phrase is empty or the password has fewer than 8 characters.
+   * It never overwrites a phrase, even if two tabs save concurrently. Saving the same phrase with the same password
+   * again has no effect. It accepts weak passwords, so check a new one with `findPasswordProblem` first.
+   *
+   * @param phrase The recovery phrase.
+   * @param password A password of at least 8 characters. It cannot be reset.
+   * @throws `RecoveryPhraseExists` if the stored phrase or its password differs.
+   * @throws `StoreDamaged` if the stored record is corrupt.
+   * @throws `StoreTooNew` if a newer version of the SDK wrote the record.
+   * @throws `RangeError` if the phrase is empty or the password has fewer than 8 characters.
+   * @example
+   * ```ts
+   * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const mnemonic: string; // The recovery phrase.
+   * declare const password: string;
+   *
+   * await browserKeyStore().save(mnemonic, password);
+   * ```
    */
   save(phrase: string, password: string): Promise<void>;
   /**
    * Encrypts the stored phrase with a new password.
    *
-   * @throws The same errors as `load`. SdkError `StoreUnavailable` if no phrase is stored, or if another tab changes it
-   * during the call. RangeError if the new password has fewer than 8 characters.
+   * @param current The password with which the phrase is stored.
+   * @param next The new password, of at least 8 characters.
+   * @throws `StoreUnavailable` if no phrase is stored, or if another tab changes it during the call.
+   * @throws `RangeError` if the new password has fewer than 8 characters.
+   * @throws Any error from `load`.
+   * @example
+   * ```ts
+   * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const password: string;
+   * declare const newPassword: string;
+   *
+   * await browserKeyStore().changePassword(password, newPassword);
+   * ```
    */
   changePassword(current: string, next: string): Promise<void>;
-  /** Deletes the phrase, without requiring the password. Without a backup, the account's funds are lost. */
+  /**
+   * Deletes the phrase, without requiring the password.
+   *
+   * Without a backup, the account's funds are lost, so ask the user to confirm.
+   *
+   * @example
+   * ```ts
+   * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
+   *
+   * if (confirm("Have you written down your recovery phrase?")) await browserKeyStore().delete();
+   * ```
+   */
   delete(): Promise<void>;
 }
 
@@ -44,10 +104,12 @@ const RECORD = "keyring";
 const PADDED_LENGTH = 512;
 
 /**
- * Returns a password-protected store for a recovery phrase in IndexedDB. Browsers can clear their storage, so users must
- * still write the phrase down.
+ * Returns a password-protected store for a recovery phrase in IndexedDB.
  *
- * @param options `name` identifies the phrase, and defaults to `wallet`.
+ * Browsers can clear their storage, so users must still write the phrase down.
+ *
+ * @param options The phrase's name.
+ * @returns The key store.
  * @example
  * ```ts
  * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
@@ -58,7 +120,12 @@ const PADDED_LENGTH = 512;
  * }
  * ```
  */
-export function browserKeyStore(options: { readonly name?: string } = {}): BrowserKeyStore {
+export function browserKeyStore(
+  options: {
+    /** The name that distinguishes this phrase from the origin's others. Defaults to `wallet`. */
+    readonly name?: string;
+  } = {},
+): BrowserKeyStore {
   return createKeyStore(indexedDbStore(`mobilecoin-ts.phrase.${options.name ?? "wallet"}`));
 }
 

@@ -8,10 +8,14 @@ const COMMON =
   /^(?:passw[o0]rds?|passwort|passphrase|qwert[yz]\w*|letmein|iloveyou|mobilecoin|abcdefgh\w*)[\d!.]*$/i;
 
 /**
- * Returns why a new password is too weak, or undefined if it is acceptable. It is `short` with fewer than 8 characters,
- * and `easy` if it is a common password, a repeated pattern or a number of up to 15 digits. Do not check a password that
- * unlocks an existing wallet. A password that passes is not necessarily strong.
+ * Returns why a new password is too weak, or undefined if it is acceptable.
  *
+ * It is `short` with fewer than 8 characters, and `easy` if it is a common password, a repeated pattern or a number of
+ * up to 15 digits. Do not check a password that unlocks an existing wallet. A password that passes is not necessarily
+ * strong.
+ *
+ * @param password The password that the user has chosen.
+ * @returns `short`, `easy` or undefined.
  * @example
  * ```ts
  * import { findPasswordProblem } from "@mobilecoin-ts/client";

@@ -38,10 +38,13 @@ export type ReceiptMessageStatus =
        * another message may already have announced it.
        */
       readonly state: "received" | "earlier";
+      /** The amount of the output in the ledger. */
       readonly amount: Amount;
+      /** The index of the block that contains the payment. */
       readonly blockIndex: BlockIndex;
       /** The block's timestamp in Unix seconds, if known. */
       readonly time: bigint | undefined;
+      /** The payment request id in the memo, if any. Use `checkRequest` to check that the request was paid in full. */
       readonly paymentRequestId?: bigint;
     }
   /** The wallet has not found the output. Either state can still change, as in `ReceiptStatus`. */

@@ -24,8 +24,22 @@ import { isPaidBy } from "./sender.ts";
  * the contact sent the request, and as `to` if the user sent it.
  */
 export type RequestMessage =
-  | { readonly request: string; readonly from: PublicAddress | string; readonly to?: undefined }
-  | { readonly request: string; readonly to: PublicAddress | string; readonly from?: undefined };
+  | {
+      /** The request's printable code or `mob:` URI. */
+      readonly request: string;
+      /** The contact's stored address, if the contact sent the request. */
+      readonly from: PublicAddress | string;
+      /** Omit this field if the contact sent the request. */
+      readonly to?: undefined;
+    }
+  | {
+      /** The request's printable code or `mob:` URI. */
+      readonly request: string;
+      /** The contact's stored address, if the user sent the request. */
+      readonly to: PublicAddress | string;
+      /** Omit this field if the user sent the request. */
+      readonly from?: undefined;
+    };
 
 /** The result of `checkRequest`. */
 export type RequestMessageStatus =
@@ -36,6 +50,7 @@ export type RequestMessageStatus =
       readonly amount: Amount;
       /** The total that has been paid for the request, in its token. */
       readonly paid: Amount;
+      /** The text that the request's author wrote, or an empty string. */
       readonly note: string;
       /** The key with which to pay exactly this request. It is undefined for the user's own request. */
       readonly idempotencyKey: string | undefined;

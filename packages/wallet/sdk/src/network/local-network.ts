@@ -21,18 +21,26 @@ export interface LocalNetworkOptions {
    * `http://127.0.0.1:3100/network.json`.
    */
   readonly url?: string;
+  /** Aborts the request, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Fetches the description of a running devnet. The description includes the enclave identities and the attestation
- * root, so the server at `url` is fully trusted. Use it only for a devnet or for a gateway that you operate.
+ * Fetches the description of a running devnet.
  *
- * @throws SdkError `NodeUnavailable` if the server is unreachable or returns an HTTP error, and `InvalidNetwork` if
- * `url` is not an HTTP URL or the response is not a network description. Throws the signal's reason if `signal` aborts.
+ * The description includes the enclave identities and the attestation root, so the server at `url` is fully trusted.
+ * Use it only for a devnet or for a gateway that you operate.
+ *
+ * @param options The devnet's URL and a signal.
+ * @returns The network to pass to `openWallet`.
+ * @throws `NodeUnavailable` if the server is unreachable or returns an HTTP error.
+ * @throws `InvalidNetwork` if `url` is not an HTTP URL, or the response is not a network description.
+ * @throws The signal's reason if `signal` aborts.
  * @example
  * ```ts
- * import { localNetwork, openWallet } from "mobilecoin-ts/sdk";
+ * import { localNetwork, openWallet } from "@mobilecoin-ts/client";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * // Start the devnet first, in the clone: npm run devnet
  * const network = await localNetwork({ url: "http://localhost:3100" });

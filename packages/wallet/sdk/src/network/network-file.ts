@@ -258,15 +258,30 @@ function requireLocal(root: AttestationRoot, chainId: string): void {
 }
 
 /**
- * Parses a network description in the JSON format that `formatNetwork` produces. Unknown fields are ignored, so that
- * installed wallets can read files from newer versions. When you write a network file yourself, set `strict` to reject
- * unknown fields. If you fetched the file, pass its URL as `baseUrl`, because a gateway's URL may be relative to it.
+ * Parses a network description in the JSON format that `formatNetwork` produces.
  *
- * @throws SdkError `InvalidNetwork`, with the line, column and field of the problem.
+ * Unknown fields are ignored, so that installed wallets can read files from newer versions. When you write a network
+ * file yourself, set `strict` to reject unknown fields. If you fetched the file, pass its URL as `baseUrl`, because a
+ * gateway's URL may be relative to it.
+ *
+ * @param json The contents of the file.
+ * @param options `strict`, `baseUrl`, and the file's name for error messages.
+ * @returns The network to pass to `openWallet`.
+ * @throws `InvalidNetwork` if the file is malformed. The message has the line, column and field of the problem.
+ * @example
+ * ```ts
+ * import { parseNetwork } from "@mobilecoin-ts/client";
+ *
+ * const response = await fetch("/network.json");
+ * const network = parseNetwork(await response.text(), { baseUrl: response.url });
+ * ```
  */
 export function parseNetwork(
   json: string,
-  options: ParseOptions & { readonly baseUrl?: string } = {},
+  options: ParseOptions & {
+    /** The URL from which the file was fetched. A gateway's relative URL is resolved against it. */
+    readonly baseUrl?: string;
+  } = {},
 ): Network {
   return readNetworkFile(json, networkShapeAt(options.baseUrl), options);
 }
@@ -293,6 +308,15 @@ export function readNetworkFile<T>(json: string, shape: Shape<T>, options: Parse
 /**
  * Serializes a network as JSON. 64-bit integers become strings, measurements become hex, and DER keys and certificates
  * become base64.
+ *
+ * @param network The description to serialize.
+ * @returns The contents of a file that `parseNetwork` reads.
+ * @example
+ * ```ts
+ * import { formatNetwork, testnet } from "@mobilecoin-ts/client";
+ *
+ * console.log(formatNetwork(testnet));
+ * ```
  */
 export function formatNetwork(network: Network): string {
   return formatJson(networkShape.write(network));

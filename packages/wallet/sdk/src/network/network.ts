@@ -2,6 +2,7 @@ import type { TrustedIdentity } from "@mobilecoin-ts/attestation";
 
 /** A token and the display format of its amounts. */
 export interface Token {
+  /** The number that identifies the token in the ledger. MOB is 0, and eUSD is 1. */
   readonly id: bigint;
   /** The symbol that follows an amount, such as `MOB`. */
   readonly symbol: string;
@@ -15,6 +16,7 @@ export interface Token {
 export interface FogOfAddresses {
   /** The URI of the report server, such as `fog://fog.example.com`. */
   readonly reportUrl: string;
+  /** The id that selects one of the report server's reports. It is usually an empty string. */
   readonly reportId: string;
   /**
    * The Fog authority's public key, as a DER SubjectPublicKeyInfo. This authority is the root of the report server's
@@ -47,6 +49,7 @@ export interface NetworkQuorum {
 
 /** The description of a network: the URIs of its services, its tokens, and the enclaves that a wallet trusts. */
 export interface Network {
+  /** The label to show to users. Unlike `chainId`, it is not sent to servers. */
   readonly name: string;
   /** The chain id. If it is not empty, it must match the servers' chain id. */
   readonly chainId: string;
@@ -71,6 +74,7 @@ export interface Network {
    * them by default, so that their users can be paid. Their reports are verified like any others.
    */
   readonly reportServers?: readonly string[];
+  /** The tokens that the network supports, with the symbols and decimals for displaying their amounts. */
   readonly tokens: readonly Token[];
   /**
    * The trusted identities for each enclave. An enclave must match an identity in its list, so an empty list means that

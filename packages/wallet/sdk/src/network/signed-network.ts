@@ -116,14 +116,27 @@ export interface UpdatedNetworkOptions {
 }
 
 /**
- * Applies a signed network update. Returns the description in `signedFile` if it is newer than `network`, and `network`
- * otherwise. The file must be signed by one of the pinned `keys` (Ed25519 public keys, 32 bytes each).
+ * Applies a signed network update.
  *
  * Operators use these updates to distribute new enclave identities and endpoints. An app should store the file and
  * apply it on every start.
  *
- * @throws SdkError `InvalidNetwork` if the file is malformed. `NetworkNotTrusted` if no pinned key signed it, it is for
- * a different chain, or it has expired.
+ * @param network The description that is built into the app.
+ * @param signedFile The contents of the downloaded file.
+ * @param keys The pinned Ed25519 public keys, 32 bytes each. One of them must have signed the file.
+ * @param options The time against which the file's expiry date is checked.
+ * @returns The description in `signedFile` if it is newer than `network`, and `network` otherwise.
+ * @throws `InvalidNetwork` if the file is malformed.
+ * @throws `NetworkNotTrusted` if no pinned key signed the file, it is for a different chain, or it has expired.
+ * @example
+ * ```ts
+ * import { mainnet, updatedNetwork } from "@mobilecoin-ts/client";
+ *
+ * declare const signedFile: string;
+ * declare const pinnedKey: Uint8Array;
+ *
+ * const network = updatedNetwork(mainnet, signedFile, [pinnedKey]);
+ * ```
  */
 export function updatedNetwork(
   network: Network,

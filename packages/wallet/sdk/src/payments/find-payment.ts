@@ -7,13 +7,22 @@ import { decodeReceipt } from "./receipts.ts";
 
 /** Identifies a payment by part of one of its transactions. Hashes and keys are 32 bytes or 64 hex digits. */
 export type PaymentQuery =
-  | { readonly tx: Tx }
+  | {
+      /** A signed transaction of any of the payment's attempts. */
+      readonly tx: Tx;
+    }
   /** A transaction hash or an attempt id. */
   | { readonly txHash: Uint8Array | string }
   /** A serialized receipt. It is not verified. */
   | { readonly receipt: Uint8Array }
-  | { readonly outputPublicKey: Uint8Array | string }
-  | { readonly keyImage: Uint8Array | string };
+  | {
+      /** The public key of one of a transaction's outputs, as 32 bytes or in hex. */
+      readonly outputPublicKey: Uint8Array | string;
+    }
+  | {
+      /** The key image of one of a transaction's inputs, as 32 bytes or in hex. */
+      readonly keyImage: Uint8Array | string;
+    };
 
 /** Returns the best match for a query. @throws SdkError `InvalidPayment` if the query is malformed. */
 export async function findMatch(

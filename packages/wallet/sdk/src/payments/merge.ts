@@ -33,10 +33,11 @@ export interface MergeStep {
   readonly stepsLeft: number;
   /** The number of outputs that this step merges. */
   readonly outputs: number;
+  /** The token of `amount` and `fee`. */
   readonly tokenId: bigint;
   /** The total value of the merged outputs, in smallest units. */
   readonly amount: bigint;
-  /** The fee, which is deducted from the merged value. */
+  /** The fee in smallest units, which is deducted from the merged value. */
   readonly fee: bigint;
   /**
    * Sends the merge. The wallet tracks it to completion even if the caller requests no further steps. Throws the same

@@ -22,6 +22,7 @@ export interface PaymentRequestOptions {
 export interface RequestedPayment {
   /** The request's id. Use it to look up the payments for this request in `Snapshot.paidRequests`. */
   readonly id: bigint;
+  /** The request as a printable base58 code, which `wallet.pay` accepts as `to`. */
   readonly code: string;
   /** The code as a `mob:` URI. */
   readonly uri: string;

@@ -36,10 +36,13 @@ export interface PaymentAttempt {
   readonly failure: "expired" | "inputSpent" | "outputTaken" | undefined;
   /** The transaction hash in hex, or undefined if the transaction is unsigned. */
   readonly txHash: string | undefined;
+  /** This transaction's fee, which is paid only if it is included in a block. */
   readonly fee: Amount;
+  /** The index of the block at which the transaction expires. Only earlier blocks can contain it. */
   readonly tombstoneBlock: BlockIndex;
   /** The key images that the transaction spends, 32 bytes each. Empty if it is unsigned. */
   readonly keyImages: readonly Uint8Array[];
+  /** The outputs that the transaction creates, with their roles. */
   readonly outputs: readonly PaymentOutput[];
 }
 
@@ -53,19 +56,33 @@ export interface PaymentOwner {
  * A payment in the wallet's journal. Its fields are a snapshot of the payment's state, and `confirmed` updates them.
  */
 export class Payment implements PaymentTerms {
-  /** The idempotency key. */
+  /** The idempotency key, which `wallet.payment` accepts. It is generated if the call specified none. */
   readonly id: string;
+  /** The kind of call that created the payment, such as `pay`, `merge` or `fundGift`. */
   readonly purpose: PaymentTerms["purpose"];
+  /** The token of `amount`. MOB is 0, and eUSD is 1. */
   readonly tokenId: bigint;
+  /**
+   * The amount paid in smallest units, excluding the fee. If the account pays itself, this is the amount spent,
+   * including the fee.
+   */
   readonly amount: bigint;
+  /** The recipients' addresses. The list is empty if the account pays itself. */
   readonly recipients: PaymentTerms["recipients"];
+  /**
+   * Additional terms that depend on the purpose: a batch's space-separated amounts, a gift's note, or the value and
+   * token that a swap receives.
+   */
   readonly detail: string;
+  /** The subaddress that receives the change or a claimed gift, or undefined for the account's change subaddress. */
   readonly changeSubaddress: bigint | undefined;
+  /** The time at which this store first recorded the payment, by the device's clock. */
   readonly createdAt: Date;
   /** The id of the payment that this one cancels, if `OpenWallet.cancel` created it. Its amount is then 0. */
   readonly cancels: string | undefined;
   /** Whether the payment was made, may still be made, or is safe to give up. */
   declare readonly outcome: PaymentOutcome;
+  /** The payment's progress, for display. Use `outcome` to decide whether to pay again. */
   declare readonly status: PaymentStatus;
   /** Whether the ledger contains a cancellation of this payment. If so, it is `void`, and its key can never pay. */
   declare readonly isCancelled: boolean;
@@ -112,33 +129,65 @@ export class Payment implements PaymentTerms {
   }
 
   /**
-   * Returns a receipt for each recipient, in the order of `recipients`. A recipient can use the receipt to identify the
-   * payment. Its `text` is its `bytes` in base64, for use in messages.
+   * Returns a receipt for each recipient, in the order of `recipients`.
    *
+   * A recipient can use the receipt to identify the payment. Its `text` is its `bytes` in base64, for use in messages.
+   *
+   * @returns The receipts. A receipt does not show that the payment is in the ledger until the recipient has verified
+   * it.
+   * @throws Any error from the store.
    * @example
    * ```ts
-   * // The recipient checks these bytes with `wallet.verifyReceipt`.
+   * import type { Payment } from "@mobilecoin-ts/client";
+   *
+   * declare const payment: Payment;
+   *
+   * // The recipient checks this text with `wallet.verifyReceipt`.
    * const [receipt] = await payment.receipts();
-   * if (receipt) await writeFile("receipt.bin", receipt.bytes);
+   * console.log(receipt?.text);
    * ```
    */
-  async receipts(): Promise<readonly (PaymentReceipt & { readonly text: string })[]> {
+  async receipts(): Promise<
+    readonly (PaymentReceipt & {
+      /** The receipt's `bytes` in base64, for use in messages. */
+      readonly text: string;
+    })[]
+  > {
     return receiptsOf(await this.#owner.pipeline.journal.read(this.id), this);
   }
 
-  /** Returns the output of each recipient, in the order of `recipients`. */
+  /**
+   * Returns the output of each recipient, in the order of `recipients`.
+   *
+   * @returns Each output's amount, public key, confirmation number and shared secret.
+   * @throws Any error from the store.
+   * @example
+   * ```ts
+   * import { formatAmount, type Payment } from "@mobilecoin-ts/client";
+   *
+   * declare const payment: Payment;
+   *
+   * for (const output of await payment.outputs()) console.log(formatAmount(output), output.publicKey);
+   * ```
+   */
   async outputs(): Promise<readonly PaidOutput[]> {
     return paidOutputsOf(await this.#owner.pipeline.journal.read(this.id), this);
   }
 
   /**
    * Returns the JSON file that `mobilecoin signer sign-tx` or full-service's signer needs to sign an unsigned payment.
+   *
    * Pass the signer's response to `OpenWallet.acceptSigned`.
    *
-   * @throws SdkError `InvalidPayment` if the payment does not need a signature.
+   * @returns The contents of the file.
+   * @throws `InvalidPayment` if the payment does not need a signature.
    * @example
    * ```ts
-   * if (payment.status.state === "unsigned") await writeFile("unsigned.json", await payment.signingRequest());
+   * import type { Payment } from "@mobilecoin-ts/client";
+   *
+   * declare const payment: Payment;
+   *
+   * if (payment.status.state === "unsigned") console.log(await payment.signingRequest());
    * ```
    */
   async signingRequest(): Promise<string> {
@@ -153,15 +202,26 @@ export class Payment implements PaymentTerms {
   }
 
   /**
-   * Waits until the payment is in the ledger, updates this object, and returns the block index.
+   * Waits until the payment is in the ledger, and updates this object.
    *
-   * @throws SdkError `TombstonePassed`, `SpentByAnotherPayment`, `Rejected` or `UnknownPayment` if the payment is void
-   * and can be retried. `UnknownPayment` is not retryable if the payment was discarded while it was waiting for change.
-   * `IdempotencyKeyReused` or `IdempotencyKeyContested` if it was cancelled or there is a conflict over its key.
-   * `StoredState` if a devnet is reverted. `OutcomeUnknown` if the wallet is closed first. Throws the signal's
-   * reason if the signal aborts.
+   * @param options A signal that stops the wait, and the polling settings.
+   * @returns The index of the block that contains the payment.
+   * @throws `TombstonePassed` if the payment expired. It can be retried.
+   * @throws `SpentByAnotherPayment` if another payment spent its inputs. It can be retried.
+   * @throws `Rejected` if a node rejected the payment. Retry only with the same idempotency key.
+   * @throws `UnknownPayment` if the payment was discarded or interrupted. It is not retryable if the payment was
+   * discarded while it was waiting for change.
+   * @throws `IdempotencyKeyReused` if the payment was cancelled, or its key has paid other payees or amounts.
+   * @throws `IdempotencyKeyContested` if the ledger does not show what the key has paid.
+   * @throws `StoredState` if a devnet is reverted.
+   * @throws `OutcomeUnknown` if the wallet is closed first. The payment can still land.
+   * @throws The signal's reason if `signal` aborts. The payment can still land.
    * @example
    * ```ts
+   * import type { Payment } from "@mobilecoin-ts/client";
+   *
+   * declare const payment: Payment;
+   *
    * // A timeout stops the wait, but not the payment.
    * const blockIndex = await payment.confirmed({ signal: AbortSignal.timeout(60_000) });
    * console.log(`Confirmed in block ${blockIndex}`);
@@ -180,8 +240,13 @@ export class Payment implements PaymentTerms {
   /**
    * Returns the fields as JSON values: integers as decimal strings, bytes as hex, and addresses as printable codes.
    *
+   * @returns The object that `JSON.stringify` serializes.
    * @example
    * ```ts
+   * import type { Payment } from "@mobilecoin-ts/client";
+   *
+   * declare const payment: Payment;
+   *
    * console.log(JSON.stringify(payment, null, 2));
    * ```
    */

@@ -6,16 +6,18 @@ import { requireRingMembers } from "./plan/mixins.ts";
 
 /** The current cost of a payment. All amounts are in smallest units of its token. */
 export interface Quote {
+  /** The token of `amount`, `fee` and `total`. */
   readonly tokenId: bigint;
+  /** The sum that the recipients receive, in smallest units. */
   readonly amount: bigint;
-  /** The fee of the payment itself. */
+  /** The fee of the payment itself, in smallest units. */
   readonly fee: bigint;
   /**
    * The number of merge transactions needed before the payment. Merges are needed if the amount is spread over more
    * outputs than one payment can spend. Each merge also costs `fee`. See `OpenWallet.merge`.
    */
   readonly merges: number;
-  /** The total that leaves the account: the amount plus all fees. */
+  /** The total that leaves the account in smallest units: the amount plus all fees. */
   readonly total: bigint;
 }
 
@@ -49,8 +51,11 @@ export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: In
 
 /** The largest amounts of a token that the account can pay, with and without merging outputs first. */
 export interface MaxSpendable {
-  /** The maximum for a single payment without merging. */
+  /** The maximum for a single payment without merging, in smallest units. */
   readonly atOnce: bigint;
-  /** The maximum after merging outputs. Only merges that add more value than they cost in fees are counted. */
+  /**
+   * The maximum after merging outputs, in smallest units. Only merges that add more value than they cost in fees are
+   * counted.
+   */
   readonly afterMerging: bigint;
 }

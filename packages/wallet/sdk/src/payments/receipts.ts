@@ -33,6 +33,7 @@ const MAX_RECEIPT_LENGTH = 1024;
 
 /** A receipt that the payer gives to a recipient, so that the recipient can identify the payment. */
 export interface PaymentReceipt extends Amount {
+  /** The address of the payee to whom this receipt should be sent. */
   readonly recipient: PublicAddress;
   /** The serialized receipt, which the mobile SDKs can also read. Only the recipient can decrypt its amount. */
   readonly bytes: Uint8Array;
@@ -40,6 +41,7 @@ export interface PaymentReceipt extends Amount {
 
 /** The payer's view of an output that pays a recipient. */
 export interface PaidOutput extends Amount {
+  /** The address of the payee who owns this output. */
   readonly recipient: PublicAddress;
   /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
@@ -55,6 +57,7 @@ export interface PaidOutput extends Amount {
 export type ReceiptStatus =
   | ({
       readonly state: "received";
+      /** The index of the block that contains the payment. */
       readonly blockIndex: BlockIndex;
       /**
        * The output's public key, 32 bytes. A receipt can be replayed, even with different bytes, so credit each output

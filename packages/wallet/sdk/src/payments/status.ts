@@ -22,7 +22,11 @@ export type PaymentStatus =
    */
   | { readonly state: "underWay" }
   /** A node rejected the transaction. The payment can be retried immediately, but only with the same idempotency key. */
-  | { readonly state: "refused"; readonly result: string }
+  | {
+      readonly state: "refused";
+      /** The name of the node's result code. */
+      readonly result: string;
+    }
   /**
    * The wallet has stopped sending the payment and released its inputs, because it was discarded, is being
    * cancelled, or its newest transaction failed. However, one of its transactions had already left the wallet. Anyone who has that copy can
@@ -35,9 +39,17 @@ export type PaymentStatus =
    */
   | { readonly state: "undecided" }
   /** The block at `blockIndex` contains an output with the correct amount for every payee. */
-  | { readonly state: "paid"; readonly blockIndex: BlockIndex }
+  | {
+      readonly state: "paid";
+      /** The index of the block that made the payment. */
+      readonly blockIndex: BlockIndex;
+    }
   /** None of the payment's transactions can ever be included in a block. */
-  | { readonly state: "void"; readonly reason: VoidReason };
+  | {
+      readonly state: "void";
+      /** Why the payment can never land. With `keyReused`, the key has paid other terms unless `isCancelled` is set. */
+      readonly reason: VoidReason;
+    };
 
 /** The fields of a `Payment` that show how far it has come. */
 export interface PaymentProgress {

@@ -10,6 +10,7 @@ export type EngineKind = "webassembly" | "webview" | "javascript";
 
 /** The engine that a wallet uses. */
 export interface EngineChoice {
+  /** Where the wallet's code runs. */
   readonly kind: EngineKind;
   /** Why this engine was chosen. The text is meant for logs and may change. */
   readonly reason: string;

@@ -18,15 +18,34 @@ export interface KeyStoreOptions {
 /** Stores one recovery phrase. All methods throw SdkError `StoreUnavailable` if the device is locked or access is denied. */
 export interface KeyStore {
   /**
-   * Returns the phrase, or undefined if none was saved.
+   * Reads the recovery phrase.
    *
-   * @throws SdkError `StoreDamaged` if a phrase was saved but the system can no longer decrypt it.
+   * @returns The phrase, or undefined if none was saved.
+   * @throws `StoreDamaged` if a phrase was saved but the system can no longer decrypt it.
+   * @example
+   * ```ts
+   * import { secureKeyStore } from "@mobilecoin-ts/client/react-native";
+   *
+   * const phrase = await secureKeyStore().load();
+   * ```
    */
   load(): Promise<string | undefined>;
   /**
-   * Saves a phrase, and verifies that it can be read back. Saving the same phrase again has no effect.
+   * Saves a phrase, and verifies that it can be read back.
    *
-   * @throws SdkError `RecoveryPhraseExists` if a different phrase is stored, and the same errors as `load`.
+   * Saving the same phrase again has no effect.
+   *
+   * @param phrase The recovery phrase.
+   * @throws `RecoveryPhraseExists` if a different phrase is stored.
+   * @throws Any error from `load`.
+   * @example
+   * ```ts
+   * import { secureKeyStore } from "@mobilecoin-ts/client/react-native";
+   *
+   * declare const mnemonic: string; // The recovery phrase.
+   *
+   * await secureKeyStore().save(mnemonic);
+   * ```
    */
   save(phrase: string): Promise<void>;
   /** Deletes the phrase. Without a backup, the account's funds are lost. */
@@ -37,8 +56,19 @@ export interface KeyStore {
 const queue = new TaskQueue();
 
 /**
- * Returns a store for a recovery phrase in the iOS Keychain or under an Android Keystore key. The phrase does not move
- * to other devices, so users must still write it down.
+ * Returns a store for a recovery phrase in the iOS Keychain or under an Android Keystore key.
+ *
+ * The phrase does not move to other devices, so users must still write it down.
+ *
+ * @param options The entry's name, and whether reading it requires biometric authentication.
+ * @returns The key store.
+ * @example
+ * ```ts
+ * import { secureKeyStore } from "@mobilecoin-ts/client/react-native";
+ *
+ * const phrase = await secureKeyStore().load();
+ * if (phrase === undefined) console.log("Offer to restore or create a wallet");
+ * ```
  */
 export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
   const { name = "wallet", requireAuthentication = false } = options;

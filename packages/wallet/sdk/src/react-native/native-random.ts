@@ -5,10 +5,19 @@ import type { Peers } from "./peer-types.ts";
 import { peers as installedPeers } from "./peers.ts";
 
 /**
- * Returns a new idempotency key. Store the key before you pay, and use it for every retry of that payment. Unlike a key
- * in another format, such as a UUID, it does not add an output to the transaction.
+ * Returns a new idempotency key.
  *
- * @throws SdkError `WorkerUnavailable` if neither expo-crypto nor react-native-get-random-values is installed.
+ * Store the key before you pay, and use it for every retry of that payment. Unlike a key in another format, such as a
+ * UUID, it does not add an output to the transaction.
+ *
+ * @returns The key to pass as `idempotencyKey`. Store it before you pay, and use it for every retry of that payment.
+ * @throws `WorkerUnavailable` if the app has neither expo-crypto nor react-native-get-random-values.
+ * @example
+ * ```ts
+ * import { createIdempotencyKey } from "@mobilecoin-ts/client/react-native";
+ *
+ * const idempotencyKey = createIdempotencyKey();
+ * ```
  */
 export function createIdempotencyKey(): string {
   const bytes = new Uint8Array(16);

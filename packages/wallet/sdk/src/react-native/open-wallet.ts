@@ -36,7 +36,10 @@ export interface NativeWalletOptions extends Omit<PageWalletOptions, "account" |
 }
 
 /** A wallet in a React Native app. It has the same methods with every engine. `engine` is the current one. */
-export type NativeWallet = PageWallet & { readonly engine: EngineChoice };
+export type NativeWallet = PageWallet & {
+  /** The engine in which the wallet currently runs, and the reason for that choice. */
+  readonly engine: EngineChoice;
+};
 
 const THIS_PLATFORM: Platform = {
   hasWebAssembly: typeof WebAssembly !== "undefined",
@@ -45,12 +48,17 @@ const THIS_PLATFORM: Platform = {
 };
 
 /**
- * Opens a wallet in the fastest available engine. The result has the methods of `OpenWallet`, but they return promises.
+ * Opens a wallet in the fastest engine that the React Native app has.
  *
- * @throws SdkError `WorkerUnavailable` if no engine starts, or any error that the SDK's `openWallet` throws.
+ * @param options The account, its network and its store.
+ * @returns The wallet. It has the methods of `OpenWallet`, but they return promises.
+ * @throws `WorkerUnavailable` if no engine starts.
+ * @throws Any error that the main entry point's `openWallet` throws.
  * @example
  * ```ts
- * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk/react-native";
+ * import { formatAmount, openWallet, testnet } from "@mobilecoin-ts/client/react-native";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: "wallet" });
  * console.log(wallet.engine.kind, formatAmount((await wallet.sync()).amounts().total));
@@ -64,7 +72,14 @@ export function openWallet(options: NativeWalletOptions): Promise<NativeWallet> 
  * Generates a random recovery phrase of 24 English words, without loading cryptography into the app if a WebView is
  * available.
  *
- * @throws SdkError `WorkerUnavailable` if no engine starts, or if the WebView stops during the call.
+ * @returns The words, separated by spaces. Anyone who has them can spend the account's funds.
+ * @throws `WorkerUnavailable` if no engine starts, or if the WebView stops during the call.
+ * @example
+ * ```ts
+ * import { generateMnemonic } from "@mobilecoin-ts/client/react-native";
+ *
+ * const phrase = await generateMnemonic();
+ * ```
  */
 export async function generateMnemonic(): Promise<string> {
   const { first } = await chooseEngine(THIS_PLATFORM);
@@ -79,17 +94,22 @@ export async function generateMnemonic(): Promise<string> {
 }
 
 /**
- * Verifies a signed network description in the fastest available engine. Returns whichever of `network`, the stored file and
- * `signedFile` has the latest `asOf`. Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
+ * Verifies a signed network description in the fastest available engine.
+ *
+ * Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
  *
  * @param network The description that is built into the app, or the URL of a devnet.
  * @param signedFile The downloaded file, or undefined to use only the stored one.
  * @param keys The pinned Ed25519 public keys, 32 bytes each.
- * @throws SdkError `InvalidNetwork` if `signedFile` is malformed. `NetworkNotTrusted` if no pinned key signed it, it is
- * for a different chain, or it has expired. Also throws `WorkerUnavailable` and the store's errors.
+ * @param options The store for the accepted file, and the time against which the expiry date is checked.
+ * @returns Whichever of `network`, the stored file and `signedFile` has the latest `asOf`.
+ * @throws `InvalidNetwork` if `signedFile` is malformed.
+ * @throws `NetworkNotTrusted` if no pinned key signed the file, it is for a different chain, or it has expired.
+ * @throws `WorkerUnavailable` if no engine starts.
+ * @throws Any error from the store.
  * @example
  * ```ts
- * import { mainnet, updatedNetwork } from "mobilecoin-ts/sdk/react-native";
+ * import { mainnet, updatedNetwork } from "@mobilecoin-ts/client/react-native";
  *
  * function loadNetwork(download: Promise<string>, key: Uint8Array) {
  *   const apply = (file?: string) => updatedNetwork(mainnet, file, [key], { store: "network" });

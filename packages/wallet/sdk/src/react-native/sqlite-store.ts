@@ -13,9 +13,21 @@ CREATE TABLE IF NOT EXISTS records (name TEXT PRIMARY KEY NOT NULL, value BLOB N
 PRAGMA user_version = ${VERSION};`;
 
 /**
- * Returns a store in the SQLite database `name`, which must not be used for anything else. It is created on first use.
+ * Returns a store in the SQLite database `name`, which must not be used for anything else.
  *
- * @param library Defaults to expo-sqlite.
+ * It is created on first use.
+ *
+ * @param name The database's name. Use a separate one for each network.
+ * @param library The SQLite module. Defaults to expo-sqlite.
+ * @returns The store to pass to `openWallet`. Close it after the wallet.
+ * @example
+ * ```ts
+ * import { openWallet, sqliteStore, testnet } from "@mobilecoin-ts/client/react-native";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
+ *
+ * const wallet = await openWallet({ network: testnet, account: mnemonic, store: sqliteStore("wallet") });
+ * ```
  */
 export function sqliteStore(name: string, library?: SqliteLibrary): Store {
   const queue = new TaskQueue();

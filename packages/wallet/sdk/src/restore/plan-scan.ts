@@ -45,7 +45,9 @@ export interface ScanPlan {
  * @throws RangeError if `since` is invalid or in the future. Also throws the same errors as the network's reads.
  * @example
  * ```ts
- * import { planScan, testnet } from "mobilecoin-ts/sdk";
+ * import { type OpenWallet, planScan, testnet } from "mobilecoin-ts/sdk";
+ *
+ * declare const wallet: OpenWallet;
  *
  * const { firstBlock, bytes } = await planScan({ network: testnet, since: "2024-03" });
  * console.log(`downloading about ${Math.ceil(bytes / 1e6)} MB`);

@@ -111,16 +111,21 @@ const viewKeysFile: Shape<KeyParts> = {
 };
 
 /**
- * Parses an account's view keys. It accepts the output of `mobilecoin signer get-account` or of full-service's signer,
- * and full-service's request to import a view-only account.
+ * Parses an account's view keys.
  *
- * @throws AccountError `Json`, with the location of the problem.
+ * It accepts the output of `mobilecoin signer get-account` or of full-service's signer, and full-service's request to
+ * import a view-only account.
+ *
+ * @param text The contents of the JSON file.
+ * @returns The keys to pass to `openWallet` as `account`.
+ * @throws `AccountError` if the file is malformed. Its code is `Json`, and its message has the location of the problem.
  * @example
  * ```ts
- * import { openWallet, parseViewKeys, testnet } from "mobilecoin-ts/sdk";
+ * import { openWallet, parseViewKeys, testnet } from "@mobilecoin-ts/client";
  *
- * const account = parseViewKeys(await readFile("account.json", "utf8"));
- * await using wallet = await openWallet({ network: testnet, account });
+ * declare const viewKeysFile: string;
+ *
+ * await using wallet = await openWallet({ network: testnet, account: parseViewKeys(viewKeysFile) });
  * ```
  */
 export function parseViewKeys(text: string): ViewKeys {
@@ -138,7 +143,21 @@ export function parseViewKeys(text: string): ViewKeys {
   }
 }
 
-/** Serializes view keys in the format of offline signers, which `parseViewKeys` reads. */
+/**
+ * Serializes view keys in the format of offline signers, which `parseViewKeys` reads.
+ *
+ * @param keys The account's view keys.
+ * @returns The contents of a JSON file, which reveals the account's balance and history.
+ * @example
+ * ```ts
+ * import { formatViewKeys, type OpenWallet, parseViewKeys } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
+ *
+ * const keys = parseViewKeys(wallet.viewKeysFile());
+ * const file = formatViewKeys({ ...keys, firstBlock: 0n });
+ * ```
+ */
 export function formatViewKeys({ viewPrivate, spendPublic, address, firstBlock }: ViewKeys): string {
   const keys = mapOf(signerKeys.write({ viewPrivate, spendPublic, address, firstBlock }));
   return formatJson(new Map([...keys, ["account_index", 0]]));

@@ -14,14 +14,18 @@ const LOST_RECORD_ERRORS = ["NotReadableError", "NotFoundError"];
 const LOST = new Error("the browser has lost the record");
 
 /**
- * Returns a store backed by the browser's IndexedDB, which all pages and workers of an origin share. Unless
- * `navigator.storage.persist()` was granted, browsers may evict the database when space is low, and Safari evicts it
- * after seven days without a visit.
+ * Returns a store backed by the browser's IndexedDB, which all pages and workers of an origin share.
+ *
+ * Unless `navigator.storage.persist()` was granted, browsers may evict the database when space is low, and Safari
+ * evicts it after seven days without a visit.
  *
  * @param name The name of the database, which must not be used for anything else.
+ * @returns The store to pass to `openWallet`. Close it after the wallet.
  * @example
  * ```ts
- * import { indexedDbStore, openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { indexedDbStore, openWallet, testnet } from "@mobilecoin-ts/client";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * await navigator.storage.persist();
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: indexedDbStore("wallet") });

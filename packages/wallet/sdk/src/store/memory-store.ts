@@ -8,12 +8,16 @@ export function isMemoryStore(store: Store): boolean {
 }
 
 /**
- * Returns an in-memory store, whose contents are lost when the process exits. Use it in tests, or for wallets that must
- * not persist anything.
+ * Returns an in-memory store, whose contents are lost when the process exits.
  *
+ * Use it in tests, or for wallets that must not persist anything.
+ *
+ * @returns An empty store to pass to `openWallet`.
  * @example
  * ```ts
- * import { memoryStore, openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { memoryStore, openWallet, testnet } from "@mobilecoin-ts/client";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: memoryStore() });
  * ```

@@ -28,7 +28,14 @@ export interface SwapTerms {
    * The minimum and maximum amounts of `gives` that can be taken, in smallest units. Undefined if partial fills are not
    * allowed.
    */
-  readonly partial: { readonly minFill: bigint; readonly maxFill: bigint } | undefined;
+  readonly partial:
+    | {
+        /** The least that a taker can take, in smallest units of `gives`. */
+        readonly minFill: bigint;
+        /** The most that a taker can take, in smallest units of `gives`. */
+        readonly maxFill: bigint;
+      }
+    | undefined;
 }
 
 /**

@@ -29,13 +29,18 @@ import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
 
 /** An offer that the account has made. Anyone who has its bytes can accept it. */
 export interface SwapOffer {
+  /** The serialized signed contingent input (SCI), which the counterparty passes to `inspect` and `accept`. */
   readonly bytes: Uint8Array;
+  /** The amounts from the taker's point of view, and the expiry. */
   readonly terms: SwapTerms;
 }
 
 export interface OfferOptions {
   /** Allows partial fills of at least `minFill`, in the offered token. The Android SDK rejects such an offer. */
-  readonly partial?: { readonly minFill: AmountLike };
+  readonly partial?: {
+    /** The least that a taker can take, in the offered token. */
+    readonly minFill: AmountLike;
+  };
   /** The address that receives the requested amount. Defaults to the account's own address. */
   readonly payTo?: PublicAddress;
   /**
@@ -54,9 +59,14 @@ export type SwapStatus =
        * least `minFill`. In that case, `terms` still describes the offer, not the amount that was paid.
        */
       readonly state: "open" | "taken" | "cancelled" | "expired";
+      /** The amounts from the taker's point of view, and the expiry. */
       readonly terms: SwapTerms;
     }
-  | { readonly state: "invalid"; readonly why: string };
+  | {
+      readonly state: "invalid";
+      /** An English explanation of why the offer cannot be accepted. */
+      readonly why: string;
+    };
 
 /**
  * Creates and accepts atomic swaps of one token for another, between parties that need not trust each other. Available
@@ -72,34 +82,61 @@ export class Swaps {
   }
 
   /**
-   * Returns the account's open offers. An offer's funds are reserved until it is taken, is cancelled or expires. Throws
-   * the same errors as `OpenWallet.sync`.
+   * Returns the account's open offers.
    *
-   * @param options.cached Returns the offers that were open at the last sync, without contacting the network.
+   * An offer's funds are reserved until it is taken, is cancelled or expires.
+   *
+   * @param options Whether to skip the sync.
+   * @returns The offers with their bytes and terms.
+   * @throws Any error from `wallet.sync`.
    * @example
    * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * for (const { terms } of await wallet.swaps.list()) {
    *   console.log(`Offering ${formatAmount(terms.gives)}`);
    * }
    * ```
    */
-  async list({ cached = false }: { readonly cached?: boolean } = {}): Promise<readonly SwapOffer[]> {
+  async list({
+    cached = false,
+  }: {
+    /**
+     * Whether to return the offers that were open at the last sync, without contacting the network. Defaults to
+     * false.
+     */
+    readonly cached?: boolean;
+  } = {}): Promise<readonly SwapOffer[]> {
     if (!cached) await this.#core.sync();
     await this.#earmarks.refresh();
     return this.#earmarks.offers.map(offerOf);
   }
 
   /**
-   * Signs and returns an offer to exchange one amount for another. The wallet does not publish the offer: the caller
-   * delivers its bytes to the counterparty. They include the membership proofs that the Android and iOS SDKs need.
+   * Signs and returns an offer to exchange one amount for another.
    *
-   * @throws SdkError `InvalidPayment`, `InsufficientFunds`, or `WouldNeedDefragmentation` if no single output covers
-   * the offered amount. `OutcomeUnknown` if the store fails and may have stored the offer: check `list` before you retry.
+   * The wallet does not publish the offer: the caller delivers its bytes to the counterparty. They include the
+   * membership proofs that the Android and iOS SDKs need.
+   *
+   * @param offerAmount The amount that the account gives.
+   * @param requestAmount The amount that the account receives, in a different token.
+   * @param options The expiry, the receiving address, and whether partial fills are allowed.
+   * @returns The offer. Anyone who has its bytes can accept it.
+   * @throws `InvalidPayment` if an amount or `minFill` is invalid, or both amounts are in the same token.
+   * @throws `InsufficientFunds` if the spendable balance does not cover the offered amount.
+   * @throws `WouldNeedDefragmentation` if no single output covers the offered amount. Call `wallet.merge` with
+   * `outputs: 1`.
+   * @throws `OutcomeUnknown` if the store fails and may have stored the offer. Check `list` before you retry.
    * @example
    * ```ts
-   * // Offer 100 MOB for 25 eUSD.
-   * const offer = await wallet.swaps.offer(parseAmount("100 MOB"), parseAmount("25 eUSD"));
-   * await writeFile("offer.bin", offer.bytes);
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * // Offer 100 MOB for 25 eUSD, and send these bytes to the counterparty.
+   * const { bytes } = await wallet.swaps.offer("100 MOB", "25 eUSD");
    * ```
    */
   async offer(
@@ -150,12 +187,21 @@ export class Swaps {
 
   /**
    * Adds one of the account's offers to this wallet's store, so that payments do not spend its funds and `list` returns
-   * it. Use this after restoring a wallet without its store. If the offer was already taken, `history` then lists it
-   * as a swap. The call is idempotent, even for copies with different membership proofs: the wallet keeps the first copy.
+   * it.
    *
-   * @throws SdkError `InvalidOffer`, and any error from `OpenWallet.sync`.
+   * Use this after restoring a wallet without its store. If the offer was already taken, `history` then lists it as a
+   * swap. The call is idempotent, even for copies with different membership proofs: the wallet keeps the first copy.
+   *
+   * @param offer The offer or its bytes.
+   * @throws `InvalidOffer` if the offer is malformed, or another account created it.
+   * @throws Any error from `wallet.sync`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const offerBytes: Uint8Array;
+   *
    * await wallet.swaps.reserve(offerBytes);
    * ```
    */
@@ -177,17 +223,32 @@ export class Swaps {
   }
 
   /**
-   * Returns the terms and the state of an offer, which may come from an untrusted source. Throws the same errors as
-   * `OpenWallet.sync`.
+   * Returns the terms and the state of an offer, which may come from an untrusted source.
    *
-   * @param options.fill Returns the terms for a partial fill of this amount, as in `accept`.
+   * @param bytes The serialized offer.
+   * @param options The amount of a partial fill.
+   * @returns The offer's state, and its terms unless the state is `invalid`.
+   * @throws Any error from `wallet.sync`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const offerBytes: Uint8Array;
+   *
    * const status = await wallet.swaps.inspect(offerBytes);
    * if (status.state === "open") console.log("You pay", status.terms.wants, "and receive", status.terms.gives);
    * ```
    */
-  async inspect(bytes: Uint8Array, { fill }: { readonly fill?: AmountLike } = {}): Promise<SwapStatus> {
+  async inspect(
+    bytes: Uint8Array,
+    {
+      fill,
+    }: {
+      /** The amount of a partial fill whose terms to return, as in `accept`. */
+      readonly fill?: AmountLike;
+    } = {},
+  ): Promise<SwapStatus> {
     try {
       const offer = readOffer(bytes);
       const terms = termsOf(
@@ -204,13 +265,23 @@ export class Swaps {
   }
 
   /**
-   * Accepts an offer: pays the requested amount and receives the offered amount, less the fee. The call is idempotent.
+   * Accepts an offer: pays the requested amount and receives the offered amount, less the fee.
    *
-   * @param options.fill The amount to take from an offer that allows partial fills. Defaults to the full amount.
-   * @param options.maxFee The maximum acceptable fee, in the offered token.
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable`, and any error from `OpenWallet.pay`.
+   * The call is idempotent.
+   *
+   * @param offer The offer or its bytes.
+   * @param options The amount to take, and the fee limit in the offered token.
+   * @returns The swap's payment, which is usually still pending.
+   * @throws `InvalidOffer` if the offer is malformed or cannot be accepted.
+   * @throws `OfferUnavailable` if the offer was already taken, was cancelled or has expired.
+   * @throws Any error from `wallet.pay`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const offerBytes: Uint8Array;
+   *
    * // Review the terms with `inspect` first.
    * const swap = await wallet.swaps.accept(offerBytes);
    * await swap.confirmed();
@@ -218,7 +289,11 @@ export class Swaps {
    */
   async accept(
     offer: SwapOffer | Uint8Array,
-    options: FeeOptions & WaitOptions & { readonly fill?: AmountLike } = {},
+    options: FeeOptions &
+      WaitOptions & {
+        /** The amount to take from an offer that allows partial fills. Defaults to the full amount. */
+        readonly fill?: AmountLike;
+      } = {},
   ): Promise<Payment> {
     const id = () => this.paymentId(offer, "swap", options);
     return this.#core.spend({ id, signal: options.signal }, () => this.#accept(offer, options));
@@ -260,10 +335,18 @@ export class Swaps {
   /**
    * Cancels one of the account's offers by sending the offered output back to the account, and returns that payment.
    *
-   * @throws SdkError `InvalidOffer`, `OfferUnavailable` if the offer was already taken, and any error from
-   * `OpenWallet.pay`.
+   * @param offer The offer or its bytes.
+   * @param options The fee limit, and the settings for waiting.
+   * @returns The cancellation. The offer can still be accepted until the cancellation is in a block.
+   * @throws `InvalidOffer` if the offer is malformed, or another account created it.
+   * @throws `OfferUnavailable` if the offer was already taken.
+   * @throws Any error from `wallet.pay`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * for (const offer of await wallet.swaps.list()) await wallet.swaps.cancel(offer);
    * ```
    */
@@ -298,13 +381,22 @@ export class Swaps {
   }
 
   /**
-   * Returns the id of the payment that accepts or cancels an offer, without contacting the network. The id identifies
-   * the transaction in the ledger, so keep it private.
+   * Returns the id of the payment that accepts or cancels an offer, without contacting the network.
    *
-   * @param options.fill The amount to take, as in `accept`.
-   * @throws SdkError `InvalidOffer`.
+   * The id identifies the transaction in the ledger, so keep it private.
+   *
+   * @param offer The offer or its bytes.
+   * @param purpose Whether to return the id of the acceptance or of the cancellation.
+   * @param options The amount of a partial fill.
+   * @returns The id to pass to `wallet.payment`.
+   * @throws `InvalidOffer` if the offer is malformed.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const offerBytes: Uint8Array;
+   *
    * const swap = await wallet.payment(await wallet.swaps.paymentId(offerBytes, "swap"));
    * console.log(swap?.status.state);
    * ```
@@ -312,7 +404,10 @@ export class Swaps {
   async paymentId(
     offer: SwapOffer | Uint8Array,
     purpose: "swap" | "cancelSwap",
-    options: { readonly fill?: AmountLike } = {},
+    options: {
+      /** The amount to take, as in `accept`. */
+      readonly fill?: AmountLike;
+    } = {},
   ): Promise<string> {
     const input = readOffer(bytesOf(offer));
     if (purpose === "cancelSwap") return idOfSpending(purpose, sciKeyImage(input));

@@ -48,12 +48,19 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Returns the public address for a subaddress index, and starts tracking that subaddress. The wallet also finds
-   * earlier payments to it, no later than the next `sync`.
+   * Returns the public address for a subaddress index, and starts tracking that subaddress.
    *
-   * @throws RangeError if the index is not an unsigned 64-bit integer.
+   * The wallet also finds earlier payments to it, no later than the next `sync`.
+   *
+   * @param index The subaddress index. Index 0 is `wallet.address`.
+   * @returns The address. Converting it to a string returns its printable code.
+   * @throws `RangeError` if the index is not an unsigned 64-bit integer.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const customerId = 1042n;
    * console.log(`Deposit to ${wallet.addressAt(customerId)}`);
    * ```
@@ -64,7 +71,19 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Tracks these subaddresses from now on, and finds earlier payments to them. Throws the same errors as `addressAt`.
+   * Tracks these subaddresses from now on, and finds earlier payments to them.
+   *
+   * @param subaddresses An index, or a range `{ from, to }` that excludes `to`.
+   * @throws `RangeError` if an index is not an unsigned 64-bit integer.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * wallet.trackSubaddresses({ from: 0n, to: 500n });
+   * await wallet.sync();
+   * ```
    */
   trackSubaddresses(subaddresses: Subaddresses): void {
     this.#core.trackSubaddresses(subaddresses);
@@ -99,10 +118,27 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Replays all outputs and open payments to `watcher`, then reports each change synchronously. Use this in
-   * applications that maintain their own balances and lists. Returns an unsubscribe function.
+   * Replays all outputs and open payments to `watcher`, then reports each change synchronously.
+   *
+   * Use this in applications that maintain their own balances and lists.
    *
    * If the history is paged, spent outputs are not replayed, so treat any output that the replay omits as spent.
+   *
+   * @param watcher The callbacks for outputs and payments.
+   * @returns A function that unsubscribes the watcher.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * const unsubscribe = wallet.watch({
+   *   output: ({ state, output }) => console.log(state, output.blockIndex),
+   *   payment: ({ id, outcome }) => console.log(id, outcome),
+   * });
+   * await wallet.sync();
+   * unsubscribe();
+   * ```
    */
   watch(watcher: WalletWatcher): () => void {
     return this.#core.feed.watch(watcher);
@@ -114,8 +150,20 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Yields every output that the account has received on a tracked subaddress, spent or not, oldest first. It reads a
-   * paged history in parts. Use it to fill a database that `watch` then keeps current. Throws the store's errors.
+   * Yields every output that the account has received on a tracked subaddress, spent or not, oldest first.
+   *
+   * It reads a paged history in parts. Use it to fill a database that `watch` then keeps current.
+   *
+   * @returns The outputs, including unverified ones, which have no key image.
+   * @throws Any error from the store.
+   * @example
+   * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * for await (const { blockIndex, amount } of wallet.receivedOutputs()) console.log(blockIndex, formatAmount(amount));
+   * ```
    */
   async *receivedOutputs(): AsyncGenerator<WalletTxOut | UnverifiedTxOut> {
     const { outputs } = this.#core.options.source;
@@ -134,10 +182,19 @@ export abstract class AccountMethods {
   /**
    * Syncs the account, updates the status of open payments, and returns a new snapshot.
    *
-   * @throws SdkError `FogUnavailable` or `NodeUnavailable`. If it throws `SignerUnavailable`, the snapshot is still up
-   * to date, and `Balance.unverified` has the amount that may already have been spent.
+   * @param options A signal and a progress callback.
+   * @returns The account's balances and outputs at the synced block. It is also available as `wallet.snapshot`.
+   * @throws `FogUnavailable` if Fog is unreachable or returns an invalid response.
+   * @throws `NodeUnavailable` if no consensus node could be reached.
+   * @throws `SignerUnavailable` if the signer does not respond. `wallet.snapshot` is still up to date, and
+   * `Balance.unverified` has the amount that may already have been spent.
+   * @throws Any error from the store, or the signal's reason if `signal` aborts.
    * @example
    * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const snapshot = await wallet.sync({ signal: AbortSignal.timeout(30_000) });
    * console.log(formatAmount(snapshot.amounts().spendable));
    * ```
@@ -151,16 +208,24 @@ export abstract class AccountMethods {
 
   /**
    * Scans blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
-   * phrase. Returns a snapshot in which those funds are spendable. A complete scan also drops the outputs that its blocks
-   * lack, and checks spends again. The next call continues where this one stopped, even after a restart. It starts over
-   * if it is given the first block of a completed scan, or if that scan contradicted a known output.
-   * If the wallet reads the ledger itself, this is equivalent to `sync`.
+   * phrase.
    *
-   * @throws A retryable SdkError `FogUnavailable` if Fog does not have all of the consensus node's blocks yet, or any
-   * error from `PaymentAccess.networkState`.
-   * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
+   * A complete scan also drops the outputs that its blocks lack, and checks spends again. The next call continues where
+   * this one stopped, even after a restart. It starts over if it is given the first block of a completed scan, or if
+   * that scan contradicted a known output. If the wallet reads the ledger itself, this is equivalent to `sync`.
+   *
+   * @param options The first block to scan, a signal and a progress callback.
+   * @returns A snapshot in which the recovered funds are spendable.
+   * @throws `FogUnavailable` if Fog does not have all of the consensus node's blocks yet. The error is retryable.
+   * @throws `NodeUnavailable` if no consensus node could be reached.
+   * @throws `AbortError` if the wallet is closed.
+   * @throws Any error from `sync`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * if (wallet.snapshot.coverage.kind === "fogOnly") await wallet.recover({ onProgress: console.log });
    * ```
    */
@@ -173,12 +238,20 @@ export abstract class AccountMethods {
 
   /**
    * Searches for the subaddresses that `Snapshot.untrackedSubaddresses` reports, tracks those that it finds, and syncs.
-   * Returns their indexes. Over Fog, a subaddress that has received no change is seen only after `recover`.
    *
-   * @throws RangeError if `count` is invalid.
-   * @throws The same errors as `sync`, the signal's reason, or an `AbortError` if the wallet is closed.
+   * Over Fog, a subaddress that has received no change is seen only after `recover`.
+   *
+   * @param options The number of subaddresses to search, a signal and a progress callback.
+   * @returns The indexes of the subaddresses that were found.
+   * @throws `RangeError` if `count` is invalid.
+   * @throws `AbortError` if the wallet is closed.
+   * @throws Any error from `sync`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * if ((await wallet.sync()).untrackedSubaddresses.length > 0) await wallet.searchSubaddresses({ count: 100_000n });
    * ```
    */
@@ -199,8 +272,21 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Works like `sync`, but returns the block count instead of computing a snapshot. Intended for applications that use
-   * `watch`.
+   * Syncs like `sync`, but does not compute a snapshot.
+   *
+   * It is intended for applications that use `watch`.
+   *
+   * @param options A signal and a progress callback.
+   * @returns The block count to which the wallet is synced.
+   * @throws Any error from `sync`.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * console.log(`Synced ${await wallet.catchUp()} blocks`);
+   * ```
    */
   async catchUp(options: SyncOptions = {}): Promise<BlockCount> {
     await this.#core.syncAndCompare(options);
@@ -222,12 +308,19 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Yields snapshots, payment updates and connection events, and syncs the wallet while it is in use. It ends when the
-   * signal is aborted or the wallet is closed. A slow consumer receives only the latest event for each subject, such as
-   * a payment or a server.
+   * Yields snapshots, payment updates and connection events, and syncs the wallet while it is in use.
    *
+   * It ends when the signal is aborted or the wallet is closed. A slow consumer receives only the latest event for each
+   * subject, such as a payment or a server.
+   *
+   * @param options A signal that ends the loop, and the polling interval.
+   * @returns The events. An unreachable service is reported as the event `unreachable`, and the wallet keeps retrying.
    * @example
    * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * for await (const event of wallet.events()) {
    *   if (event.type === "snapshot") console.log(formatAmount(event.snapshot.amounts().total));
    *   if (event.type === "payment") console.log(event.payment.id, event.payment.status.state);
@@ -257,13 +350,22 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Checks a receipt from a payer. Receipts are untrusted input, so an invalid one returns a status instead of
-   * throwing. Payments to a subaddress are recognized only if the wallet tracks it. This method does not check who paid,
-   * or whether the receipt was presented before. For a receipt in a message, use `acceptReceipt`.
+   * Checks a receipt from a payer.
    *
-   * @throws SdkError The same errors as `sync`.
+   * Receipts are untrusted input, so an invalid one returns a status instead of throwing. Payments to a subaddress are
+   * recognized only if the wallet tracks it. This method does not check who paid, or whether the receipt was presented
+   * before. For a receipt in a message, use `acceptReceipt`.
+   *
+   * @param receipt The `bytes` or the `text` of a receipt from `payment.receipts`.
+   * @returns The receipt's state: `received`, `pending`, `expired` or `invalid`. Only `received` has an amount.
+   * @throws Any error from `sync`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const receiptBytes: Uint8Array;
+   *
    * const status = await wallet.verifyReceipt(receiptBytes);
    * if (status.state === "received") console.log("The payment has arrived");
    * ```
@@ -277,13 +379,23 @@ export abstract class AccountMethods {
 
   /**
    * Checks that a message's receipt is for a payment from its author, and records the message so that no other can
-   * announce the same payment. Returns the status as of the last sync, and syncs only if the store never has. Call it
-   * again with the same message for an update. An invalid receipt returns a status instead of throwing.
+   * announce the same payment.
    *
-   * @throws SdkError `InvalidPayment` if `from` or `messageId` is invalid or the wallet is view-only, and any error from
-   * the store or `sync`.
+   * Returns the status as of the last sync, and syncs only if the store never has. Call it again with the same message
+   * for an update. An invalid receipt returns a status instead of throwing.
+   *
+   * @param message The receipt, its author's address and the message's id.
+   * @returns The receipt's status. Only the state `received` is new money.
+   * @throws `InvalidPayment` if `from` or `messageId` is invalid, or the wallet is view-only.
+   * @throws Any error from the store or `sync`.
    * @example
    * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const recipient: string; // An address's printable code.
+   * declare const receiptBytes: Uint8Array;
+   *
    * const status = await wallet.acceptReceipt({ receipt: receiptBytes, from: recipient, messageId: "message-42" });
    * if (status.state === "received") console.log(formatAmount(status.amount));
    * ```
@@ -294,13 +406,21 @@ export abstract class AccountMethods {
 
   /**
    * Returns the terms of a request between the user and a contact, and whether it was paid in full as of the last sync.
+   *
    * For a contact's request, it also returns an idempotency key that is the same on all of the account's devices. An
    * invalid request returns a status instead of throwing.
    *
-   * @throws SdkError `InvalidPayment` if the contact's address is invalid or a view-only wallet would have to verify a
-   * sender, and any error from the store.
+   * @param message The request's code or URI, and the contact's address as either `from` or `to`.
+   * @returns The request's state, amount and note, and the total that has been paid.
+   * @throws `InvalidPayment` if the contact's address is invalid, or a view-only wallet would have to verify a sender.
+   * @throws Any error from the store.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const recipient: string; // An address's printable code.
+   *
    * const { code } = wallet.paymentRequest({ amount: "3.5 MOB" });
    * console.log((await wallet.checkRequest({ request: code, to: recipient })).state);
    * ```
@@ -325,22 +445,45 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Returns a proof that the account holds an output with a particular amount. The proof cannot be used to spend the
-   * output, and anyone can check it with `verifyReserve`.
+   * Returns a proof that the account holds an output with a particular amount.
+   *
+   * The proof cannot be used to spend the output, and anyone can check it with `verifyReserve`.
    *
    * @param publicKey The output's public key, 32 bytes.
-   * @throws SdkError `UnknownOutput`, and any error from `sync`.
+   * @returns The serialized proof.
+   * @throws `UnknownOutput` if the account has no unspent output with this public key.
+   * @throws `SpendKeyNeeded` if the wallet is view-only, even if it has a signer.
+   * @throws Any error from `sync`.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * const [output] = (await wallet.sync()).unspent;
+   * const proof = output && (await wallet.proveReserve(output.txOut.publicKey));
+   * ```
    */
   proveReserve(publicKey: Uint8Array): Promise<Uint8Array> {
     return proveReserve(this.#core.context, publicKey);
   }
 
   /**
-   * Creates a payment request. `snapshot.paidRequests()` lists the payments for it. Throws the same errors as
-   * `addressAt`.
+   * Creates a payment request as a printable code and a `mob:` URI.
    *
+   * `snapshot.paidRequests()` lists the payments for it.
+   *
+   * @param options The amount, the note and the receiving subaddress.
+   * @returns The request's id, code and URI. The wallet does not store the request, so save its id.
+   * @throws `AmountFormat` if `amount` is a string that `parseAmount` rejects.
+   * @throws `AccountError` if the note makes the request longer than about 2,000 bytes.
+   * @throws `RangeError` if `subaddress` is not an unsigned 64-bit integer.
    * @example
    * ```ts
+   * import { type OpenWallet, parseAmount } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const request = wallet.paymentRequest({ amount: parseAmount("3.5 MOB"), note: "Two coffees" });
    * console.log(request.uri); // Show this as a QR code, and save request.id with the order.
    * ```
@@ -355,8 +498,23 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Saves the synced state immediately. The wallet also saves the state automatically, every ten seconds while it
-   * changes and when the wallet is closed. Payments are always saved before they are submitted.
+   * Saves the synced state immediately.
+   *
+   * The wallet also saves the state automatically, every ten seconds while it changes and when the wallet is closed.
+   * Payments are always saved before they are submitted.
+   *
+   * @throws Any error from the store.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * // The browser may never resume a hidden page.
+   * document.addEventListener("visibilitychange", async () => {
+   *   if (document.hidden) await wallet.save();
+   * });
+   * ```
    */
   save(): Promise<void> {
     return this.#core.sync.save();

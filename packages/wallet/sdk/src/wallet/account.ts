@@ -7,9 +7,18 @@ import { type ViewKeys, viewAccountKeyOf } from "../signing/view-keys.ts";
 export type WalletAccount =
   /** A recovery phrase. */
   | string
-  | { readonly mnemonic: string; readonly accountIndex?: number }
+  | {
+      /** The recovery phrase, which usually has 24 English words. */
+      readonly mnemonic: string;
+      /** The index of the account to derive from the phrase. Defaults to 0. */
+      readonly accountIndex?: number;
+    }
   /** The 16 to 32 bytes of entropy that a recovery phrase encodes. */
-  | { readonly entropy: Uint8Array; readonly accountIndex?: number }
+  | {
+      readonly entropy: Uint8Array;
+      /** The index of the account to derive. Defaults to 0. */
+      readonly accountIndex?: number;
+    }
   /** The 32-byte root entropy of a legacy account, which predates recovery phrases. */
   | { readonly rootEntropy: Uint8Array }
   | AccountKey

@@ -5,6 +5,7 @@ import { type ScheduledWallet, SyncScheduler } from "../sync/schedule/sync-sched
 import type { EventHub, WalletEvent } from "./wallet-events.ts";
 
 export interface EventOptions {
+  /** Ends the loop over the events when it aborts. */
   readonly signal?: AbortSignal;
   /**
    * A fixed interval between network polls, in milliseconds. If it is `Infinity`, the wallet queries the network only

@@ -35,6 +35,10 @@ export interface PaymentPage {
 }
 
 export interface FoundPayment {
+  /**
+   * The payment that the match belongs to. Use its `outcome`, and not the attempt's state, to decide whether to pay
+   * again.
+   */
   readonly payment: Payment;
   /** The attempt that matches the query, or undefined if the match is a transaction that another device built. */
   readonly attempt: PaymentAttempt | undefined;
@@ -50,10 +54,19 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
-   * Returns the journal's entry for an idempotency key, or undefined if this store has none.
+   * Looks up a payment in this store by its idempotency key.
    *
+   * To find a payment that another device made, use `checkPayment`.
+   *
+   * @param id The idempotency key.
+   * @returns The payment, or undefined if this store has none.
+   * @throws Any error from the store.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const payment = await wallet.payment("order-42");
    * console.log(payment?.status.state ?? "not found");
    * ```
@@ -64,14 +77,22 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
-   * Returns the payment and attempt that a transaction, receipt, output or key image belongs to, or undefined if this
-   * store has none. If several attempts match, the confirmed one wins, and then one that can still be confirmed. The
-   * method does not sync.
+   * Finds the payment and attempt that a transaction, receipt, output or key image belongs to.
    *
-   * @throws SdkError `InvalidPayment` if the query is malformed.
+   * If several attempts match, the confirmed one wins, and then one that can still be confirmed. The method does not
+   * sync.
+   *
+   * @param query One of `tx`, `txHash`, `receipt`, `outputPublicKey` and `keyImage`.
+   * @returns The payment and its matching attempt, or undefined if this store has none.
+   * @throws `InvalidPayment` if the query is malformed.
    * @example
    * ```ts
-   * const found = await wallet.findPayment({ receipt: await readFile("receipt.bin") });
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const receiptBytes: Uint8Array;
+   *
+   * const found = await wallet.findPayment({ receipt: receiptBytes });
    * console.log(found?.payment.id, found?.payment.status.state);
    * ```
    */
@@ -83,13 +104,21 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
-   * Checks a `void` or `undecided` payment against the blocks that the wallet has synced, and returns the payment. It
-   * becomes `paid` if an equivalent transaction has paid its payees since, such as a retry on another device or one
+   * Checks a `void` or `undecided` payment against the blocks that the wallet has synced, and returns the payment.
+   *
+   * It becomes `paid` if an equivalent transaction has paid its payees since, such as a retry on another device or one
    * that a restored store does not contain. Nothing is sent. `sync` checks open payments automatically.
    *
-   * @throws SdkError `UnknownPayment`, and any error from `sync`.
+   * @param id The payment's idempotency key.
+   * @returns The payment with its current status.
+   * @throws `UnknownPayment` if the store has no such payment.
+   * @throws Any error from `sync`.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * await wallet.sync();
    * console.log((await wallet.reconcile("order-42")).status.state);
    * ```
@@ -174,12 +203,20 @@ export abstract class JournalMethods extends AccountMethods {
 
   /**
    * Reads a page of the payment journal, which lists every payment, gift, swap and merge that was made through this
-   * store. A payment is appended to the list when it ends or is first read, so resuming from a saved cursor never skips
-   * a payment. A listed payment's status can still change: see `onPayment`.
+   * store.
    *
-   * @throws RangeError if `after` or `limit` is not a non-negative integer.
+   * A payment is appended to the list when it ends or is first read, so resuming from a saved cursor never skips a
+   * payment. A listed payment's status can still change: see `onPayment`.
+   *
+   * @param options The cursor and the page size.
+   * @returns The payments and the cursor for the next page.
+   * @throws `RangeError` if `after` or `limit` is not a non-negative integer.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * let page = await wallet.payments();
    * while (page.payments.length > 0) {
    *   for (const { id, status } of page.payments) console.log(id, status.state);
@@ -196,14 +233,22 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
-   * Returns a page of the account's history as of the last sync, newest first. It lists only events in the ledger. For open
-   * and failed payments, see `openPayments` and `payments`.
+   * Returns a page of the account's history as of the last sync, newest first.
    *
-   * @throws SdkError `InvalidPayment` if a contact's address is invalid.
-   * @throws RangeError if `limit` or a cursor is invalid, or if both cursors are set. Network errors are possible only if a
-   * block must be downloaded to verify that an offer was taken.
+   * It lists only events in the ledger. For open and failed payments, see `openPayments` and `payments`.
+   *
+   * Network errors are possible only if a block must be downloaded to verify that an offer was taken.
+   *
+   * @param options The cursor, the page size and the contacts that name counterparties.
+   * @returns The entries and the cursor for the next page.
+   * @throws `InvalidPayment` if a contact's address is invalid.
+   * @throws `RangeError` if `limit` or a cursor is invalid, or if both cursors are set.
    * @example
    * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const { entries, cursor } = await wallet.history({ limit: 20 });
    * for (const { kind, amount, paymentId } of entries) console.log(kind, formatAmount(amount), paymentId);
    * if (cursor !== undefined) console.log(await wallet.history({ before: cursor }));
@@ -214,14 +259,21 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
-   * Calls `listener` synchronously whenever a payment's status or transaction changes. Errors thrown by the listener
-   * are ignored. Returns an unsubscribe function.
+   * Calls `listener` synchronously whenever a payment's status or transaction changes.
+   *
+   * Errors thrown by the listener are ignored.
    *
    * Changes made by other processes are reported when this process next reads the payment. If a payment has already
    * ended by the first read, it is not reported and appears only in `payments`.
    *
+   * @param listener The callback that receives the changed payment.
+   * @returns A function that unsubscribes the listener.
    * @example
    * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
    * const unsubscribe = wallet.onPayment(({ id, status }) => console.log(id, status.state));
    * await wallet.sync();
    * unsubscribe();
@@ -234,15 +286,28 @@ export abstract class JournalMethods extends AccountMethods {
   }
 
   /**
-   * Returns the payment's confirmed transaction, or its newest transaction if none has been confirmed. Returns
-   * undefined if another device built the transaction or if `discard` deleted it.
+   * Returns the payment's confirmed transaction, or its newest transaction if none has been confirmed.
    *
-   * @param options `attempt` is the id of one of the payment's `attempts`, to return that transaction instead.
-   * @throws SdkError `UnknownPayment` if there is no such payment or attempt.
+   * The transaction then counts as having left the wallet: see `discard`.
+   *
+   * @param id The payment's idempotency key.
+   * @param options The attempt whose transaction to return.
+   * @returns The signed or unsigned transaction, or undefined if another device built it or `discard` deleted it.
+   * @throws `UnknownPayment` if there is no such payment or attempt.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * const built = await wallet.transaction("order-42");
+   * console.log(`Expires at block ${built?.tombstoneBlock}`);
+   * ```
    */
   async transaction(
     id: string,
     options: {
+      /** The id of one of the payment's `attempts`, to return that transaction instead. */
       readonly attempt?: string | undefined;
       /** @internal Whether the caller never passes the transaction on, so that it does not leave the wallet. */
       readonly isPrivate?: boolean;

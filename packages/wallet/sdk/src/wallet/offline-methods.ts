@@ -31,16 +31,25 @@ export abstract class OfflineMethods extends JournalMethods {
   }
 
   /**
-   * Builds and stores a payment for an offline signer. Unless the wallet uses `softReservations`, the inputs are
-   * reserved until the payment is confirmed, expires or is discarded. Recipients cannot identify the sender, because
-   * sender memos require the spend key.
+   * Builds and stores a payment for an offline signer.
    *
-   * @throws SdkError `SpendKeyNeeded` if too few outputs are known to be unspent (see `keyImageRequest`), and the same
-   * errors as `pay`.
+   * Unless the wallet uses `softReservations`, the inputs are reserved until the payment is confirmed, expires or is
+   * discarded. Recipients cannot identify the sender, because sender memos require the spend key.
+   *
+   * @param to The recipient and the amount, or several of them, as for `pay`.
+   * @param options The options of `pay`, and the number of blocks until the payment expires.
+   * @returns The stored payment. A new one has the state `unsigned`.
+   * @throws `SpendKeyNeeded` if too few outputs are known to be unspent. See `keyImageRequest`.
+   * @throws Any error from `pay`.
    * @example
    * ```ts
-   * const payment = await wallet.prepareUnsigned({ to: recipient, amount: parseAmount("900 MOB") });
-   * await writeFile("unsigned.json", await payment.signingRequest());
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const recipient: string; // An address's printable code.
+   *
+   * const payment = await wallet.prepareUnsigned({ to: recipient, amount: "900 MOB" });
+   * const request = await payment.signingRequest(); // Take this JSON file to the signer.
    * ```
    */
   async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
@@ -54,12 +63,22 @@ export abstract class OfflineMethods extends JournalMethods {
   }
 
   /**
-   * Verifies and stores an offline signer's response to `Payment.signingRequest`. The payment can then be submitted.
+   * Verifies and stores an offline signer's response to `Payment.signingRequest`.
    *
-   * @throws SdkError `ForeignAnswer`.
+   * The payment can then be submitted.
+   *
+   * @param file The contents of the signer's JSON file.
+   * @returns The signed payment, to pass to `submit`.
+   * @throws `ForeignAnswer` if the file does not match one of this wallet's signing requests.
+   * @throws `NodeUnavailable` if no consensus node could be reached.
    * @example
    * ```ts
-   * const payment = await wallet.acceptSigned(await readFile("signed.json", "utf8"));
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const signerResponse: string; // The signer's JSON file.
+   *
+   * const payment = await wallet.acceptSigned(signerResponse);
    * await wallet.submit(payment);
    * ```
    */
@@ -68,8 +87,18 @@ export abstract class OfflineMethods extends JournalMethods {
   }
 
   /**
-   * Returns a JSON file that requests the missing key images from `mobilecoin signer sync-txos` or full-service's
-   * signer. Returns undefined if no key images are missing.
+   * Creates a request for the missing key images, for `mobilecoin signer sync-txos` or full-service's signer.
+   *
+   * @returns The contents of a JSON file, or undefined if no key images are missing.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * const request = await wallet.keyImageRequest();
+   * if (request !== undefined) console.log(request); // Take this JSON file to the signer.
+   * ```
    */
   keyImageRequest(): Promise<string | undefined> {
     return requestKeyImages(this.#core.context);
@@ -78,7 +107,19 @@ export abstract class OfflineMethods extends JournalMethods {
   /**
    * Stores an offline signer's response to `keyImageRequest`.
    *
-   * @throws SdkError `ForeignAnswer`, `FogUnavailable`.
+   * @param file The contents of the signer's JSON file.
+   * @returns The snapshot, whose balances now include the verified outputs that are unspent.
+   * @throws `ForeignAnswer` if the file does not match this account's outputs.
+   * @throws `FogUnavailable` if Fog is unreachable or returns an invalid response.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const signerResponse: string; // The signer's JSON file.
+   *
+   * const { balances } = await wallet.acceptKeyImages(signerResponse);
+   * ```
    */
   async acceptKeyImages(file: string): Promise<Snapshot> {
     const { account, source } = this.#core.options;
@@ -87,32 +128,71 @@ export abstract class OfflineMethods extends JournalMethods {
   }
 
   /**
-   * Returns the JSON file that `parseViewKeys` or full-service needs to watch this account. The file cannot be used to
-   * spend, but it reveals the balance and the history. After a sync, it also includes the first block that a watcher
-   * has to scan.
+   * Returns the JSON file that `parseViewKeys` or full-service needs to watch this account.
    *
-   * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift is claimed or
-   * cancelled. Do not share this file if the account has created or will create gifts.
+   * The file cannot be used to spend, but it reveals the balance and the history. After a sync, it also includes the
+   * first block that a watcher has to scan.
    *
-   * @throws SdkError `SpendKeyNeeded`.
+   * Anyone who has both a gift code and the account's view key can compute the account's spend key, even after the gift
+   * is claimed or cancelled. Do not share this file if the account has created or will create gifts.
+   *
+   * @returns The contents of the file.
+   * @throws `SpendKeyNeeded` if the wallet is view-only.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * await wallet.sync();
+   * const viewKeys = wallet.viewKeysFile(); // Keep this JSON file private.
+   * ```
    */
   viewKeysFile(): string {
     return viewKeysFileOf(this.#core.options.account, this.#core.options.source.outputs);
   }
 
   /**
-   * Parses a request file and returns its details for the user to review. A view-only wallet creates the file with
-   * `keyImageRequest` or `Payment.signingRequest`. This method works offline.
+   * Parses a request file and returns its details for the user to review.
    *
-   * @throws SdkError `ForeignRequest`, `SpendKeyNeeded`.
+   * A view-only wallet creates the file with `keyImageRequest` or `Payment.signingRequest`. This method works offline.
+   *
+   * @param file The contents of the request's JSON file.
+   * @returns The details to show before you call `fulfillSignerRequest`.
+   * @throws `ForeignRequest` if the file is not a signer request, or is for a different account.
+   * @throws `SpendKeyNeeded` if this wallet is view-only.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const signerRequest: string; // The view-only wallet's JSON file.
+   *
+   * console.log(wallet.readSignerRequest(signerRequest));
+   * ```
    */
   readSignerRequest(file: string): SignerRequest {
     return readSignerRequest(this.#core.options.account, file);
   }
 
   /**
-   * Fulfills a view-only wallet's request by signing its transaction or computing its key images, and returns the
-   * response file. Throws the same errors as `readSignerRequest`.
+   * Fulfills a view-only wallet's request by signing its transaction or computing its key images.
+   *
+   * Let the user review the result of `readSignerRequest` first.
+   *
+   * @param file The contents of the request's JSON file.
+   * @returns The contents of the response file, for `acceptSigned` or `acceptKeyImages`.
+   * @throws Any error from `readSignerRequest`.
+   * @example
+   * ```ts
+   * import type { OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   * declare const signerRequest: string; // The view-only wallet's JSON file.
+   *
+   * console.log(wallet.readSignerRequest(signerRequest));
+   * if (confirm("Sign this request?")) console.log(wallet.fulfillSignerRequest(signerRequest));
+   * ```
    */
   fulfillSignerRequest(file: string): string {
     return answerSignerRequest(this.#core.options.account, file, this.#core.options.random);

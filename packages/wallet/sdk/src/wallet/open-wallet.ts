@@ -19,17 +19,26 @@ import { restoreWallet } from "./restore-wallet.ts";
 import { EventHub } from "./wallet-events.ts";
 
 export interface OpenWalletOptions {
+  /**
+   * The account's keys: a recovery phrase, `{ mnemonic, accountIndex }`, `{ entropy }` (BIP 39), `{ rootEntropy }`
+   * (legacy accounts), an `AccountKey`, or the result of `parseViewKeys` for a view-only wallet.
+   */
   readonly account: WalletAccount;
   /** A network description such as `mainnet`, or an existing connection, which the caller must close. */
   readonly network: Network | FogAccess | LedgerAccess;
   /**
-   * The store for the wallet's synced state and payments. A store holds the data of one network. Defaults to an
-   * in-memory store. The caller must close the store.
+   * The store for the wallet's synced state and payments, such as `fileStore(directory)` or `indexedDbStore(name)`. Its
+   * contents are encrypted. Use a separate store for each network, and close it yourself. Defaults to an in-memory
+   * store, with which the wallet syncs from scratch each time.
    */
   readonly store?: Store;
-  /** The connection options, used if `network` is a description. */
+  /** The credentials and transport options. They apply only if `network` is a description. */
   readonly connect?: ConnectOptions;
-  /** The subaddresses to track in addition to the default one. See `WalletOptions`. */
+  /**
+   * The subaddresses to track in addition to the default one, as indexes or as ranges `{ from, to }` that exclude `to`.
+   * Over Fog, a range can have at most 1,000 indexes. Otherwise, a range of 100,000 costs about two seconds of CPU
+   * time, once, when an output matches none of the standard subaddresses.
+   */
   readonly subaddresses?: Iterable<Subaddresses>;
   /** @internal The subaddresses that the caller stores instead of the wallet. */
   readonly external?: ExternalSubaddresses;
@@ -40,6 +49,10 @@ export interface OpenWalletOptions {
    * caller must then call `recover` whenever there are spend checks.
    */
   readonly scansInBackground?: boolean | undefined;
+  /**
+   * The number of consecutive subaddresses to track automatically, from index 0 and after each subaddress that has
+   * received a payment. Defaults to 100, or to 0 over Fog.
+   */
   readonly gapLimit?: bigint;
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
@@ -63,7 +76,7 @@ export interface OpenWalletOptions {
   readonly history?: "full" | "paged";
   /** @internal The number of entries per chunk of a paged history. Simulations lower it, so that short histories are paged. */
   readonly historyChunkSize?: number;
-  /** The number of blocks after which a payment expires. */
+  /** The number of blocks after which a payment expires. Defaults to 50. */
   readonly tombstoneDistance?: bigint;
   /**
    * Whether prepared and unsigned payments hold only a soft reservation on their inputs. Coin selection then prefers
@@ -97,21 +110,36 @@ export interface OpenWalletOptions {
    * An external signer, which is used instead of the account's spend key. It lets a view-only account send payments.
    */
   readonly signer?: TransactionSigner;
+  /**
+   * The source of random bytes, for tests. Defaults to the system's secure generator. A predictable source can lose
+   * funds and privacy.
+   */
   readonly random?: RandomBytes;
+  /** The source of time and timers, for tests. Defaults to the system clock. */
   readonly clock?: Clock;
 }
 
 /**
- * Opens an account's wallet. The stored state is available immediately, and pending payments are tracked until they
- * finish. If no payments are pending, the wallet does not contact the network until a call requires it.
+ * Opens an account's wallet.
  *
- * @throws AccountError if the recovery phrase is invalid. SdkError `SpendKeyNeeded` if the account is view-only and the
- * network does not serve blocks. TypeError if a key, connection or signer comes from another copy of the SDK.
- * Also throws the same errors as the store and `connectNetwork`.
+ * The stored state is available immediately, and pending payments are tracked until they finish. If no payments are
+ * pending, the wallet does not contact the network until a call requires it.
+ *
+ * @param options The account, its network and its store.
+ * @returns The open wallet. Call `close` when you have finished with it, or declare it with `await using`.
+ * @throws `AccountError` if the recovery phrase is invalid.
+ * @throws `SpendKeyNeeded` if the account is view-only and the network does not serve blocks.
+ * @throws `StoreUnavailable` if the store cannot be opened or read.
+ * @throws `StoreDamaged` if the store has a corrupt record that cannot be rebuilt from the network.
+ * @throws `StoreTooNew` if a newer version of the SDK wrote the store.
+ * @throws `TypeError` if a key, connection or signer comes from another copy of the SDK.
+ * @throws Any error from connecting to `network` with the options in `connect`.
  * @example
  * ```ts
- * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk";
- * import { fileStore } from "mobilecoin-ts/sdk/files";
+ * import { formatAmount, openWallet, testnet } from "@mobilecoin-ts/client";
+ * import { fileStore } from "@mobilecoin-ts/client/files";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: fileStore("./wallet") });
  * const snapshot = await wallet.sync();

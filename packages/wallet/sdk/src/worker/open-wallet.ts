@@ -10,13 +10,17 @@ import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-walle
 import { closed, walletBehind } from "./wallet-behind.ts";
 
 /**
- * Opens a wallet in a web worker, so that cryptography never blocks the page. The result has the methods of
- * `OpenWallet`, but they return promises: see `PageWallet`.
+ * Opens a wallet in a web worker, so that cryptography never blocks the page.
  *
- * @throws SdkError `WorkerUnavailable`, or any error that the SDK's `openWallet` throws in the worker.
+ * @param options The account, its network and the name of its IndexedDB database.
+ * @returns The wallet. It has the methods of `OpenWallet`, but they return promises: see `PageWallet`.
+ * @throws `WorkerUnavailable` if the worker fails to start, for example because of the page's Content Security Policy.
+ * @throws Any error that the main entry point's `openWallet` throws in the worker.
  * @example
  * ```ts
- * import { formatAmount, openWallet, testnet } from "mobilecoin-ts/sdk/worker";
+ * import { formatAmount, openWallet, testnet } from "@mobilecoin-ts/client/worker";
+ *
+ * declare const mnemonic: string; // The recovery phrase.
  *
  * // `store` is the name of an IndexedDB database.
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: "wallet" });
@@ -44,17 +48,22 @@ export async function openWallet({
 }
 
 /**
- * Verifies a signed network description in a web worker. Returns whichever of `network`, the stored file and
- * `signedFile` has the latest `asOf`. Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
+ * Verifies a signed network description in a web worker.
+ *
+ * Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
  *
  * @param network The description that is built into the app, or the URL of a devnet.
  * @param signedFile The downloaded file, or undefined to use only the stored one.
  * @param keys The pinned Ed25519 public keys, 32 bytes each.
- * @throws SdkError `InvalidNetwork` if `signedFile` is malformed. `NetworkNotTrusted` if no pinned key signed it, it is
- * for a different chain, or it has expired. Also throws `WorkerUnavailable` and the store's errors.
+ * @param options The store for the accepted file, the worker, and the time against which the expiry date is checked.
+ * @returns Whichever of `network`, the stored file and `signedFile` has the latest `asOf`.
+ * @throws `InvalidNetwork` if `signedFile` is malformed.
+ * @throws `NetworkNotTrusted` if no pinned key signed the file, it is for a different chain, or it has expired.
+ * @throws `WorkerUnavailable` if the worker fails to start.
+ * @throws Any error from the store.
  * @example
  * ```ts
- * import { mainnet, updatedNetwork } from "mobilecoin-ts/sdk/worker";
+ * import { mainnet, updatedNetwork } from "@mobilecoin-ts/client/worker";
  *
  * function loadNetwork(download: Promise<string>, key: Uint8Array) {
  *   const apply = (file?: string) => updatedNetwork(mainnet, file, [key], { store: "network" });

@@ -9,10 +9,22 @@ import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
  * the worker and return promises.
  */
 export class PageSnapshot {
+  /**
+   * The block count to which the wallet was synced. The snapshot reflects the ledger through block `blockCount - 1`.
+   */
   readonly blockCount: Snapshot["blockCount"];
+  /** How far the snapshot and the wallet's services are behind the network. */
   readonly freshness: Freshness;
+  /**
+   * Which of the account's incoming payments this snapshot includes. Check it before presenting a zero balance as
+   * final.
+   */
   readonly coverage: Snapshot["coverage"];
+  /**
+   * The hex spend public keys of subaddresses that are in use but not tracked. See `Snapshot.untrackedSubaddresses`.
+   */
   readonly untrackedSubaddresses: Snapshot["untrackedSubaddresses"];
+  /** The balances in smallest units, by token id. */
   readonly balances: Snapshot["balances"];
   readonly #remote: ReceivedSnapshot;
 

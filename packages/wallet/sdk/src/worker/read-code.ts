@@ -9,7 +9,12 @@ import {
 export type ReadCode =
   /** `addressHash` is the 16-byte short address hash by which memos identify an address. */
   | { readonly kind: "publicAddress"; readonly address: PublicAddress; readonly addressHash: Uint8Array }
-  | { readonly kind: "paymentRequest"; readonly request: PaymentRequest; readonly addressHash: Uint8Array }
+  | {
+      readonly kind: "paymentRequest";
+      /** The address to pay, with the requested amount, note and id. */
+      readonly request: PaymentRequest;
+      readonly addressHash: Uint8Array;
+    }
   /** A gift code or a legacy transfer code. Use `gifts.inspect` to get its amount. */
   | { readonly kind: "gift" }
   /** An empty code, or one that a newer version created. */

@@ -3,6 +3,7 @@ import type { Snapshot } from "../account/snapshot.ts";
 
 /** An output as the page receives it. It omits the amount commitment's blinding factor. */
 export interface PageTxOut extends Omit<WalletTxOut, "amount"> {
+  /** The decrypted value in smallest units, with its token. */
   readonly amount: Pick<WalletTxOut["amount"], "value" | "tokenId">;
 }
 

@@ -36,8 +36,9 @@ type Fields = Readonly<Record<string, unknown>>;
  * accounts, the page can pass an arbitrary account identifier as `account`, and never has access to the keys.
  * @example
  * ```ts
- * // wallet-worker.ts. In the page, pass this worker to openWallet as `worker`.
  * import { serveWallets } from "mobilecoin-ts/sdk/worker/serve";
+ *
+ * // wallet-worker.ts. In the page, pass this worker to openWallet as `worker`.
  *
  * serveWallets();
  * ```

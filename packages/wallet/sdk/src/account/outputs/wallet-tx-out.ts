@@ -16,12 +16,17 @@ import { compactTxOut } from "./compact-tx-out.ts";
 
 /** An output that belongs to the wallet's account. */
 export interface WalletTxOut {
+  /** The output as it appears in the ledger. Its `publicKey` identifies it. */
   readonly txOut: TxOut;
   /** The output's index among all outputs in the ledger. */
   readonly globalIndex: bigint;
+  /** The index of the block that created the output. */
   readonly blockIndex: BlockIndex;
+  /** The timestamp of that block in Unix seconds, if known. */
   readonly receivedAt: bigint | undefined;
+  /** The subaddress that owns the output. Index 0 is the default address. */
   readonly subaddressIndex: bigint;
+  /** The decrypted value in smallest units, with its token and blinding factor. */
   readonly amount: UnmaskedAmount;
   /** The 32-byte key image, which appears in the block that spends this output. */
   readonly keyImage: Uint8Array;
@@ -29,7 +34,7 @@ export interface WalletTxOut {
   readonly memo: Memo | undefined;
   /** The memo's 66 bytes, for checking a sender's MAC. */
   readonly memoPayload: Uint8Array;
-  /** The index of the block that spent the output. */
+  /** The index of the block that spent the output, or undefined if it is unspent. */
   readonly spentIn: bigint | undefined;
   /** The timestamp of the spending block in Unix seconds, if known. */
   readonly spentAt?: bigint | undefined;

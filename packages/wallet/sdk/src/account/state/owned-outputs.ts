@@ -20,11 +20,23 @@ import { SpendChecks } from "./spend-checks.ts";
 
 /** An account's output in its current state. */
 export type AccountOutput =
-  | { readonly state: "owned"; readonly output: WalletTxOut }
+  | {
+      readonly state: "owned";
+      /** The output with its key image. `spentIn` is set once it is spent. */
+      readonly output: WalletTxOut;
+    }
   /** The output's key image is unknown, so the wallet cannot tell whether the output has been spent. */
-  | { readonly state: "unverified"; readonly output: UnverifiedTxOut }
+  | {
+      readonly state: "unverified";
+      /** The output, without a key image. */
+      readonly output: UnverifiedTxOut;
+    }
   /** The output belongs to a subaddress that the wallet does not track. */
-  | { readonly state: "unclaimed"; readonly output: FoundTxOut };
+  | {
+      readonly state: "unclaimed";
+      /** The output as it was found by the view key. */
+      readonly output: FoundTxOut;
+    };
 
 /** The part of the stored state that all sources share. */
 export interface StoredOutputs {

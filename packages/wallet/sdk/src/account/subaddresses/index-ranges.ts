@@ -1,6 +1,8 @@
 /** The integers from `from` to `to - 1`. */
 export interface IndexRange {
+  /** The first index in the range. */
   readonly from: bigint;
+  /** The index after the last one in the range. */
   readonly to: bigint;
 }
 

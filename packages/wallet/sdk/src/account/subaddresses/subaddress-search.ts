@@ -8,8 +8,15 @@ const DEFAULT_COUNT = 1_000_000n;
 export interface SubaddressSearchOptions {
   /** The number of subaddresses to search, from index 0. Defaults to 1,000,000. */
   readonly count?: bigint | undefined;
+  /** Aborts the search, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  readonly onProgress?: (progress: { readonly subaddresses: bigint; readonly of: bigint }) => void;
+  /** Called as the search advances. */
+  readonly onProgress?: (progress: {
+    /** The number of subaddresses searched so far. */
+    readonly subaddresses: bigint;
+    /** The value of `count`. */
+    readonly of: bigint;
+  }) => void;
 }
 
 /** Yields the index of each of these spend public keys that it finds. It stops once it has found them all. */

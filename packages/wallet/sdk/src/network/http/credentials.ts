@@ -4,7 +4,9 @@ import { basicAuthorization } from "@mobilecoin-ts/wire";
 
 /** The credentials that an operator issued to the app or the user for a service. */
 export interface Credentials {
+  /** The user name for HTTP Basic authentication, as issued by the service's operator. */
   readonly username: string;
+  /** The password or token that the operator issued for `username`. */
   readonly password: string;
 }
 

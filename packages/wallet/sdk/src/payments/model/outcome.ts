@@ -16,6 +16,7 @@ export type PaymentOutcome = "paid" | "unknown" | "unpaid";
 
 /** What an error means for the payment of the call that threw it. */
 export interface ErrorOutcome {
+  /** `unpaid` if the payment cannot land unless it is requested again. With `unknown`, retry only with the same key. */
   readonly outcome: PaymentOutcome;
   /** The payment's id, with which a retry cannot pay twice. It is undefined if the call failed before it had one. */
   readonly idempotencyKey: string | undefined;
@@ -36,13 +37,19 @@ function getAttached(): WeakMap<object, ErrorOutcome> {
 }
 
 /**
- * Returns what the error of a spending call, or of `Payment.confirmed`, means for its payment. The outcome is `unknown`
- * if the error does not show it. An `SdkError` from an `OpenWallet` also has both fields in its `data`. It also accepts a
- * `ServiceClientError` from a withdrawal.
+ * Returns what the error of a spending call, or of `Payment.confirmed`, means for its payment.
  *
+ * The outcome is `unknown` if the error does not show it. An `SdkError` from an `OpenWallet` also has both fields in
+ * its `data`. It also accepts a `ServiceClientError` from a withdrawal.
+ *
+ * @param error The value that the call threw.
+ * @returns The outcome, and the idempotency key with which to retry.
  * @example
  * ```ts
- * import { parseAmount, readOutcome } from "mobilecoin-ts/sdk";
+ * import { type OpenWallet, parseAmount, readOutcome } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
+ * declare const recipient: string; // An address's printable code.
  *
  * const idempotencyKey = "order-42";
  * try {

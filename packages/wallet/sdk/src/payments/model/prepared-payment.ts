@@ -24,10 +24,13 @@ export interface PaymentOptions extends FeeOptions {
 
 /** A payment that is built and signed, but not yet proposed. */
 export interface PreparedPayment {
+  /** The signed transaction. Anyone who has it can submit it until it expires. */
   readonly tx: Tx;
   /** The transaction hash, 32 bytes. */
   readonly txHash: Uint8Array;
+  /** The transaction's fee in smallest units. */
   readonly fee: bigint;
+  /** The index of the block at which the transaction expires. Only earlier blocks can contain it. */
   readonly tombstoneBlock: bigint;
   /** The 32-byte public key that identifies the recipient's output in the ledger. */
   readonly outputPublicKey: Uint8Array;
@@ -55,10 +58,14 @@ export interface SubmitOptions extends WaitOptions {
 }
 
 export interface WaitOptions {
+  /** Stops the wait, but not the payment, which can still land. The call rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** The interval at which the ledger is polled, in milliseconds. */
+  /** The interval at which the ledger is polled, in milliseconds. Defaults to 500 over Fog. */
   readonly pollInterval?: number;
-  /** The time in milliseconds after which an unconfirmed payment is proposed again, in case its node has crashed. */
+  /**
+   * The time in milliseconds after which an unconfirmed payment is proposed again, in case its node has crashed.
+   * Defaults to 5,000.
+   */
   readonly resubmitInterval?: number;
   /** Called with the error whenever a proposal or a ledger read is retried. */
   readonly onRetry?: (reason: unknown) => void;

@@ -1,19 +1,24 @@
 // The worker and React Native entry points export this module, so it must not import cryptography.
 
 /**
- * Returns a new idempotency key: `random_` followed by 32 random hex digits. Store the key before you pay, and use it
- * for every retry of that payment.
+ * Returns a new idempotency key: `random_` followed by 32 random hex digits.
+ *
+ * Store the key before you pay, and use it for every retry of that payment.
  *
  * A payment with such a key has only the usual outputs, one for each payee and one for the change. A key in any other
  * format, including a UUID, adds an output that anyone can count on the public ledger.
  *
+ * @returns The key to pass as `idempotencyKey`.
  * @example
  * ```ts
- * import { createIdempotencyKey } from "mobilecoin-ts/sdk";
+ * import { createIdempotencyKey, type OpenWallet } from "@mobilecoin-ts/client";
+ *
+ * declare const wallet: OpenWallet;
+ * declare const recipient: string; // An address's printable code.
  *
  * const idempotencyKey = createIdempotencyKey();
- * await writeFile("order-42.key", idempotencyKey);
- * await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") }, { idempotencyKey });
+ * localStorage.setItem("order-42", idempotencyKey); // Store the key before you pay.
+ * await wallet.pay({ to: recipient, amount: "12.5 MOB" }, { idempotencyKey });
  * ```
  */
 export function createIdempotencyKey(): string {

@@ -5,7 +5,9 @@ import type { PreparedPayment } from "./prepared-payment.ts";
 /** A payment that is built but not signed yet. */
 export interface UnsignedPayment
   extends Pick<PreparedPayment, "fee" | "outputPublicKey" | "confirmationNumber"> {
+  /** The transaction without its signature, with the data that a signer needs. */
   readonly unsigned: UnsignedTx;
+  /** The index of the block at which the transaction expires. Only earlier blocks can contain it. */
   readonly tombstoneBlock: BlockIndex;
   /** The public keys of the account's outputs that the payment spends, 32 bytes each. */
   readonly inputs: readonly Uint8Array[];
