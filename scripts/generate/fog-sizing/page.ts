@@ -168,7 +168,7 @@ function buildOutputMemory(): Table {
     [
       "Output map capacity",
       ...ordinary.map(formatCount),
-      `${formatCount(MAX_OUTPUT_CAPACITY)} (the maximum)`,
+      `${formatCount(MAX_OUTPUT_CAPACITY)} (maximum)`,
     ],
     [
       "Bytes per unit of capacity",
