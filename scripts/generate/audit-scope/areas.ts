@@ -125,7 +125,7 @@ export const SCOPE: Scope = {
     },
     {
       name: "Sync and the app API",
-      risk: "miss funds, misread an amount, or identify a wallet",
+      risk: "miss funds, misread an amount, or expose a wallet or its keys",
       directories: ["packages/protocol/fog", "packages/wallet/sdk", "packages/wallet/client"],
       checks: {
         "Balance scenarios": "conformance/fog-balance.test.ts",
