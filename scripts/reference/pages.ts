@@ -64,6 +64,8 @@ export const PAGE_GROUPS = [
 
 export type PagePath = (typeof PAGE_GROUPS)[number]["pages"][number]["path"];
 
+export const PAGES: readonly ReferencePage[] = PAGE_GROUPS.flatMap<ReferencePage>(({ pages }) => pages);
+
 export interface EntryPoint {
   /** The path in `docs/sdk/api` of the index of the entry point's names. */
   readonly path: string;

@@ -1,71 +1,125 @@
-/** Orders the reference by task, with the names and members that most apps use first. */
-import { type DeclarationReflection, ReflectionCategory, ReflectionKind } from "typedoc";
+/** Assigns each name to a page, and puts the names that most apps use first. */
+import type { EntryPoint, PagePath } from "./pages.ts";
 
-/** The sections of a page, in order. An export belongs to the first one whose pattern matches its name. */
-const TASKS: readonly (readonly [title: string, names: RegExp])[] = [
-  ["Open a wallet", /^open.*Wallet|PageWallet|NativeWallet|^Wallet(Account|Host|Engine)|^generateMnemonic/i],
-  ["Read the balance", /Snapshot|^(Balance|Freshness|SyncOptions|EventOptions|WalletEvent|AccountOutput)$/],
-  ["Receive payments", /PaymentRequest|RequestedPayment|Receipt|TestFunds|^(Subaddresses|IndexRange)$/],
+type Rules = readonly (readonly [page: PagePath, names: RegExp])[];
+
+/** An export belongs to the first page whose pattern matches its name. */
+const EXPORT_RULES: Rules = [
+  ["tasks/open-wallet.md", /^openWallet|^WalletAccount/i],
   [
-    "Send payments",
-    /^Pay(?!mentAccess|mentReads)|Payment$|IdempotencyKey|^(read|Error)Outcome|^(Quote|MaxSpendable|FeeLimit|FeeOptions|PaidOutput|Merge)|^(Cancel|Fee|Submit|Sweep|Wait|Memo)Options/,
+    "tasks/balance.md",
+    /Snapshot|^(Balance|Freshness|SyncOptions|EventOptions|WalletEvent|AccountOutput|WalletTxOut)$/,
   ],
-  ["Parse and format amounts", /Amount|^Token$/],
-  ["Read the history", /History|Activity|Counterparty/i],
-  ["Handle errors", /Error|Failure/],
-  ["Send gifts and swap tokens", /Gift|Swap|Offer|Claim|Reserve|[tT]ransfer/],
-  ["Store a wallet", /Store|Sqlite/],
   [
-    "Connect to a network",
-    /Network(?!State)|LOCAL_NETWORK|^(main|test)net|^connect|Credentials|Transport|Enclave|^ServiceName/i,
+    "tasks/receive.md",
+    /PaymentRequest|RequestedPayment|Receipt|RequestMessage|TestFunds|^(Subaddresses|IndexRange)$/,
   ],
-  ["Recover funds", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],
-  ["Sign without the spend key", /Signer|Unsigned|ViewKeys|Unverified/],
-  ["Read and write key files", /KeyFile|PubFile/],
-  ["Create and restore keys", /Mnemonic|AccountKey(?!sOf)|PrivateKeys|RootIdentity/i],
-  ["Share addresses", /(?<!FogOf)Address|Printable/i],
-  ["Low-level building blocks", /./],
+  ["tasks/offline-signing.md", /Signer|Unsigned|ViewKeys|Unverified/],
+  ["tasks/handle-errors.md", /Error|Failure|^(read|Payment)Outcome/],
+  [
+    "tasks/low-level-network.md",
+    /Access$|PaymentReads|^Consensus|Propose|Prefetch|NetworkState|NetworkConnection|LastBlock|Ledger|(Proven|Found)TxOut|OutputLookup|^FogOf|^fogKeys/,
+  ],
+  [
+    "tasks/track.md",
+    /^(Found|Submitted)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms)|^(PaidOutput|CancelOptions|WaitOptions)/,
+  ],
+  [
+    "tasks/send.md",
+    /^Pay|Payment$|IdempotencyKey|^(Quote|MaxSpendable|Fee|Merge)|^(Submit|Sweep|Memo)Options/,
+  ],
+  ["tasks/amounts.md", /Amount|^Token$/],
+  ["tasks/history.md", /History|Activity|Counterparty/i],
+  ["tasks/gifts.md", /Gift|Swap|Offer|Claim|Reserve|[tT]ransfer/],
+  ["tasks/stores.md", /Store(?!Access|Name|dRecord)|Password/],
+  ["tasks/networks.md", /Network|^(main|test)net|^connect|Credentials|Transport|Enclave|^ServiceName/i],
+  ["tasks/recover.md", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],
+  ["tasks/key-files.md", /KeyFile|PubFile/],
+  ["tasks/keys.md", /Mnemonic|AccountKey(?!sOf)|PrivateKeys|RootIdentity/i],
+  ["tasks/addresses.md", /Address|Printable/i],
 ];
 
-/** A page with at most this many exports covers a single task, so it has no sections. */
-const SHORT_PAGE = 24;
+const SERVICE_RULES: Rules = [
+  ["service/accounts.md", /^Account/i],
+  ["service/addresses.md", /^Address/i],
+  ["service/invoices.md", /^Invoice/i],
+  ["service/deposits.md", /^Deposit/i],
+  ["service/withdrawals.md", /^(Withdrawal|Settle|Sweep|TransactionLog)/i],
+  ["service/statements.md", /^Statement/i],
+  ["service/webhooks.md", /Webhook/i],
+];
 
-/** The exports and members that precede all others, in order. */
-const EVERYDAY = `
-  openWallet OpenWalletOptions OpenWallet PageWallet generateMnemonic Snapshot Payee PayOptions Payment
-  parseAmount formatAmount SdkError HistoryEntry localNetwork mainnet testnet fileStore indexedDbStore memoryStore AccountKey ledgerSigner
-  useWallet useBalance useHistory usePayment createServiceClient ServiceClient verifyWebhook
-  address snapshot sync events pay history paymentRequest addressAt quote prepare submit confirmed amounts balance close`
+/** The wallet's methods are on the pages of their tasks. */
+const WALLET_METHOD_RULES: Rules = [
+  ["tasks/open-wallet.md", /^(close|save|store|warmUp|\[.*)$/],
+  ["tasks/balance.md", /^(sync|events|catchUp|watch)$/],
+  ["tasks/offline-signing.md", /Sign|Unsigned|KeyImage|viewKeys/i],
+  [
+    "tasks/receive.md",
+    /^(paymentRequest|addressAt|trackSubaddresses|lookAt|receivedOutputs|checkRequest)$|Receipt/,
+  ],
+  ["tasks/send.md", /^(pay|quote|prepare|submit|maxSpendable|merge|minimumFee|sweep)$/],
+  ["tasks/track.md", /Payment|^(cancel|discard|adopt|resume|reconcile|transaction)$/i],
+  ["tasks/history.md", /^history$/],
+  ["tasks/gifts.md", /Reserve/],
+  ["tasks/recover.md", /^(recover|searchSubaddresses)$/],
+];
+
+/** The page of the names that only a platform's entry point exports. */
+const PLATFORM_RULES: Rules = [
+  ["tasks/react.md", /\/react$/],
+  ["tasks/worker.md", /\/worker$/],
+  ["tasks/react-native.md", /\/react-native$/],
+  ["tasks/ledger-device.md", /\/ledger-device$/],
+  ["tasks/node.md", /sdk\/(files|proxy)$/],
+];
+
+/** The calls that precede all others, in order. Each must have an example. */
+export const EVERYDAY_CALLS = `
+  openWallet wallet.close generateMnemonic wallet.sync wallet.events snapshot.amounts snapshot.balance
+  wallet.paymentRequest wallet.addressAt snapshot.paidRequests requestTestFunds
+  wallet.pay wallet.quote wallet.maxSpendable wallet.sweep wallet.prepare wallet.submit createIdempotencyKey
+  payment.confirmed wallet.findPayment wallet.payments wallet.cancel wallet.history
+  parseAmount formatAmount describeError readOutcome gifts.create gifts.claim
+  localNetwork fileStore indexedDbStore memoryStore readPrintable
+  useWallet useBalance useHistory usePayment
+  createServiceClient service.follow accounts.create accounts.get addresses.assign invoices.create invoices.get
+  deposits.list withdrawals.settle withdrawals.create statements.get webhooks.create verifyWebhook`
   .trim()
   .split(/\s+/);
 
-function rank({ name }: { readonly name: string }): number {
-  const index = EVERYDAY.indexOf(name);
-  return index === -1 ? EVERYDAY.length : index;
+/** The names that precede all others on their pages, in order. */
+const FIRST = [
+  ...EVERYDAY_CALLS,
+  ..."OpenWalletOptions OpenWallet PageWallet Snapshot Payee PayOptions Payment SdkError HistoryEntry".split(
+    " ",
+  ),
+  ..."mainnet testnet AccountKey ledgerSigner ServiceClient Invoice Deposit TransactionLog".split(" "),
+];
+
+/** Returns a name's position on its page. Deprecated names come last. */
+export function rank(name: string, isDeprecated: boolean): number {
+  const index = FIRST.indexOf(name);
+  return index === -1 ? FIRST.length + Number(isDeprecated) : index;
 }
 
-function findTask({ name }: DeclarationReflection): number {
-  return TASKS.findIndex(([, names]) => names.test(name));
+function match(rules: Rules, name: string): PagePath | undefined {
+  return rules.find(([, names]) => names.test(name))?.[0];
 }
 
-function isType({ kind }: DeclarationReflection): boolean {
-  return kind === ReflectionKind.Interface || kind === ReflectionKind.TypeAlias;
+/** Returns the page of an export, given all entry points that export it. */
+export function findExportPage(name: string, entries: readonly EntryPoint[]): PagePath {
+  if (entries.every(({ title }) => title.endsWith("/service"))) return findServicePage(name);
+  const platforms = entries.map(({ title }) => match(PLATFORM_RULES, title));
+  const platform = platforms.includes(undefined) ? undefined : platforms[0];
+  return platform ?? match(EXPORT_RULES, name) ?? "tasks/low-level.md";
 }
 
-/** Sorts an entry point's exports and their members in place, and divides the exports into sections. */
-export function groupByTask(module: DeclarationReflection): void {
-  const exports = module.children ?? [];
-  for (const { groups = [] } of exports) {
-    for (const { children } of groups) children.sort((a, b) => rank(a) - rank(b));
-  }
-  const isShort = exports.length <= SHORT_PAGE;
-  exports.sort(
-    (a, b) =>
-      (isShort ? 0 : findTask(a) - findTask(b)) || rank(a) - rank(b) || Number(isType(a)) - Number(isType(b)),
-  );
-  // TypeDoc prints no heading for the category "none".
-  const sections = Map.groupBy(exports, (one) => (isShort ? undefined : TASKS[findTask(one)]?.[0]) ?? "none");
-  module.categories = Array.from(sections, ([title, children]) =>
-    Object.assign(new ReflectionCategory(title), { children }),
-  );
+/** Returns the page of a type or resource of the wallet service. */
+export function findServicePage(name: string): PagePath {
+  return match(SERVICE_RULES, name) ?? "service/client.md";
+}
+
+export function findWalletMethodPage(name: string): PagePath {
+  return match(WALLET_METHOD_RULES, name) ?? "tasks/low-level.md";
 }

@@ -1,0 +1,64 @@
+/** Checks the committed API reference. `reference.network.test.ts` checks that it matches the code. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { githubSlug } from "../../.vitepress/markdown.ts";
+import { root } from "../../.vitepress/pages.ts";
+import { PAGES } from "../reference/pages.ts";
+import releasedAnchors from "../reference/released-anchors.json" with { type: "json" };
+import { EVERYDAY_CALLS } from "../reference/tasks.ts";
+
+const directory = join(root, "docs/sdk/api");
+const read = (page: string) => readFileSync(join(directory, page), "utf8");
+const listHeadings = (text: string) => Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title = ""]) => title);
+
+test("no page has more than 10,000 words", () => {
+  const pages = globSync("**/*.md", { cwd: directory });
+  expect(pages.length).toBeGreaterThan(PAGES.length);
+  expect(pages.filter((page) => read(page).split(/\s+/).length > 10_000)).toEqual([]);
+});
+
+test.each(EVERYDAY_CALLS)(
+  "%s() is in an outline, with an example that imports from the client package",
+  (name) => {
+    const sections = PAGES.flatMap(({ path }) => read(path).split(/^(?=##)/m));
+    const section = sections.find((text) => text.startsWith(`## ${name}()\n`));
+    const [example] = section?.match(/```tsx?\n[\s\S]*?```/) ?? [];
+    expect(example).toContain(`${name.replace(/.*\./, "")}(`);
+    expect(example).toContain('from "@mobilecoin-ts/client');
+  },
+);
+
+test("no other heading takes the anchor of a method", () => {
+  const hidden = PAGES.flatMap(({ path }) => {
+    const headings = listHeadings(read(path));
+    const anchors = headings.map(githubSlug);
+    return headings.filter(
+      (title, index) => /[. ].*\(\)$/.test(title) && anchors.indexOf(githubSlug(title)) < index,
+    );
+  });
+  expect(hidden).toEqual([]);
+});
+
+test.each(Object.entries(releasedAnchors))(
+  "each released anchor of %s leads to its subject",
+  (page, subjects) => {
+    const text = read(page);
+    const headings = listHeadings(text);
+    const lost = Object.entries(subjects).flatMap(([subject, anchors]) => {
+      const [name = "", member] = subject.split(/\.(.*)/);
+      const isTask = PAGES.some(({ title }) => title === subject);
+      const line =
+        text.split("\n").find((one) => one.includes(`[\`${name}\`](`) && one.startsWith("- ")) ?? "";
+      return anchors.split(" ").filter((anchor: string) => {
+        if (isTask) return !headings.includes(subject);
+        if (subject === "")
+          return !text.includes(`<a id="${anchor}">`) && githubSlug(headings[0] ?? "") !== anchor;
+        const [, label] =
+          new RegExp(`<a id="${anchor}"></a>(?:<a [^>]*></a>)*\\[\`([^\`]+)\``).exec(line) ?? [];
+        return !label?.startsWith(member ?? name) || headings.map(githubSlug).includes(anchor);
+      });
+    });
+    expect(lost).toEqual([]);
+  },
+);

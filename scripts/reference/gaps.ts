@@ -1,0 +1,58 @@
+/** Finds what the client package's docstrings must contain, and do not. */
+import { describe, findTags } from "./docstrings.ts";
+import type { Field } from "./fields.ts";
+import { findTypes } from "./links.ts";
+import { CALLS, EXPORTS, type Export } from "./model.ts";
+import { EVERYDAY_CALLS } from "./tasks.ts";
+
+/** Returns the client package's exports, and the data types that their fields, parameters and results lead to. */
+function listClientTypes(): ReadonlySet<Export> {
+  const types = new Set(EXPORTS.filter(({ isInClient }) => isInClient));
+  for (const owner of types) {
+    const signatures = owner.calls.flatMap((call) => call.signatures);
+    const fields = [...owner.fields, ...signatures.flatMap(({ parameters }) => parameters)];
+    const code = [owner.source, ...fields.map(({ type }) => type), ...signatures.map(({ result }) => result)];
+    for (const type of findTypes(code.join(" "), { page: owner.page, owner }))
+      if (type.calls.length === 0) types.add(type);
+  }
+  return types;
+}
+
+/** Returns one line for each field without a description, and for each everyday call without an example. */
+export function findGaps(): readonly string[] {
+  const gaps = new Map<string, string>();
+  const check = (owner: string, fields: readonly Field[]) => {
+    for (const { name, description, location } of fields) {
+      const key = `${location} ${name.replace(/.*\./, "")}`;
+      if (description === "" && !gaps.has(key))
+        gaps.set(key, `${location}: ${owner}${name} has no description`);
+    }
+  };
+
+  for (const { name, fields } of listClientTypes()) check(`${name}.`, fields);
+  for (const { name, owner, signatures, location } of CALLS) {
+    if (!owner.isInClient) continue;
+    for (const { parameters, resultFields } of signatures) {
+      for (const parameter of parameters) check(`${name}(): ${parameter.name}.`, parameter.fields);
+      check(`${name}(): result.`, resultFields);
+    }
+    if (!EVERYDAY_CALLS.includes(name)) continue;
+    for (const { parameters } of signatures)
+      check(
+        `${name}(): @param `,
+        parameters.filter(({ fields }) => fields.length === 0),
+      );
+    if (
+      !signatures.some(
+        ({ docstring }) => describe(docstring) !== "" && findTags(docstring, "example").length > 0,
+      )
+    )
+      gaps.set(location, `${location}: ${name}() needs a docstring with an @example`);
+  }
+
+  const unknown = EVERYDAY_CALLS.filter((name) => !CALLS.some((call) => call.name === name));
+  return [
+    ...[...gaps.values()].sort(),
+    ...unknown.map((name) => `tasks.ts lists ${name}(), which does not exist`),
+  ];
+}

@@ -1,0 +1,68 @@
+/** Writes the page of a task or service resource. The client package's calls come first, then its types, then the rest. */
+import { type Docstring, findTags } from "./docstrings.ts";
+import { formatLink, joinParagraphs } from "./markdown.ts";
+import { CALLS, type Call, EXPORTS, type Export } from "./model.ts";
+import type { ReferencePage } from "./pages.ts";
+import { formatCall, formatExport } from "./sections.ts";
+import { rank } from "./tasks.ts";
+
+const SDK_ONLY =
+  "To import the following names, install `mobilecoin-ts`. The client package does not export them.";
+
+export function formatTaskPage({ path, title, guide }: ReferencePage): string {
+  const calls = sortByUse(
+    CALLS.filter(({ page }) => page === path).toSorted(
+      (a, b) => Number(isSecondary(a)) - Number(isSecondary(b)),
+    ),
+    ({ signatures }) => signatures[0]?.docstring,
+  );
+  const exports = sortByUse(
+    EXPORTS.filter(({ page }) => page === path),
+    ({ docstring }) => docstring,
+  );
+  const others = exports.filter(({ kind, isInClient }) => isInClient && kind !== "function");
+  const constants = others.filter(({ kind }) => kind === "variable");
+  const types = others.filter(({ kind }) => kind !== "variable");
+  const sdkOnly = exports
+    .filter(({ isInClient }) => !isInClient)
+    .toSorted((a, b) => Number(isType(a)) - Number(isType(b)))
+    .flatMap((owner) => [
+      owner.kind === "function" ? "" : formatExport(owner),
+      ...calls.filter((call) => call.owner === owner).map((call) => formatCall(call, 3)),
+    ]);
+
+  return joinParagraphs(
+    `# ${title}`,
+    guide === undefined
+      ? ""
+      : `For an introduction, see ${formatLink("the guide", path, `../../${guide}`)}. A name that ends with \`?\` is optional.`,
+    ...calls.filter(({ owner }) => owner.isInClient).map((call) => formatCall(call, 2)),
+    formatGroup("## Constants", constants.map(formatExport)),
+    formatGroup("## Types", types.map(formatExport)),
+    formatGroup(`## Only in mobilecoin-ts\n\n${SDK_ONLY}`, sdkOnly),
+  );
+}
+
+function formatGroup(heading: string, sections: readonly string[]): string {
+  return sections.length === 0 ? "" : joinParagraphs(heading, ...sections);
+}
+
+/** Returns whether a call needs an object that one of the page's functions or wallet methods returns. */
+function isSecondary({ member, owner }: Call): boolean {
+  return member !== "" && owner.name !== "OpenWallet";
+}
+
+function isType({ kind }: Export): boolean {
+  return kind === "interface" || kind === "typealias";
+}
+
+function sortByUse<Item extends Call | Export>(
+  items: readonly Item[],
+  read: (item: Item) => Docstring | undefined,
+): readonly Item[] {
+  const position = (item: Item) => {
+    const docstring = read(item);
+    return rank(item.name, docstring !== undefined && findTags(docstring, "deprecated").length > 0);
+  };
+  return items.toSorted((a, b) => position(a) - position(b));
+}
