@@ -43,8 +43,13 @@ export class AccountKey {
   }
 
   /**
-   * Derives the account at `accountIndex` (u32) from a BIP-39 phrase. Throws `InvalidMnemonic` or `IndexOutOfRange`.
+   * Derives an account from a BIP-39 recovery phrase.
    *
+   * @param mnemonic The recovery phrase.
+   * @param accountIndex The index of the account to derive, an unsigned 32-bit integer. Defaults to 0.
+   * @param fog The Fog service that the account's addresses name, such as `network.fog`. By default, they name none.
+   * @returns The account's private keys.
+   * @throws `AccountError` with the code `InvalidMnemonic` or `IndexOutOfRange` if the phrase or the index is invalid.
    * @example
    * ```ts
    * import { AccountKey } from "@mobilecoin-ts/client";
@@ -61,7 +66,21 @@ export class AccountKey {
 
   /**
    * Derives the same account as `fromMnemonic`, using the platform's much faster native cryptography if it is
-   * available. Rejects with `InvalidMnemonic` or `IndexOutOfRange`.
+   * available.
+   *
+   * @param mnemonic The recovery phrase.
+   * @param accountIndex The index of the account to derive, an unsigned 32-bit integer. Defaults to 0.
+   * @param fog The Fog service that the account's addresses name, such as `network.fog`. By default, they name none.
+   * @returns The account's private keys.
+   * @throws Any error from `fromMnemonic`.
+   * @example
+   * ```ts
+   * import { AccountKey, testnet } from "@mobilecoin-ts/client";
+   *
+   * declare const mnemonic: string; // The recovery phrase.
+   *
+   * const account = await AccountKey.derive(mnemonic, 0, testnet.fog);
+   * ```
    */
   static async derive(mnemonic: string, accountIndex = 0, fog?: FogInfo): Promise<AccountKey> {
     const slip10Key = slip10KeyFromSeed(await deriveMnemonicSeed(mnemonic), accountIndex);
@@ -89,8 +108,21 @@ export class AccountKey {
   }
 
   /**
-   * Returns the public address of subaddress `index` (u64), including its Fog authority signature. Throws
-   * `IndexOutOfRange`.
+   * Returns the public address of a subaddress, including its Fog authority signature.
+   *
+   * Unlike `wallet.addressAt`, it does not make a wallet track the subaddress.
+   *
+   * @param index The subaddress index, an unsigned 64-bit integer.
+   * @returns The address. Converting it to a string returns its printable code.
+   * @throws `AccountError` with the code `IndexOutOfRange` if the index is invalid.
+   * @example
+   * ```ts
+   * import { AccountKey } from "@mobilecoin-ts/client";
+   *
+   * declare const mnemonic: string; // The recovery phrase.
+   *
+   * console.log(`${AccountKey.fromMnemonic(mnemonic).subaddress(42n)}`);
+   * ```
    */
   subaddress(index: bigint): PublicAddress {
     const keys = this.subaddressPrivateKeys(index);

@@ -5,7 +5,7 @@ import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-
  * guaranteed not to have processed it.
  */
 export interface ServiceFailure extends ErrorData {
-  /** The kind of service that failed. */
+  /** The kind of service that failed, such as `consensus`. */
   readonly service: string;
   /** The server's URI, without credentials. */
   readonly uri: string;

@@ -162,7 +162,7 @@ export class Snapshot {
    *
    * If the history is paged, subaddresses and tokens whose outputs are all spent are omitted.
    *
-   * Change goes to the account's change subaddress, so spending an output deducts its full value from the subaddress
+   * Change goes to the account package's `CHANGE_SUBADDRESS`, so spending an output deducts its full value from the subaddress
    * that held it.
    *
    * @returns The balances in smallest units.

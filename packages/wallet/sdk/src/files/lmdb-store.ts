@@ -14,10 +14,13 @@ const TABLE = "wallet_records";
 const AFTER_NAMES = "\x7f";
 
 /**
- * Returns a store backed by an LMDB environment in a dedicated directory. It is a good fit for large numbers of
- * records, and for sharing between many processes on one machine. It requires the native module of the `lmdb` package;
- * if that is unavailable, use `fileStore`.
+ * Returns a store backed by an LMDB environment in a dedicated directory.
  *
+ * It suits thousands of payments, and many processes on one machine can share it. It requires the native module of the
+ * `lmdb` package; if that is unavailable, use `fileStore`.
+ *
+ * @param directory The directory's path. Use a separate one for each network.
+ * @returns The store to pass to `openWallet`. Close it after the wallet.
  * @example
  * ```ts
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";

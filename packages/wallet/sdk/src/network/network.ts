@@ -49,7 +49,7 @@ export interface NetworkQuorum {
 
 /** The description of a network: the URIs of its services, its tokens, and the enclaves that a wallet trusts. */
 export interface Network {
-  /** The label to show to users. Unlike `chainId`, it is not sent to servers. */
+  /** The label to show to users. Servers identify the network by `chainId` instead. */
   readonly name: string;
   /** The chain id. If it is not empty, it must match the servers' chain id. */
   readonly chainId: string;

@@ -28,7 +28,7 @@ export interface PaymentAttempt {
    * - `open`: it may still be included in a block.
    * - `paid`: it is the transaction that made the payment.
    * - `superseded`: another transaction made the payment.
-   * - `failed`: it can never be included in a block.
+   * - `failed`: it can never be included in a block, for the reason in `failure`. Another attempt may still succeed.
    * - `discarded`: it was deleted before it left the wallet.
    */
   readonly state: "open" | "paid" | "superseded" | "failed" | "discarded";

@@ -11,7 +11,7 @@ export interface KeyStoreOptions {
    * user's enrolled biometrics change. Defaults to false.
    */
   readonly requireAuthentication?: boolean;
-  /** Defaults to expo-secure-store. */
+  /** The module that accesses the Keychain or Keystore. Defaults to expo-secure-store. */
   readonly library?: SecureStoreLibrary;
 }
 
@@ -48,7 +48,20 @@ export interface KeyStore {
    * ```
    */
   save(phrase: string): Promise<void>;
-  /** Deletes the phrase. Without a backup, the account's funds are lost. */
+  /**
+   * Deletes the phrase.
+   *
+   * Without a backup, the account's funds are lost.
+   *
+   * @example
+   * ```ts
+   * import { secureKeyStore } from "@mobilecoin-ts/client/react-native";
+   *
+   * declare const hasConfirmedBackup: boolean;
+   *
+   * if (hasConfirmedBackup) await secureKeyStore().delete();
+   * ```
+   */
   delete(): Promise<void>;
 }
 

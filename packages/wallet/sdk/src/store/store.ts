@@ -6,12 +6,19 @@
  * `StoreTooNew` or `StoreDamaged`.
  */
 export interface Store {
+  /**
+   * Reads a record.
+   *
+   * @param name The record's name.
+   * @returns The record's bytes, or undefined if it is absent.
+   */
   get(name: string): Promise<Uint8Array | undefined>;
 
   /**
    * Updates a record atomically with respect to all users of the store. The change is durable when the promise
    * resolves.
    *
+   * @param name The record's name.
    * @param change Receives the current value and returns the new one; undefined means that the record is absent. It may
    * run more than once. If it throws, nothing is changed and `update` rejects with that error.
    * @returns The new value.
@@ -21,7 +28,12 @@ export interface Store {
     change: (current: Uint8Array | undefined) => Uint8Array | undefined,
   ): Promise<Uint8Array | undefined>;
 
-  /** Returns all names that start with `prefix`, in ascending order. */
+  /**
+   * Lists the records whose names start with a prefix.
+   *
+   * @param prefix The start of the names, or an empty string for all records.
+   * @returns The names in ascending order.
+   */
   names(prefix: string): Promise<readonly string[]>;
 
   /** Releases files and connections once pending operations have finished. A later call reopens them. */

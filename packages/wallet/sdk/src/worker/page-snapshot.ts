@@ -37,17 +37,43 @@ export class PageSnapshot {
     this.#remote = received;
   }
 
-  /** See `Snapshot.revision`. */
+  /** A counter that changes whenever the account receives or spends an output. See `Snapshot.revision`. */
   get revision(): number {
     return this.#remote.revision;
   }
 
-  /** Returns the balance of a token. See `Snapshot.balance`. */
+  /**
+   * Returns the balance of one token.
+   *
+   * @param tokenId The token. Defaults to 0 (MOB).
+   * @returns The balance in smallest units, which is zero if the account has never received the token.
+   * @example
+   * ```ts
+   * import type { PageWallet } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const wallet: PageWallet;
+   *
+   * const { spendable } = (await wallet.sync()).balance(1n); // In millionths of an eUSD.
+   * ```
+   */
   balance(tokenId = 0n): Balance {
     return this.balances.get(tokenId) ?? NO_BALANCE;
   }
 
-  /** Returns the balance as amounts with their token. See `Snapshot.amounts`. */
+  /**
+   * Returns the balance as amounts with their token, for `formatAmount` or a payment.
+   *
+   * @param tokenId The token. Defaults to 0 (MOB).
+   * @returns The `total`, `spendable` and `unverified` amounts.
+   * @example
+   * ```ts
+   * import { formatAmount, type PageWallet } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const wallet: PageWallet;
+   *
+   * document.title = formatAmount((await wallet.sync()).amounts().total);
+   * ```
+   */
   amounts(tokenId = 0n): Readonly<Record<keyof Balance, Amount>> {
     return attachToken(this.balance(tokenId), tokenId);
   }
@@ -62,7 +88,21 @@ export class PageSnapshot {
     return this.#remote.outputs();
   }
 
-  /** Returns the balances of each subaddress. See `Snapshot.balancesBySubaddress`. */
+  /**
+   * Returns the balances of each subaddress.
+   *
+   * See `Snapshot.balancesBySubaddress`.
+   *
+   * @returns The balances in smallest units, by subaddress index and then by token id.
+   * @example
+   * ```ts
+   * import type { PageWallet } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const wallet: PageWallet;
+   *
+   * for (const [index, balances] of await wallet.snapshot.balancesBySubaddress()) console.log(index, balances.get(0n));
+   * ```
+   */
   balancesBySubaddress(): Promise<ReturnType<Snapshot["balancesBySubaddress"]>> {
     return this.#remote.balancesBySubaddress();
   }
@@ -76,12 +116,44 @@ export class PageSnapshot {
     return this.#remote.activity(contacts);
   }
 
-  /** Returns the payments for each payment request. See `Snapshot.paidRequests`. */
+  /**
+   * Returns received payments, grouped by the payment request id in their memos.
+   *
+   * The payer chooses that id, so check each entry's token, amount and `subaddressIndex` against the request.
+   *
+   * @returns The entries for each request id. A request without payments has no key.
+   * @throws `HistoryPaged` if the wallet was opened with `history: "paged"`.
+   * @example
+   * ```ts
+   * import type { PageWallet } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const wallet: PageWallet;
+   * declare const requestId: bigint;
+   *
+   * const entries = (await wallet.snapshot.paidRequests()).get(requestId) ?? [];
+   * ```
+   */
   paidRequests(): Promise<ReturnType<Snapshot["paidRequests"]>> {
     return this.#remote.paidRequests();
   }
 
-  /** Returns the snapshot at an earlier block count. See `Snapshot.at`. */
+  /**
+   * Returns the snapshot at an earlier block count.
+   *
+   * See `Snapshot.at`.
+   *
+   * @param blockCount The number of blocks to include.
+   * @returns The snapshot through block `blockCount - 1`.
+   * @throws Any error from `Snapshot.at`.
+   * @example
+   * ```ts
+   * import type { PageWallet } from "@mobilecoin-ts/client/worker";
+   *
+   * declare const wallet: PageWallet;
+   *
+   * const previous = await wallet.snapshot.at(wallet.blockCount - 1n);
+   * ```
+   */
   async at(blockCount: bigint): Promise<PageSnapshot> {
     return new PageSnapshot(await this.#remote.at(blockCount));
   }

@@ -60,7 +60,7 @@ export interface SubmitOptions extends WaitOptions {
 export interface WaitOptions {
   /** Stops the wait, but not the payment, which can still land. The call rejects with the signal's reason. */
   readonly signal?: AbortSignal;
-  /** The interval at which the ledger is polled, in milliseconds. Defaults to 500 over Fog. */
+  /** A fixed interval at which the ledger is polled, in milliseconds. By default, the wallet chooses the pace. */
   readonly pollInterval?: number;
   /**
    * The time in milliseconds after which an unconfirmed payment is proposed again, in case its node has crashed.
