@@ -281,7 +281,7 @@ export interface Methods {
     };
     result: {
       /**
-       * The payment's log, which is usually still `pending`.
+       * The payment's log, which is usually still pending.
        */
       transaction_log: TransactionLog;
       /**
@@ -822,7 +822,7 @@ export interface InputTxo {
    */
   subaddress_index: string;
   /**
-   * The value that marks the output as spent in the ledger, in hex, or null if it is unknown.
+   * The 32 bytes that mark the output as spent in the ledger, in hex, or null if they are unknown.
    */
   key_image: string | null;
 }

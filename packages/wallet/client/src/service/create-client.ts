@@ -7,14 +7,20 @@ import { type ServiceClientOptions, Transport } from "./transport.ts";
 import { bindWithdrawals } from "./withdrawals.ts";
 
 /**
- * Returns a client of the wallet service. It uses only `fetch`, and holds no connection, so it need not be closed.
+ * Creates a client of the wallet service.
  *
- * @throws TypeError if the URL or the API key is malformed.
+ * It uses only `fetch`, and holds no connection, so it need not be closed. Run it on your server, because a page would
+ * expose the API key. Each method states the scope that the key needs. Any of them throws `ServiceClientError` with the
+ * code `Unauthorized` for a wrong key, `Unreachable` if no response arrives, or `BadResponse` if a proxy or a standby responds.
+ *
+ * @param options The service's URL, the API key, and the limits of each request.
+ * @returns The client. It sends no request until you call a method.
+ * @throws `TypeError` if the URL or the API key is malformed.
  * @example
  * ```ts
  * import { createServiceClient } from "@mobilecoin-ts/client/service";
  *
- * const service = createServiceClient({ url: "http://localhost:9090" });
+ * const service = createServiceClient({ url: "http://localhost:9090", apiKey: process.env.SERVICE_API_KEY });
  * for await (const deposit of service.deposits.list()) console.log(deposit.amount);
  * ```
  */

@@ -6,10 +6,11 @@ import { ServiceClientError } from "./error.ts";
 import { rejectOptions } from "./reject-options.ts";
 import { isMessage, parseObject, readError } from "./responses.ts";
 
+/** The settings of `createServiceClient`. */
 export interface ServiceClientOptions {
   /** The service's base URL, such as `http://localhost:9090`. */
   readonly url: string | URL;
-  /** An API key, if the service has any. */
+  /** The secret to send as `X-API-KEY`. Omit it only if the service has no API keys. */
   readonly apiKey?: string | undefined;
   /** The time limit of each attempt, in milliseconds. Defaults to 60,000. */
   readonly timeoutMs?: number | undefined;
@@ -19,6 +20,7 @@ export interface ServiceClientOptions {
   readonly fetch?: ((url: URL, init: RequestInit) => Promise<Response>) | undefined;
 }
 
+/** The last argument of each method of the service's client. */
 export interface RequestOptions {
   /** Stops waiting. The service may still carry out the request. */
   readonly signal?: AbortSignal | undefined;

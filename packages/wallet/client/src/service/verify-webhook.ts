@@ -5,12 +5,22 @@ import { isMessage, type JsonObject, parseObject } from "./responses.ts";
 import { type BodyChunks, type NodeRequest, openRequest } from "./webhook-request.ts";
 
 /** A genuine webhook message. It can arrive more than once, so skip each `id` that you have already processed. */
-export type WebhookEvent = { readonly id: string } & (
-  | { readonly topic: "deposits"; readonly data: Deposit }
-  | { readonly topic: "withdrawals"; readonly data: WithdrawalEvent }
-  | { readonly topic: "invoices"; readonly data: InvoiceEvent }
-  | { readonly topic: "other"; readonly data: JsonObject }
+export type WebhookEvent = {
+  /** The value by which to skip a repeated message: a deposit's `public_key`, or else the `webhook-id` header. */
+  readonly id: string;
+} & (
+  | Message<"deposits", Deposit>
+  | Message<"withdrawals", WithdrawalEvent>
+  | Message<"invoices", InvoiceEvent>
+  | Message<"other", JsonObject>
 );
+
+type Message<Topic, Data> = {
+  /** The feed, which determines the type of `data`. Approvals and full-service's messages have the topic `other`. */
+  readonly topic: Topic;
+  /** The message's body, in the format of the feed's events. */
+  readonly data: Data;
+};
 
 /** The largest accepted difference between a message's timestamp and the clock. It limits replays. */
 const TOLERANCE_SECONDS = 300;
@@ -22,13 +32,17 @@ const MAX_BODY_BYTES = 16 * 1024 * 1024;
 const MAX_SIGNATURES = 4;
 
 /**
- * Checks a webhook request's signature and age, and returns its event. It reads the request's body.
+ * Checks a webhook request's signature and age, and returns its event.
+ *
+ * It reads the request's body, and needs no API key. Store the event, and then respond with a 2xx status within 15 seconds.
  *
  * @param request A standard `Request`, or the request of Node.js or Express. Its body must be unread, or raw as
  * `express.raw()` leaves it.
  * @param secret The webhook's secret, which starts with `whsec_`.
- * @throws ServiceClientError `InvalidWebhook` if the message is not genuine, or TypeError if the secret is missing or
- * malformed, or the body has been read or parsed.
+ * @returns The event. It can arrive more than once, so skip each `id` that you have already processed.
+ * @throws `InvalidWebhook` if the signature does not match, the timestamp is more than five minutes from this machine's
+ * clock, or the body exceeds 16 MiB.
+ * @throws `TypeError` if the secret is missing or malformed, or the body has been read or parsed.
  * @example
  * ```ts
  * import { verifyWebhook } from "@mobilecoin-ts/client/service";

@@ -5,8 +5,11 @@ export type BodyChunks = AsyncIterable<Uint8Array | string> | Iterable<Uint8Arra
 
 /** The members of Node.js's `IncomingMessage` that are needed, and those that body parsers add. */
 export interface NodeRequest extends AsyncIterable<Uint8Array | string> {
+  /** The headers by lowercase name, including the three that start with `webhook-`. */
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
+  /** Whether other code has already read from the body's stream. */
   readonly readableDidRead: boolean;
+  /** The body that a parser has stored. It is used only if it is a string or bytes. */
   readonly body?: unknown;
   /** The original bytes, which some frameworks keep next to a parsed body. */
   readonly rawBody?: unknown;

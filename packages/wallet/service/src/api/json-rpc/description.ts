@@ -1,10 +1,10 @@
 import type { z } from "zod";
 import type { Json } from "../shared/values/json.ts";
-import { jsonSchemaOf } from "../shared/values/json-schema.ts";
+import { describeParameter, jsonSchemaOf } from "../shared/values/json-schema.ts";
 import type { JsonRpcApi } from "./api.ts";
 
 /** Returns the API's OpenRPC document (https://spec.open-rpc.org), derived from the methods' schemas. */
-export function openRpcDocument(api: JsonRpcApi, version: string): Json {
+export function openRpcDocument(api: Pick<JsonRpcApi, "methods">, version: string): Json {
   const schemas: Record<string, Json> = {};
   const described = (schema: z.ZodType) => withReferences(jsonSchemaOf(schema), schemas);
   const methods = Array.from(api.methods.values(), (method) => ({
@@ -12,11 +12,9 @@ export function openRpcDocument(api: JsonRpcApi, version: string): Json {
     summary: method.summary,
     tags: [{ name: method.scope }],
     paramStructure: "by-name",
-    params: method.params.map(({ name, isRequired, schema }) => ({
-      name,
-      required: isRequired,
-      schema: described(schema),
-    })),
+    params: method.params.map(({ name, isRequired, schema }) =>
+      withReferences({ name, required: isRequired, ...describeParameter(schema) }, schemas),
+    ),
     result: { name: "result", schema: described(method.result) },
   }));
   return {

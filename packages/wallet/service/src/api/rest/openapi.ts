@@ -1,6 +1,6 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import { z } from "zod";
-import { jsonSchemaOf } from "../shared/values/json-schema.ts";
+import { describeParameter, jsonSchemaOf } from "../shared/values/json-schema.ts";
 import type { Route } from "./route.ts";
 
 const errorJson = z.object({
@@ -67,6 +67,6 @@ function describeQuery({ shape }: z.ZodObject) {
     name,
     in: "query",
     required: !schema.safeParse(undefined).success,
-    schema: jsonSchemaOf(schema),
+    ...describeParameter(schema),
   }));
 }

@@ -34,9 +34,7 @@ const MIN_NEXT_SUBADDRESS = 2n;
 const MAX_NEXT_SUBADDRESS = 10_000_000n;
 
 const creation = {
-  name: take
-    .optional(take.text)
-    .describe("Your label for the account, of at most 10,000 characters. Default: empty."),
+  name: take.optional(take.text).describe(about.newAccountName),
   requireSpendSubaddress: take
     .withDefault(take.bool, false)
     .describe(
@@ -44,11 +42,7 @@ const creation = {
     ),
 };
 
-const firstBlockIndex = take
-  .optional(take.u64)
-  .describe(
-    "The block at which the scan starts. It must not be later than the account's first payment. Default: 0.",
-  );
+const firstBlockIndex = take.optional(take.u64).describe(about.firstBlockIndex);
 
 const subaddressIndexLimit = take
   .optional(take.u64)
@@ -60,9 +54,7 @@ const importing = {
   ...creation,
   firstBlockIndex,
   subaddressIndexLimit,
-  nextSubaddressIndex: take
-    .optional(take.u64)
-    .describe("The index below which all addresses count as assigned, at most 10,000,000. Default: 2."),
+  nextSubaddressIndex: take.optional(take.u64).describe(about.nextSubaddressIndex),
 };
 
 const deviceAccountIndex = take.converted(
@@ -195,7 +187,7 @@ export const accountKeyMethods = [
     ignores: EXPORTED_NAMES,
     summary: "Imports an account from its recovery phrase.",
     params: {
-      mnemonic: take.code.describe("The recovery phrase, with spaces between its words."),
+      mnemonic: take.code.describe(about.mnemonic),
       ...importing,
       ...withFog,
     },
@@ -206,7 +198,7 @@ export const accountKeyMethods = [
     ignores: EXPORTED_NAMES,
     summary: "Imports a legacy account from its 32 bytes of root entropy.",
     params: {
-      entropy: take.bytes32.describe("The account's 32 bytes of root entropy, in hex."),
+      entropy: take.bytes32.describe(about.rootEntropy),
       ...importing,
       ...withFog,
     },
@@ -271,10 +263,7 @@ export const accountKeyMethods = [
       "Returns the recovery phrase and private keys of an account, which give full control of its funds.",
     params: { accountId: take.code.describe(about.accountId) },
     result: {
-      accountSecrets: described(
-        accountSecretsModel,
-        "The keys that control the account's funds or, for a view-only account, reveal its activity.",
-      ),
+      accountSecrets: described(accountSecretsModel, about.accountSecrets),
     },
     run: ({ engine }, { accountId }) => ({ accountSecrets: engine.account(accountId) }),
   }),

@@ -139,7 +139,7 @@ export const accountMethods = [
     needsUnrestrictedKey: true,
     summary: "Removes an account with its keys, addresses and transaction logs.",
     params: { accountId: take.code.describe(about.accountId) },
-    result: { removed: described(bool, "Always true, because a failure is an error.") },
+    result: { removed: described(bool, about.removed) },
     async run({ engine }, { accountId }) {
       await engine.removeAccount(accountId);
       return { removed: true };

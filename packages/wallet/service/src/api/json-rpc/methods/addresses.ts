@@ -38,8 +38,8 @@ export async function readPayable(
 const detailsModel = model(
   "PublicAddress",
   {
-    viewPublicKey: described(hex, "The address's 32-byte public view key, in hex."),
-    spendPublicKey: described(hex, "The address's 32-byte public spend key, in hex."),
+    viewPublicKey: described(hex, about.viewPublicKey),
+    spendPublicKey: described(hex, about.spendPublicKey),
     fogReportUrl: described(nullable(text), "The Fog report server, or null for an address without Fog."),
     fogAuthoritySig: described(
       nullable(hex),
@@ -108,7 +108,7 @@ export const addressMethods = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns the account, index and metadata of an assigned address.",
-    params: { publicAddressB58: take.address.describe("An assigned address of any account, in Base58.") },
+    params: { publicAddressB58: take.address.describe(about.anyAssignedAddress) },
     result: { address: described(addressModel, about.assignedAddress) },
     run: async ({ engine }, { publicAddressB58 }) => ({
       address: await findAssigned(engine, publicAddressB58),
@@ -128,13 +128,10 @@ export const addressMethods = [
   method("get_address_status", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Returns the balances of an assigned address, by token.",
-    params: { address: take.address.describe("An assigned address of any account, in Base58.") },
+    params: { address: take.address.describe(about.anyAssignedAddress) },
     result: {
       address: described(addressModel, about.assignedAddress),
-      accountBlockHeight: described(
-        decimal,
-        "The number of blocks that the account has scanned, which the balances apply to.",
-      ),
+      accountBlockHeight: described(decimal, about.accountBlockHeight),
       networkBlockHeight: described(decimal, about.networkBlockHeight),
       localBlockHeight: described(decimal, about.localBlockHeight),
       balancePerToken: described(balancesModel, about.balances),

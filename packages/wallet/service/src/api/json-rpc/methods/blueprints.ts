@@ -1,9 +1,11 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { txPrefixCodec, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
+import * as about from "../../shared/values/descriptions.ts";
 import type { Json } from "../../shared/values/json.ts";
 import {
   address,
+  described,
   formatAddress,
   hex,
   listOf,
@@ -31,11 +33,11 @@ import { buildSigned } from "./transactions.ts";
 const outputContextModel = model(
   "OutputContext",
   {
-    txOutPublicKey: hex,
-    confirmationNumber: hex,
-    sharedSecret: hex,
-    recipientPublicAddressB58: address,
-    amount: amountModel,
+    txOutPublicKey: described(hex, about.outputPublicKey),
+    confirmationNumber: described(hex, about.confirmationNumber),
+    sharedSecret: described(hex, about.sharedSecret),
+    recipientPublicAddressB58: described(address, about.outputRecipient),
+    amount: described(amountModel, about.outputAmount),
   },
   viewOfBuilt,
 );
@@ -59,12 +61,18 @@ const memoPlanModel: Result<AccountOrder> = {
 const blueprintModel = model(
   "TxBlueprintProposal",
   {
-    txBlueprintProtoBytesHex: encoded(txPrefixCodec),
-    accountIdHex: text,
-    memo: memoPlanModel,
-    unsignedInputTxos: listOf(unsignedInputModel),
-    payloadTxoContexts: listOf(outputContextModel),
-    changeTxoContexts: listOf(outputContextModel),
+    txBlueprintProtoBytesHex: described(
+      encoded(txPrefixCodec),
+      "The transaction's `TxPrefix` protobuf message, in hex.",
+    ),
+    accountIdHex: described(text, about.payingAccountId),
+    memo: described(
+      memoPlanModel,
+      "The memos that the outputs carry: `Empty`, or an object with the key `RTH` or `RTHWithPaymentRequestId`.",
+    ),
+    unsignedInputTxos: described(listOf(unsignedInputModel), about.inputs),
+    payloadTxoContexts: described(listOf(outputContextModel), about.payeeOutputs),
+    changeTxoContexts: described(listOf(outputContextModel), about.changeOutputs),
   },
   ({ account, order, built }: AccountOrder & { readonly built: SignedTransaction }) => ({
     txBlueprintProtoBytesHex: built.tx.prefix,
@@ -93,7 +101,13 @@ export const blueprintMethods = [
     spends: "order",
     summary: "Builds a payment for review, which sign_and_submit_tx_blueprint submits.",
     params: paymentParameters,
-    result: { accountId: text, txBlueprintProposal: blueprintModel },
+    result: {
+      accountId: described(text, about.payingAccountId),
+      txBlueprintProposal: described(
+        blueprintModel,
+        "The payment to review, and then to pass to `sign_and_submit_tx_blueprint`.",
+      ),
+    },
     async run({ engine }, params) {
       const order = await readPaymentOrder(engine, params);
       const built = await buildSigned(order);
@@ -103,8 +117,17 @@ export const blueprintMethods = [
   method("sign_and_submit_tx_blueprint", "submit", {
     spends: "existing",
     summary: "Submits a payment from build_tx_blueprint; repeating the call never pays twice.",
-    params: { txBlueprintProposal: blueprintParameter, accountId: take.optional(take.code) },
-    result: { transactionLog: nullable(transactionLogModel) },
+    params: {
+      txBlueprintProposal: blueprintParameter.describe(
+        "The result of `build_tx_blueprint`. It only identifies the transaction that the service has stored.",
+      ),
+      accountId: take
+        .optional(take.code)
+        .describe(
+          "The `id` of the paying account. If it is present, the blueprint must belong to that account.",
+        ),
+    },
+    result: { transactionLog: described(nullable(transactionLogModel), about.sentLog) },
     async run({ engine }, { txBlueprintProposal, accountId }) {
       const publicKeys = txBlueprintProposal.payloadTxoContexts.map(({ txOutPublicKey }) => txOutPublicKey);
       const log = await engine.reads.transactionLog(logIdOf(publicKeys));

@@ -1,6 +1,7 @@
 import { DEFAULT_SUBADDRESS, decodePrintable, encodePrintable } from "@mobilecoin-ts/account";
 import type { WalletEngine } from "../../../model/engine.ts";
-import { formatAddress, mapOf, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { described, formatAddress, mapOf, text } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { amountParameter } from "../models/amounts.ts";
@@ -8,10 +9,12 @@ import * as take from "../values/parameters.ts";
 import { readPayable } from "./addresses.ts";
 
 const requestParameters = {
-  accountId: take.code,
-  subaddressIndex: take.withDefault(take.subaddressIndex, DEFAULT_SUBADDRESS),
-  amount: amountParameter,
-  memo: take.withDefault(take.text, ""),
+  accountId: take.code.describe(about.receivingAccountId),
+  subaddressIndex: take
+    .withDefault(take.subaddressIndex, DEFAULT_SUBADDRESS)
+    .describe(about.requestSubaddress),
+  amount: amountParameter.describe("The amount to request, in smallest units."),
+  memo: take.withDefault(take.text, "").describe(about.requestMemo),
 };
 
 /** Returns the printable code of a payment request. @throws WalletServiceError `AccountNotFound`, `AddressNotFound` */
@@ -51,13 +54,19 @@ export const codeMethods = [
   method("create_payment_request", "build", {
     summary: "Creates a payment request code for an amount and an assigned address.",
     params: requestParameters,
-    result: { paymentRequestB58: text },
+    result: { paymentRequestB58: described(text, about.paymentRequest) },
     run: async ({ engine }, params) => ({ paymentRequestB58: await paymentRequestCode(engine, params) }),
   }),
   method("check_b58_type", "read", {
     summary: "Returns the type and contents of a printable code.",
-    params: { b58Code: take.text },
-    result: { b58Type: text, data: mapOf(text) },
+    params: { b58Code: take.text.describe(about.b58Code) },
+    result: {
+      b58Type: described(text, about.b58Type),
+      data: described(
+        mapOf(text),
+        "The `public_address_b58`, and for a payment request also the `value`, `token_id` and `memo`. It is empty for a transfer code.",
+      ),
+    },
     run: (_context, { b58Code }) => describeCode(b58Code),
   }),
 ];

@@ -2,17 +2,14 @@ import { createPublicKey } from "node:crypto";
 import type { FogInfo } from "@mobilecoin-ts/account";
 import { readServiceUri, WireError } from "@mobilecoin-ts/wire";
 import { base64 } from "@scure/base";
+import * as about from "../../shared/values/descriptions.ts";
 import { RpcError } from "../error.ts";
 import * as take from "../values/parameters.ts";
 
 const fields = {
-  reportUrl: take.code.describe(
-    "The Fog report server, as `fog://HOST` or `insecure-fog://HOST`. An empty string means no Fog.",
-  ),
+  reportUrl: take.code.describe(about.fogReportUrl),
   reportId: take.optional(take.code).describe("The id of the report to use on that server. Default: empty."),
-  authoritySpki: take.text.describe(
-    "The Fog authority's public key, as a DER SubjectPublicKeyInfo in base64.",
-  ),
+  authoritySpki: take.text.describe(about.fogAuthority),
 };
 
 export const fogInfoParameter = take.object(fields);

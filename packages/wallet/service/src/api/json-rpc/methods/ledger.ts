@@ -4,7 +4,8 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { notInLedger } from "../../../engine/ledger/ledger-lookups.ts";
 import type { WalletEngine } from "../../../model/engine.ts";
 import type { LedgerBlock } from "../../../model/ledger-reads.ts";
-import { decimal, listOf, nullable, object, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { decimal, described, listOf, nullable, object, text } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { plainText } from "../full-service-errors.ts";
 import { method } from "../method.ts";
@@ -58,9 +59,15 @@ async function blocksAt(engine: WalletEngine, indices: readonly BlockIndex[]) {
 }
 
 const blockList = {
-  blocks: listOf(blockModel),
-  blockContents: listOf(blockContentsModel),
-  watcherInfos: listOf(watcherInfoModel),
+  blocks: described(listOf(blockModel), "The headers of the blocks."),
+  blockContents: described(
+    listOf(blockContentsModel),
+    "The outputs and key images of each block, in the order of `blocks`.",
+  ),
+  watcherInfos: described(
+    listOf(watcherInfoModel),
+    "The signing time and signers of each block, in the order of `blocks`. An entry is null if the block has no timestamp.",
+  ),
 };
 
 async function blockOf(engine: WalletEngine, publicKey: Uint8Array): Promise<BlockIndex> {
@@ -69,13 +76,43 @@ async function blockOf(engine: WalletEngine, publicKey: Uint8Array): Promise<Blo
   throw notInLedger(publicKey);
 }
 
+const blockFields = {
+  block: described(blockModel, "The block's header."),
+  blockContents: described(blockContentsModel, "The block's outputs and key images."),
+  watcherInfo: described(
+    watcherInfoModel,
+    "The block's signing time and signers, or null if it has no timestamp.",
+  ),
+};
+
 const searchResultModel = object({
-  resultType: text,
-  block: blockModel,
-  blockContents: blockContentsModel,
-  txOut: nullable(object({ blockContentsTxOutIndex: decimal, globalTxOutIndex: decimal })),
-  keyImage: nullable(object({ blockContentsKeyImageIndex: decimal })),
-  watcherInfo: watcherInfoModel,
+  resultType: described(
+    text,
+    "`TxOut` if the query is an output's public key, or `KeyImage` if it is a key image.",
+  ),
+  block: blockFields.block,
+  blockContents: blockFields.blockContents,
+  txOut: described(
+    nullable(
+      object({
+        blockContentsTxOutIndex: described(decimal, "The output's index in `block_contents.outputs`."),
+        globalTxOutIndex: described(decimal, about.txoIndex),
+      }),
+    ),
+    "The output's position, or null if a key image matched.",
+  ),
+  keyImage: described(
+    nullable(
+      object({
+        blockContentsKeyImageIndex: described(
+          decimal,
+          "The key image's index in `block_contents.key_images`.",
+        ),
+      }),
+    ),
+    "The key image's position, or null if an output matched.",
+  ),
+  watcherInfo: blockFields.watcherInfo,
 });
 
 async function search(engine: WalletEngine, query: Uint8Array) {
@@ -112,12 +149,17 @@ const foundIn = (block: WholeBlock) => ({
 export const ledgerMethods = [
   method("get_block", "read", {
     summary: "Returns a block, by its index or by the public key of one of its outputs.",
-    params: { blockIndex: take.optional(take.u64), txoPublicKey: take.optional(take.bytes32) },
-    result: {
-      block: blockModel,
-      blockContents: blockContentsModel,
-      watcherInfo: watcherInfoModel,
+    params: {
+      blockIndex: take
+        .optional(take.u64)
+        .describe(
+          "The block's position in the ledger. Specify exactly one of `block_index` and `txo_public_key`.",
+        ),
+      txoPublicKey: take
+        .optional(take.bytes32)
+        .describe("The public key of any output in the block, in hex."),
     },
+    result: blockFields,
     async run({ engine }, { blockIndex, txoPublicKey }) {
       if ((blockIndex === undefined) === (txoPublicKey === undefined)) {
         const both = blockIndex === undefined ? "" : ", not both";
@@ -131,7 +173,10 @@ export const ledgerMethods = [
   }),
   method("get_blocks", "read", {
     summary: `Returns up to ${MAX_BLOCKS} consecutive blocks.`,
-    params: { firstBlockIndex: take.u64, limit },
+    params: {
+      firstBlockIndex: take.u64.describe("The first block to return."),
+      limit: limit.describe("The maximum number of blocks to return, at most 100."),
+    },
     result: blockList,
     run({ engine }, { firstBlockIndex, limit }) {
       const left = engine.heights.local - firstBlockIndex;
@@ -144,8 +189,15 @@ export const ledgerMethods = [
   }),
   method("get_recent_blocks", "read", {
     summary: "Returns the latest blocks, newest first, and the network status.",
-    params: { limit: take.withDefault(limit, RECENT_BLOCKS) },
-    result: { ...blockList, networkStatus: networkStatusModel },
+    params: {
+      limit: take
+        .withDefault(limit, RECENT_BLOCKS)
+        .describe("The maximum number of blocks to return, at most 100. Default: 10."),
+    },
+    result: {
+      ...blockList,
+      networkStatus: described(networkStatusModel, "The network's current heights, fees and limits."),
+    },
     async run(context, { limit }) {
       const { local } = context.engine.heights;
       const length = Math.min(limit, Number(local));
@@ -156,8 +208,12 @@ export const ledgerMethods = [
   }),
   method("search_ledger", "read", {
     summary: "Finds the block that contains an output public key or a key image.",
-    params: { query: take.text },
-    result: { results: listOf(searchResultModel) },
+    params: {
+      query: take.text.describe(
+        "An output's public key or a key image, in hex. Any other string has no results.",
+      ),
+    },
+    result: { results: described(listOf(searchResultModel), "One entry for each match, or an empty list.") },
     async run({ engine }, { query }) {
       const key = take.bytes32.safeParse(query);
       return { results: key.success ? await search(engine, key.data) : [] };
@@ -165,14 +221,24 @@ export const ledgerMethods = [
   }),
   method("get_txo_block_index", "read", {
     summary: "Returns the index of the block that contains an output.",
-    params: { publicKey: take.bytes32 },
-    result: { blockIndex: decimal },
+    params: { publicKey: take.bytes32.describe(about.outputPublicKey) },
+    result: { blockIndex: described(decimal, about.outputBlockIndex) },
     run: async ({ engine }, { publicKey }) => ({ blockIndex: await blockOf(engine, publicKey) }),
   }),
   method("get_txo_membership_proofs", "read", {
     summary: "Returns membership proofs of outputs, for clients that build their own transactions.",
-    params: { outputs: take.listOf(txOutParameter, 1000) },
-    result: { outputs: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },
+    params: {
+      outputs: take
+        .listOf(txOutParameter, 1000)
+        .describe("Up to 1,000 outputs. Only their `public_key` is read."),
+    },
+    result: {
+      outputs: described(listOf(txOutModel), "The requested outputs, as the ledger stores them."),
+      membershipProofs: described(
+        listOf(membershipProofModel),
+        "One proof for each entry of `outputs`, in the same order.",
+      ),
+    },
     async run({ engine }, { outputs }) {
       const proven = await engine.ledger.proofs(outputs.map(({ publicKey }) => publicKey));
       return {
@@ -183,8 +249,21 @@ export const ledgerMethods = [
   }),
   method("sample_mixins", "read", {
     summary: "Samples ring members, for clients that build their own transactions.",
-    params: { numMixins: take.count, excludedOutputs: take.listOf(txOutParameter, 1000) },
-    result: { mixins: listOf(txOutModel), membershipProofs: listOf(membershipProofModel) },
+    params: {
+      numMixins: take.count.describe("The number of outputs to sample, at most 1,000."),
+      excludedOutputs: take
+        .listOf(txOutParameter, 1000)
+        .describe(
+          "Up to 1,000 outputs to leave out, such as the real inputs. Only their `public_key` is read.",
+        ),
+    },
+    result: {
+      mixins: described(listOf(txOutModel), "The outputs that were sampled from the ledger."),
+      membershipProofs: described(
+        listOf(membershipProofModel),
+        "One proof for each entry of `mixins`, in the same order.",
+      ),
+    },
     async run({ engine }, { numMixins, excludedOutputs }) {
       if (numMixins > 1000) throw new RpcError("InvalidParams", "num_mixins must be at most 1000");
       const excluded = excludedOutputs.map(({ publicKey }) => publicKey);

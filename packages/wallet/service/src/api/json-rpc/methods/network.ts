@@ -129,14 +129,8 @@ export const networkMethods = [
         object({
           networkBlockHeight: described(decimal, about.networkBlockHeight),
           localBlockHeight: described(decimal, about.localBlockHeight),
-          isSyncedAll: described(
-            bool,
-            "Whether every account has scanned all known blocks. It is false for a moment after each new block.",
-          ),
-          minSyncedBlockIndex: described(
-            decimal,
-            "The last block that every account has scanned, or 0 if there is none.",
-          ),
+          isSyncedAll: described(bool, about.isSyncedAll),
+          minSyncedBlockIndex: described(decimal, about.minSyncedBlockIndex),
           balancePerToken: described(
             balancesModel,
             "The sums over all accounts by token id, in smallest units. `max_spendable` is the highest of any single account.",

@@ -1,6 +1,15 @@
 import { WalletServiceError } from "../../../model/error.ts";
 import { accountIdOf } from "../../../model/txo-id.ts";
-import { decimal, hex, listOf, named, omitIfUndefined, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import {
+  decimal,
+  described,
+  hex,
+  listOf,
+  named,
+  omitIfUndefined,
+  text,
+} from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { unsignedTxProposalModel } from "../models/tx-proposal.ts";
@@ -15,7 +24,13 @@ import {
   readBurnOrder,
 } from "./orders.ts";
 
-const unsignedResult = { accountId: text, unsignedTxProposal: unsignedTxProposalModel };
+const unsignedResult = {
+  accountId: described(text, about.payingAccountId),
+  unsignedTxProposal: described(
+    unsignedTxProposalModel,
+    "The transaction to give to the offline signer, whose result `submit_transaction` accepts.",
+  ),
+};
 
 async function buildUnsigned({ account, order }: AccountOrder) {
   const built = await account.build({ ...order, isUnsigned: true });
@@ -30,9 +45,20 @@ async function buildUnsigned({ account, order }: AccountOrder) {
 }
 
 const syncRequestModel = named("TxoSyncRequest", {
-  accountId: text,
-  signerAccountId: omitIfUndefined(text),
-  txos: listOf(named("UnsyncedTxo", { subaddress: decimal, txOutPublicKey: hex })),
+  accountId: described(text, about.accountId),
+  signerAccountId: described(
+    omitIfUndefined(text),
+    "The id by which the signer knows the account. Absent if it equals `account_id`.",
+  ),
+  txos: described(
+    listOf(
+      named("UnsyncedTxo", {
+        subaddress: described(decimal, about.inputSubaddressIndex),
+        txOutPublicKey: described(hex, about.outputPublicKey),
+      }),
+    ),
+    "The outputs whose key images are missing.",
+  ),
 });
 
 export const offlineSigningMethods = [
@@ -53,8 +79,17 @@ export const offlineSigningMethods = [
   }),
   method("create_view_only_account_sync_request", "read", {
     summary: "Lists the outputs of a view-only account that need key images from the signer.",
-    params: { accountId: take.code },
-    result: { txoSyncRequest: syncRequestModel, signerAccountId: text },
+    params: { accountId: take.code.describe(about.accountId) },
+    result: {
+      txoSyncRequest: described(
+        syncRequestModel,
+        "The request to give to the signer, whose result `sync_view_only_account` accepts.",
+      ),
+      signerAccountId: described(
+        text,
+        "The id by which the signer knows the account. It differs from `account_id` for an account with Fog.",
+      ),
+    },
     run({ engine }, { accountId }) {
       const account = engine.account(accountId);
       // A Fog account's id depends on its Fog settings, which a signer does not know. Its request includes the signer's
@@ -75,11 +110,22 @@ export const offlineSigningMethods = [
     summary:
       "Imports key images from synced_txos or the connected Ledger device, which reveal a view-only account's spent outputs.",
     params: {
-      accountId: take.code,
-      signerAccountId: take.optional(take.bytes32),
-      syncedTxos: take.optional(
-        take.listOf(take.object({ txOutPublicKey: take.bytes32, keyImage: take.bytes32 })),
-      ),
+      accountId: take.code.describe(about.accountId),
+      signerAccountId: take
+        .optional(take.bytes32)
+        .describe("The id of the account that computed the key images, if the signer's response names it."),
+      syncedTxos: take
+        .optional(
+          take.listOf(
+            take.object({
+              txOutPublicKey: take.bytes32.describe(about.outputPublicKey),
+              keyImage: take.bytes32.describe(about.keyImage),
+            }),
+          ),
+        )
+        .describe(
+          "The key images that the signer computed. Omit it to request them from the connected Ledger device.",
+        ),
     },
     async run({ engine }, { accountId, syncedTxos, signerAccountId }) {
       const account = engine.account(accountId);

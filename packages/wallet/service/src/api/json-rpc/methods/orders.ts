@@ -14,25 +14,15 @@ import { settled } from "./settled.ts";
 /** The parameters that all payments share, regardless of their payees. */
 export const orderParameters = {
   accountId: take.code.describe(about.payingAccountId),
-  inputTxoIds: take
-    .optional(take.listOf(take.code, 16))
-    .describe("The ids of the exact outputs to spend, at most 16. By default, the service selects them."),
+  inputTxoIds: take.optional(take.listOf(take.code, 16)).describe(about.inputTxoIds),
   feeValue: take
     .optional(take.u64)
     .describe("The network fee, in smallest units. Default: the network's minimum."),
   feeTokenId: take
     .optional(take.u64)
     .describe("The token in which to pay the fee. Default: the payment's token."),
-  tombstoneBlock: take
-    .optional(take.u64)
-    .describe(
-      "The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks.",
-    ),
-  maxSpendableValue: take
-    .optional(take.u64)
-    .describe(
-      "The value above which an output is not selected as an input, in smallest units. Default: no limit.",
-    ),
+  tombstoneBlock: take.optional(take.u64).describe(about.tombstoneParameter),
+  maxSpendableValue: take.optional(take.u64).describe(about.maxSpendableValue),
   blockVersion: take
     .optional(take.u64)
     .describe("The block version that you expect. The call fails if the network has another one."),
@@ -41,11 +31,7 @@ export const orderParameters = {
     .describe(
       "An assigned Base58 address whose outputs alone fund the payment, and which receives the change. By default, the whole account funds it.",
     ),
-  idempotencyKey: take
-    .optional(take.code)
-    .describe(
-      "The key that identifies the payment. Each key pays at most once from each account. Without one, a retry pays again.",
-    ),
+  idempotencyKey: take.optional(take.code).describe(about.keyParameter),
 };
 
 export const payeeParameters = {

@@ -13,8 +13,10 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import type { Txo, WalletEngine } from "../../../model/engine.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   decimal,
+  described,
   hex,
   listOf,
   named,
@@ -31,15 +33,22 @@ import { findAssigned } from "./find-assigned.ts";
 import { settled } from "./settled.ts";
 
 export const maskedAmountFields = {
-  commitment: hex,
-  maskedValue: decimal,
-  maskedTokenId: hex,
-  version: serialized(z.enum(["V1", "V2"]), (version: MaskedAmount["version"]) => `V${version}` as const),
+  commitment: described(hex, about.commitment),
+  maskedValue: described(decimal, about.maskedValue),
+  maskedTokenId: described(hex, about.maskedTokenId),
+  version: described(
+    serialized(z.enum(["V1", "V2"]), (version: MaskedAmount["version"]) => `V${version}` as const),
+    "The encryption scheme of the amount.",
+  ),
 };
 
 const maskedAmountModel = named("MaskedAmount", maskedAmountFields);
 
-export const receiptFields = { publicKey: wrappedHex, confirmation: wrappedHex, tombstoneBlock: decimal };
+export const receiptFields = {
+  publicKey: described(wrappedHex, about.wrappedPublicKey),
+  confirmation: described(wrappedHex, about.wrappedConfirmation),
+  tombstoneBlock: described(decimal, about.tombstoneBlock),
+};
 
 /** Returns the members of the receipt for one of a transaction's outputs. */
 export function describeReceipt(
@@ -50,7 +59,10 @@ export function describeReceipt(
   return { publicKey, confirmation, tombstoneBlock: prefix.tombstoneBlock, amount: maskedAmount };
 }
 
-const receiptModel = named("ReceiverReceipt", { ...receiptFields, amount: nullable(maskedAmountModel) });
+const receiptModel = named("ReceiverReceipt", {
+  ...receiptFields,
+  amount: described(nullable(maskedAmountModel), about.maskedAmount),
+});
 
 const receiptParameter = take.object(
   {
@@ -70,12 +82,19 @@ const receiptParameter = take.object(
 /** The status of a receipt, using full-service's status names. */
 const statusSchema = z.xor([
   z.enum(["TransactionSuccess", "TransactionPending", "InvalidConfirmation", "FailedAmountDecryption"]),
-  z.object({ AmountMismatch: z.string() }),
+  z.object({
+    AmountMismatch: z
+      .string()
+      .describe("The expected and the actual value, if the output differs from the receipt."),
+  }),
 ]);
 
 type ReceiptStatus = z.output<typeof statusSchema>;
 
-export const receiptStatusModel = plain(statusSchema);
+export const receiptStatusModel = described(
+  plain(statusSchema),
+  "`TransactionSuccess`: the output was received and matches the receipt. `TransactionPending`: it has not been received, but a later transaction can still create it, even after the tombstone block. `InvalidConfirmation`: the receipt does not prove the payment. `FailedAmountDecryption`: the account's keys do not decrypt the receipt's amount.",
+);
 
 interface CheckedReceipt {
   readonly receiptTransactionStatus: ReceiptStatus;
@@ -123,8 +142,8 @@ export const receiptMethods = [
     // The forest bot framework sends the paying account.
     ignores: ["accountId"],
     summary: "Creates the receipts with which recipients can track a transaction.",
-    params: { txProposal: txProposalParameter },
-    result: { receiverReceipts: listOf(receiptModel) },
+    params: { txProposal: txProposalParameter.describe(about.signedProposal) },
+    result: { receiverReceipts: described(listOf(receiptModel), about.receipts) },
     run: (_context, { txProposal: { txProto, payloadTxos } }) => ({
       receiverReceipts: payloadTxos.map((txo) =>
         describeReceipt(txProto, txo.txOutProto, txo.confirmationNumber),
@@ -133,8 +152,14 @@ export const receiptMethods = [
   }),
   method("check_receiver_receipt_status", "read", {
     summary: "Checks whether the output of a receipt was received.",
-    params: { address: take.address, receiverReceipt: receiptParameter },
-    result: { receiptTransactionStatus: receiptStatusModel, txo: nullable(txoModel) },
+    params: {
+      address: take.address.describe(about.anyAssignedAddress),
+      receiverReceipt: receiptParameter.describe(about.receipt),
+    },
+    result: {
+      receiptTransactionStatus: receiptStatusModel,
+      txo: described(nullable(txoModel), about.receiptTxo),
+    },
     run({ engine }, { address, receiverReceipt: { amount, ...receipt } }) {
       const maskedAmount: MaskedAmount = { ...amount, version: amount.version === "V1" ? 1 : 2 };
       return checkReceiptAt(engine, address, { ...receipt, maskedAmount });

@@ -11,7 +11,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { WalletServiceError } from "../../../model/error.ts";
 import type { LedgerReads } from "../../../model/ledger-reads.ts";
-import { hex, omitIfUndefined, text } from "../../shared/values/results.ts";
+import { described, hex, omitIfUndefined, text } from "../../shared/values/results.ts";
 import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
 import { decoded } from "../models/encoded.ts";
@@ -82,13 +82,32 @@ async function findOutput(ledger: LedgerReads, publicKey: Uint8Array): Promise<T
 export const reserveMethods = [
   method("validate_proof_of_reserve_sci", "read", {
     summary: "Validates a proof of reserve, and returns the amount of its output.",
-    params: { sciProto: decoded(signedContingentInputCodec, MAX_PROOF_BYTES) },
+    params: {
+      sciProto: decoded(signedContingentInputCodec, MAX_PROOF_BYTES).describe(
+        "The proof as a `SignedContingentInput` protobuf message, in hex.",
+      ),
+    },
     result: {
-      status: text,
-      txOutPublicKey: omitIfUndefined(hex),
-      keyImage: omitIfUndefined(hex),
-      amount: omitIfUndefined(amountModel),
-      error: omitIfUndefined(text),
+      status: described(
+        text,
+        "`valid` if the signer owns an output in the ledger, which may since have been spent. Otherwise `invalid_sci`, `not_proof_of_reserve_sci`, `tx_out_not_found_in_ledger` or `tx_out_mismatch`.",
+      ),
+      txOutPublicKey: described(
+        omitIfUndefined(hex),
+        "The output's public key, in hex. Absent if the result has an `error`.",
+      ),
+      keyImage: described(
+        omitIfUndefined(hex),
+        "The key image in hex, with which to check whether the output is spent. Present only if the proof is valid.",
+      ),
+      amount: described(
+        omitIfUndefined(amountModel),
+        "The output's value in smallest units, and its token. Present only if the proof is valid.",
+      ),
+      error: described(
+        omitIfUndefined(text),
+        "The reason for the status `invalid_sci` or `not_proof_of_reserve_sci`. Absent otherwise.",
+      ),
     },
     run: ({ engine }, { sciProto }) => check(engine.ledger, sciProto),
   }),

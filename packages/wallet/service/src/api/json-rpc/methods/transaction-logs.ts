@@ -13,11 +13,8 @@ import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 const confirmationModel = object({
   txoId: described(text, about.txoId),
-  txoIndex: described(decimal, "The output's position among all outputs in the ledger."),
-  confirmation: described(
-    wrappedHex,
-    "The output's 32-byte confirmation number in hex, after the prefix `0a20`.",
-  ),
+  txoIndex: described(decimal, about.txoIndex),
+  confirmation: described(wrappedHex, about.wrappedConfirmation),
 });
 
 /** Returns the confirmation numbers of the payload outputs of a transaction that is in the ledger. */
@@ -83,8 +80,8 @@ export const transactionLogMethods = [
         .describe(
           "Selects the logs with this key. An account has one log for each key, which describes the latest attempt.",
         ),
-      minBlockIndex: take.optional(take.u64).describe("The lowest `submitted_block_index` to include."),
-      maxBlockIndex: take.optional(take.u64).describe("The highest `submitted_block_index` to include."),
+      minBlockIndex: take.optional(take.u64).describe(about.minBlockIndex),
+      maxBlockIndex: take.optional(take.u64).describe(about.maxBlockIndex),
       offset: take.optional(take.count).describe(about.offset),
       limit: take.optional(take.count).describe(about.limit),
     },
@@ -105,10 +102,7 @@ export const transactionLogMethods = [
     summary: "Returns the confirmation numbers that prove to recipients who sent a transaction.",
     params: { transactionLogId: take.code.describe(about.transactionLogId) },
     result: {
-      confirmations: described(
-        listOf(confirmationModel),
-        "One entry for each payee's output. The transaction must be in the ledger.",
-      ),
+      confirmations: described(listOf(confirmationModel), about.confirmations),
     },
     run: async ({ engine }, { transactionLogId }) => ({
       confirmations: await confirmationsOf(engine, transactionLogId),
@@ -119,7 +113,7 @@ export const transactionLogMethods = [
     isByIdentifier: true,
     summary: "Returns a transaction in the format that nodes receive.",
     params: { transactionLogId: take.code.describe(about.transactionLogId) },
-    result: { transaction: described(txModel, "The signed transaction, in mobilecoind's JSON format.") },
+    result: { transaction: described(txModel, about.signedTransaction) },
     async run({ engine }, { transactionLogId }) {
       const transaction = await engine.transaction(transactionLogId);
       if (transaction !== undefined) return { transaction };

@@ -37,9 +37,7 @@ import { settled } from "./settled.ts";
 import { WHOLE_OBJECTS, WHOLE_REQUEST } from "./whole-requests.ts";
 
 export const submitParameters = {
-  txProposal: txProposalParameter.describe(
-    "The signed proposal, as a build method or an offline signer returned it.",
-  ),
+  txProposal: txProposalParameter.describe(about.signedProposal),
   comment: take.optional(take.text).describe(about.commentParameter),
   accountId: take
     .optional(take.code)
@@ -94,7 +92,7 @@ const quoteModel = named("SweepQuote", {
 });
 
 const proposal = {
-  txProposal: described(txProposalModel, "The signed transaction, to pass to `submit_transaction`."),
+  txProposal: described(txProposalModel, about.builtProposal),
   transactionLogId: described(text, about.transactionLogId),
 };
 
@@ -164,11 +162,8 @@ export const transactionMethods = [
     params: withdrawalParameters,
     accepts: [WHOLE_LOG, WHOLE_EVENT],
     result: {
-      transactionLog: described(transactionLogModel, "The payment's log, which is usually still `pending`."),
-      txProposal: described(
-        nullable(txProposalModel),
-        "The signed transaction, or null if it is not available, for example because the key was paid elsewhere or before a restore.",
-      ),
+      transactionLog: described(transactionLogModel, about.sentLog),
+      txProposal: described(nullable(txProposalModel), about.sentProposal),
     },
     async run({ engine }, { comment, ...params }) {
       const order = await readPaymentOrder(engine, params);
@@ -212,10 +207,7 @@ export const transactionMethods = [
     summary: "Submits a signed transaction; repeating the call never pays twice.",
     params: submitParameters,
     result: {
-      transactionLog: described(
-        nullable(transactionLogModel),
-        "The payment's log, or null if the request had no `account_id`.",
-      ),
+      transactionLog: described(nullable(transactionLogModel), about.submittedLog),
     },
     run: async ({ engine }, params) => ({ transactionLog: await submit(engine, params) }),
   }),

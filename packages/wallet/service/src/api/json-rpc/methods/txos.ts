@@ -1,7 +1,8 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { validateConfirmationNumber } from "@mobilecoin-ts/transaction";
 import type { Txo, TxoFilter, WalletEngine } from "../../../model/engine.ts";
-import { bool } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { bool, described } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
@@ -42,14 +43,18 @@ function isSentBy(engine: WalletEngine, txo: Txo, sender: PublicAddress): boolea
 }
 
 const txoQuery = {
-  accountId: take.optional(take.code),
-  address: take.optional(take.address),
-  status: take.optional(take.oneOf(...TXO_STATUSES)),
-  tokenId: take.optional(take.u64),
-  minReceivedBlockIndex: take.optional(take.u64),
-  maxReceivedBlockIndex: take.optional(take.u64),
-  offset: take.optional(take.count),
-  limit: take.optional(take.count),
+  accountId: take.optional(take.code).describe(about.accountFilter),
+  address: take
+    .optional(take.address)
+    .describe("Selects the outputs of one assigned Base58 address. It overrides `account_id`."),
+  status: take
+    .optional(take.oneOf(...TXO_STATUSES))
+    .describe("Selects the outputs that currently have this `status`. Default: all statuses."),
+  tokenId: take.optional(take.u64).describe("Selects the outputs in one token. Default: all tokens."),
+  minReceivedBlockIndex: take.optional(take.u64).describe("The lowest `received_block_index` to include."),
+  maxReceivedBlockIndex: take.optional(take.u64).describe("The highest `received_block_index` to include."),
+  offset: take.optional(take.count).describe(about.offset),
+  limit: take.optional(take.count).describe(about.limit),
 };
 
 /**
@@ -85,8 +90,13 @@ export const txoMethods = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns an output, by its id or public key.",
-    params: { txoId: take.optional(take.code), txoPublicKey: take.optional(take.bytes32) },
-    result: { txo: txoModel },
+    params: {
+      txoId: take
+        .optional(take.code)
+        .describe("The output's `id`. Specify exactly one of `txo_id` and `txo_public_key`."),
+      txoPublicKey: take.optional(take.bytes32).describe(about.outputPublicKey),
+    },
+    result: { txo: described(txoModel, about.txo) },
     async run({ engine }, { txoId: id, txoPublicKey: publicKey }) {
       if (id !== undefined && publicKey === undefined) return { txo: await engine.reads.txo({ id }) };
       if (publicKey !== undefined && id === undefined) return { txo: await engine.reads.txo({ publicKey }) };
@@ -109,8 +119,8 @@ export const txoMethods = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns an output in the format of the ledger.",
-    params: { txoId: take.code },
-    result: { txo: txOutModel },
+    params: { txoId: take.code.describe(about.txoId) },
+    result: { txo: described(txOutModel, about.ledgerTxOut) },
     async run({ engine: { ledger, reads } }, { txoId }) {
       const { txOut, receivedBlockIndex } = await reads.txo({ id: txoId });
       // Fog view returns outputs without their Fog hints.
@@ -122,8 +132,17 @@ export const txoMethods = [
   method("validate_confirmation", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Checks that a confirmation number belongs to an output.",
-    params: { accountId: take.code, txoId: take.code, confirmation: take.bytes32 },
-    result: { validated: bool },
+    params: {
+      accountId: take.code.describe(about.receivingAccountId),
+      txoId: take.code.describe(about.txoId),
+      confirmation: take.bytes32.describe(about.confirmationNumber),
+    },
+    result: {
+      validated: described(
+        bool,
+        "Whether the number belongs to the output, which shows that it came from the sender.",
+      ),
+    },
     async run({ engine }, { accountId, txoId, confirmation }) {
       const { viewPrivateKey } = engine.account(accountId).secrets().viewAccountKey;
       const { publicKey } = (await engine.reads.txo({ id: txoId })).txOut;
@@ -133,8 +152,16 @@ export const txoMethods = [
   method("validate_sender_memo", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Checks that an output's sender memo was written by the owner of an address.",
-    params: { txoId: take.code, senderAddress: take.address },
-    result: { validated: bool },
+    params: {
+      txoId: take.code.describe(about.txoId),
+      senderAddress: take.address.describe("The Base58 address of the supposed sender."),
+    },
+    result: {
+      validated: described(
+        bool,
+        "Whether the owner of `sender_address` wrote the memo. It is false for an output that no account here has received.",
+      ),
+    },
     run: async ({ engine }, { txoId, senderAddress }) => ({
       validated: isSentBy(engine, await engine.reads.txo({ id: txoId }), senderAddress),
     }),

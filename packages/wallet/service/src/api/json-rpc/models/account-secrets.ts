@@ -7,10 +7,12 @@ import {
 import { base64 } from "@scure/base";
 import { z } from "zod";
 import type { ServiceAccount } from "../../../model/engine.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   bool,
   constant,
   decimal,
+  described,
   hex,
   model,
   nullable,
@@ -29,10 +31,13 @@ const recoveryPhrase = serialized(z.string(), (phrase: string) =>
 
 /** The members of an account key that both API versions encode in the same way. */
 export const keyFields = {
-  viewPrivateKey: wrappedHex,
-  spendPrivateKey: wrappedHex,
-  fogReportUrl: text,
-  fogReportId: text,
+  viewPrivateKey: described(wrappedHex, about.wrappedViewKey),
+  spendPrivateKey: described(
+    wrappedHex,
+    "The private key that spends the account's funds, as 32 bytes in hex after the protobuf prefix `0a20`.",
+  ),
+  fogReportUrl: described(text, about.fogReportUrl),
+  fogReportId: described(text, about.fogReportId),
 };
 
 export const describeKey = ({ viewPrivateKey, spendPrivateKey, fog }: AccountKey) => ({
@@ -43,12 +48,22 @@ export const describeKey = ({ viewPrivateKey, spendPrivateKey, fog }: AccountKey
   fogAuthoritySpki: fog?.authoritySpki ?? new Uint8Array(0),
 });
 
-const fogAuthoritySpki = serialized(z.string(), (bytes: Uint8Array) => base64.encode(bytes));
+const fogAuthoritySpki = described(
+  serialized(z.string(), (bytes: Uint8Array) => base64.encode(bytes)),
+  about.fogAuthority,
+);
 const accountKeyModel = model("AccountKey", { ...keyFields, fogAuthoritySpki }, describeKey);
 
 export const viewAccountKeyModel = model(
   "ViewAccountKey",
-  { object: constant(text, "view_account_key"), viewPrivateKey: wrappedHex, spendPublicKey: wrappedHex },
+  {
+    object: constant(text, "view_account_key"),
+    viewPrivateKey: described(wrappedHex, about.wrappedViewKey),
+    spendPublicKey: described(
+      wrappedHex,
+      "The account's public spend key, as 32 bytes in hex after the protobuf prefix `0a20`.",
+    ),
+  },
   ({ viewPrivateKey, spendPublicKey }: ViewAccountKey) => ({
     viewPrivateKey: viewPrivateKey.toBytes(),
     spendPublicKey: spendPublicKey.encode(),
@@ -57,11 +72,17 @@ export const viewAccountKeyModel = model(
 
 /** The members of an account's secrets that both API versions have. */
 export const secretFields = {
-  accountId: text,
-  name: text,
-  entropy: nullable(hex),
-  mnemonic: nullable(recoveryPhrase),
-  keyDerivationVersion: decimal,
+  accountId: described(text, about.accountId),
+  name: described(text, about.accountName),
+  entropy: described(
+    nullable(hex),
+    "The 32 bytes of root entropy in hex, or null unless the keys derive from them.",
+  ),
+  mnemonic: described(
+    nullable(recoveryPhrase),
+    "The normalized recovery phrase, or null unless the keys derive from one.",
+  ),
+  keyDerivationVersion: described(decimal, about.keyDerivationVersion),
 };
 
 export function describeSecrets(account: ServiceAccount) {
@@ -86,9 +107,9 @@ export const accountSecretsModel = model(
   "AccountSecrets",
   {
     ...secretFields,
-    accountKey: nullable(accountKeyModel),
-    viewAccountKey: nullable(viewAccountKeyModel),
-    requireSpendSubaddress: bool,
+    accountKey: described(nullable(accountKeyModel), about.accountKey),
+    viewAccountKey: described(nullable(viewAccountKeyModel), about.viewAccountKey),
+    requireSpendSubaddress: described(bool, about.requireSpendSubaddress),
   },
   describeSecrets,
 );

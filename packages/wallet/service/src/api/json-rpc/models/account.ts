@@ -120,16 +120,10 @@ export const coverageModel = model(
 export const addressModel = model(
   "Address",
   {
-    publicAddressB58: described(address, "The address to give to a payer, in Base58."),
-    accountId: described(text, "The `id` of the account that owns the address."),
-    metadata: described(
-      text,
-      "Your label for the address, or an empty string. Its deposits report it as `comment`.",
-    ),
-    subaddressIndex: described(
-      decimal,
-      "The address's index within its account, by which deposits identify it.",
-    ),
+    publicAddressB58: described(address, about.payerAddress),
+    accountId: described(text, about.addressAccountId),
+    metadata: described(text, about.metadata),
+    subaddressIndex: described(decimal, about.subaddressIndex),
   },
   ({ address, comment: metadata, ...rest }: AssignedAddress) => ({
     ...rest,

@@ -1,15 +1,36 @@
 import { MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
-import { bool, decimal, listOf, mapOf, object, text, type WrittenBy } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import {
+  bool,
+  decimal,
+  described,
+  listOf,
+  mapOf,
+  object,
+  text,
+  type WrittenBy,
+} from "../../shared/values/results.ts";
 import type { MethodContext } from "../method.ts";
 
 const fields = {
-  networkBlockHeight: decimal,
-  localBlockHeight: decimal,
-  localNumTxos: decimal,
-  fees: mapOf(decimal),
-  blockVersion: decimal,
-  maxTombstoneBlocks: decimal,
-  networkInfo: object({ offline: bool, chainId: text, peers: listOf(text), txSources: listOf(text) }),
+  networkBlockHeight: described(decimal, about.networkBlockHeight),
+  localBlockHeight: described(decimal, about.localBlockHeight),
+  localNumTxos: described(decimal, "The number of outputs in the ledger."),
+  fees: described(mapOf(decimal), "The minimum fee of a transaction, in smallest units by token id."),
+  blockVersion: described(decimal, about.blockVersion),
+  maxTombstoneBlocks: described(
+    decimal,
+    "The largest number of blocks by which a transaction's tombstone block may be ahead of the ledger.",
+  ),
+  networkInfo: described(
+    object({
+      offline: described(bool, "Whether the service runs without a connection to the network."),
+      chainId: described(text, "The network's name, which the nodes check in each request."),
+      peers: described(listOf(text), "The URIs of the consensus nodes."),
+      txSources: described(listOf(text), "The URLs of the block archives."),
+    }),
+    "The service's connection settings.",
+  ),
 };
 
 export const networkStatusModel = object(fields);

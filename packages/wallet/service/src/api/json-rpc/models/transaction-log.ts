@@ -37,7 +37,7 @@ const loggedOutputModel = model(
     txoIdHex: described(text, about.txoIdAlias),
     publicKey: described(hex, about.outputPublicKey),
     amount: described(amountModel, about.outputAmount),
-    recipientPublicAddressB58: described(address, "The address that receives the output, in Base58."),
+    recipientPublicAddressB58: described(address, about.outputRecipient),
   },
   (txo: LoggedOutput) => ({ ...txo, txoIdHex: txo.txoId, recipientPublicAddressB58: txo.recipient }),
 );
@@ -117,10 +117,7 @@ export const transactionLogModel = model(
     submittedAt: described(plain(logTime), about.submittedAt),
     finalizedAt: described(plain(logTime), about.finalizedAt),
     failureReason: described(nullable(plain(z.enum(FAILURE_REASONS))), about.failureReason),
-    isCancelRequested: described(
-      bool,
-      "Whether a caller has stopped the payment, and it has been neither paid nor requested again since. It does not permit a refund.",
-    ),
+    isCancelRequested: described(bool, about.isCancelRequested),
     ...optionalLogFields,
   },
   (log: TransactionLog) => ({

@@ -13,7 +13,7 @@ const spentTxo = {
   txOutProto: described(encoded(txOutCodec), about.outputProto),
   txOutPublicKey: described(hex, about.outputPublicKey),
   amount: described(amountModel, about.outputAmount),
-  subaddressIndex: described(decimal, "The index of the address that received the output."),
+  subaddressIndex: described(decimal, about.inputSubaddressIndex),
 };
 
 const viewOfSpent = ({ txOut, amount, subaddressIndex }: Txo) => ({
@@ -30,10 +30,7 @@ const inputModel = model(
   "InputTxo",
   {
     ...spentTxo,
-    keyImage: described(
-      nullable(hex),
-      "The value that marks the output as spent in the ledger, in hex, or null if it is unknown.",
-    ),
+    keyImage: described(nullable(hex), about.knownKeyImage),
   },
   (txo: Txo) => ({
     ...viewOfSpent(txo),
@@ -54,7 +51,7 @@ const outputModel = model(
     txOutProto: described(encoded(txOutCodec), about.outputProto),
     txOutPublicKey: described(hex, about.outputPublicKey),
     amount: described(amountModel, about.outputAmount),
-    recipientPublicAddressB58: described(address, "The address that receives the output, in Base58."),
+    recipientPublicAddressB58: described(address, about.outputRecipient),
     confirmationNumber: described(hex, about.confirmationNumber),
     sharedSecret: described(hex, about.sharedSecret),
   },

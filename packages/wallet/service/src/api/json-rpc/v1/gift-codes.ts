@@ -1,11 +1,13 @@
 import { AccountKey, encodePrintable, generateMnemonic, mnemonicEntropy } from "@mobilecoin-ts/account";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import { requireClaimableGift } from "../../shared/proposals/claimable-gift.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import { listFields } from "../../shared/values/json-schema.ts";
 import {
   bool,
   constant,
   decimal,
+  described,
   hex,
   integer,
   listOf,
@@ -31,11 +33,17 @@ const giftCodeModel = model(
   "GiftCode",
   {
     object: constant(text, "gift_code"),
-    giftCodeB58: text,
-    rootEntropy: hex,
-    bip39Entropy: hex,
-    valuePmob: decimal,
-    memo: text,
+    giftCodeB58: described(text, "The Base58 code. Anyone who has it can claim the gift."),
+    rootEntropy: described(
+      hex,
+      "The gift's secret in hex if it is legacy root entropy, or else an empty string.",
+    ),
+    bip39Entropy: described(
+      hex,
+      "The gift's secret in hex if it is the entropy of a recovery phrase, or else an empty string.",
+    ),
+    valuePmob: described(decimal, "The gift's value in picoMOB, before the fee of its claim."),
+    memo: described(text, "The message in the code, or an empty string."),
   },
   ({ code, value }: StoredGift) => {
     const { entropy, memo } = readTransferCode(code);
@@ -50,7 +58,7 @@ const giftCodeModel = model(
 );
 
 // A gift code contains its memo, so it can be longer than other codes.
-const giftCodeB58 = take.text;
+const giftCodeB58 = take.text.describe("The Base58 code that `build_gift_code` returned.");
 
 async function findGift(book: GiftStore, wanted: string): Promise<StoredGift> {
   const found = (await book.list()).find(({ code }) => code === wanted);
@@ -66,8 +74,21 @@ export const giftCodeMethods = [
     spends: "order",
     summary:
       "Creates a gift code and builds the payment that funds it, for submit_gift_code. mobilecoin-ts wallets, full-service and mobilecoind can claim it, but the Android and iOS SDKs cannot.",
-    params: { ...orderParametersV1, valuePmob: take.u64, memo: take.withDefault(take.text, "") },
-    result: { txProposal: txProposalV1Model, giftCodeB58: text },
+    params: {
+      ...orderParametersV1,
+      valuePmob: take.u64.describe("The gift's value in picoMOB, from which its claim pays a fee."),
+      memo: take.withDefault(take.text, "").describe("A message to include in the code. Default: empty."),
+    },
+    result: {
+      txProposal: described(
+        txProposalV1Model,
+        "The signed payment that funds the gift, to pass to `submit_gift_code`.",
+      ),
+      giftCodeB58: described(
+        text,
+        "The new Base58 code. It has no funds until `submit_gift_code` has sent the payment.",
+      ),
+    },
     async run({ engine }, { valuePmob, memo, ...params }) {
       const mnemonic = generateMnemonic();
       const entropy = { kind: "bip39Entropy", bytes: mnemonicEntropy(mnemonic) } as const;
@@ -86,8 +107,14 @@ export const giftCodeMethods = [
   method("submit_gift_code", "submit", {
     spends: "existing",
     summary: "Submits the payment that funds a gift code, and stores the code until remove_gift_code.",
-    params: { fromAccountId: take.code, giftCodeB58, txProposal: txProposalV1Parameter },
-    result: { giftCode: giftCodeModel },
+    params: {
+      fromAccountId: take.code.describe(about.payingAccountId),
+      giftCodeB58,
+      txProposal: txProposalV1Parameter.describe(
+        "The proposal that `build_gift_code` returned with this code.",
+      ),
+    },
+    result: { giftCode: described(giftCodeModel, "The stored gift, whose payment may still be pending.") },
     async run({ engine }, { fromAccountId, giftCodeB58: code, txProposal }) {
       const { id: accountId } = engine.account(fromAccountId);
       const payload = readTransferCode(code);
@@ -107,7 +134,7 @@ export const giftCodeMethods = [
     needsUnrestrictedKey: true,
     summary: "Returns a gift code that was submitted through this service.",
     params: { giftCodeB58 },
-    result: { giftCode: giftCodeModel },
+    result: { giftCode: described(giftCodeModel, "The stored gift, including its secret.") },
     run: async ({ engine }, { giftCodeB58 }) => ({
       giftCode: await findGift(new GiftStore(engine), giftCodeB58),
     }),
@@ -115,8 +142,11 @@ export const giftCodeMethods = [
   method("get_all_gift_codes", "export", {
     needsUnrestrictedKey: true,
     summary: "Lists the gift codes that were submitted through this service.",
-    params: { offset: take.withDefault(take.count, 0), limit: take.optional(take.count) },
-    result: { giftCodes: listOf(giftCodeModel) },
+    params: {
+      offset: take.withDefault(take.count, 0).describe(about.offset),
+      limit: take.optional(take.count).describe(about.limit),
+    },
+    result: { giftCodes: described(listOf(giftCodeModel), "The stored gifts, including their secrets.") },
     listFilters: () => listFields(giftCodeModel.schema),
     async run({ engine }, { offset, limit }) {
       const gifts = await new GiftStore(engine).list();
@@ -126,7 +156,17 @@ export const giftCodeMethods = [
   method("check_gift_code_status", "read", {
     summary: "Returns the status, value and memo of any gift code.",
     params: { giftCodeB58 },
-    result: { giftCodeStatus: text, giftCodeValue: nullable(integer), giftCodeMemo: text },
+    result: {
+      giftCodeStatus: described(
+        text,
+        "`GiftCodeSubmittedPending`: its funds are not in the ledger. `GiftCodeAvailable`: it can be claimed. `GiftCodeClaimed`: its funds are spent.",
+      ),
+      giftCodeValue: described(
+        nullable(integer),
+        "The gift's value in smallest units, or null while it is pending.",
+      ),
+      giftCodeMemo: described(text, "The message in the code, or an empty string."),
+    },
     async run({ engine }, { giftCodeB58 }) {
       const payload = readTransferCode(giftCodeB58);
       const { state, output } = await statusOfGift(engine.ledger, payload);
@@ -136,8 +176,14 @@ export const giftCodeMethods = [
   method("claim_gift_code", "submit", {
     spends: "claim",
     summary: "Pays a gift, less the fee, to any address, by default a newly assigned address of the account.",
-    params: { giftCodeB58, accountId: take.code, address: take.optional(take.address) },
-    result: { txoId: text },
+    params: {
+      giftCodeB58,
+      accountId: take.code.describe("The `id` of the account that claims the gift."),
+      address: take
+        .optional(take.address)
+        .describe("The Base58 address to pay. Default: a newly assigned address of the account."),
+    },
+    result: { txoId: described(text, "The id of the output that the claim creates.") },
     run: async ({ engine }, { giftCodeB58, accountId, address }) => ({
       txoId: await claimGift(engine, engine.account(accountId), giftCodeB58, address),
     }),
@@ -146,7 +192,7 @@ export const giftCodeMethods = [
     needsUnrestrictedKey: true,
     summary: "Deletes a stored gift code. Anyone who has the code can still claim it.",
     params: { giftCodeB58 },
-    result: { removed: bool },
+    result: { removed: described(bool, about.removed) },
     async run({ engine }, { giftCodeB58 }) {
       const book = new GiftStore(engine);
       await findGift(book, giftCodeB58);

@@ -1,8 +1,10 @@
 import type { ServiceAccount, Txo } from "../../../model/engine.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   bool,
   constant,
   decimal,
+  described,
   mapOf,
   model,
   nullable,
@@ -14,7 +16,7 @@ import { accountFields, describeAccount } from "../models/account.ts";
 
 export const accountV1Model = model(
   "AccountV1",
-  { object: constant(text, "account"), accountId: text, ...accountFields },
+  { object: constant(text, "account"), accountId: described(text, about.accountId), ...accountFields },
   (account: ServiceAccount) => ({ accountId: account.id, ...describeAccount(account) }),
 );
 
@@ -32,22 +34,33 @@ export const txoV1Model = model(
   "TxoV1",
   {
     object: constant(text, "txo"),
-    txoIdHex: text,
-    valuePmob: decimal,
+    txoIdHex: described(text, about.txoId),
+    valuePmob: described(decimal, "The output's value, in smallest units."),
     recipientAddressId: constant(nullable(text), undefined),
-    receivedBlockIndex: nullable(decimal),
-    spentBlockIndex: nullable(decimal),
+    receivedBlockIndex: described(nullable(decimal), about.receivedBlockIndex),
+    spentBlockIndex: described(nullable(decimal), about.spentBlockIndex),
     isSpentRecovered: constant(bool, false),
-    receivedAccountId: nullable(text),
+    receivedAccountId: described(nullable(text), about.txoAccountId),
     mintedAccountId: constant(nullable(text), undefined),
-    accountStatusMap: mapOf(object({ txoType: text, txoStatus: text })),
-    targetKey: wrappedHex,
-    publicKey: wrappedHex,
-    eFogHint: wrappedHex,
-    subaddressIndex: nullable(decimal),
+    accountStatusMap: described(
+      mapOf(
+        object({
+          txoType: described(text, "Always `txo_type_received`."),
+          txoStatus: described(
+            text,
+            "`txo_status_` followed by `unspent`, `pending`, `spent`, `secreted` or `orphaned`. An unverified output counts as unspent, or as pending while it is being checked.",
+          ),
+        }),
+      ),
+      "The output's status, keyed by the id of the receiving account. It is empty if there is none.",
+    ),
+    targetKey: described(wrappedHex, about.wrappedTargetKey),
+    publicKey: described(wrappedHex, about.wrappedPublicKey),
+    eFogHint: described(wrappedHex, about.wrappedFogHint),
+    subaddressIndex: described(nullable(decimal), about.txoSubaddressIndex),
     assignedAddress: constant(nullable(text), undefined),
-    keyImage: nullable(wrappedHex),
-    confirmation: nullable(wrappedHex),
+    keyImage: described(nullable(wrappedHex), about.wrappedKeyImage),
+    confirmation: described(nullable(wrappedHex), about.ownConfirmation),
   },
   (txo: Txo) => ({
     ...txo.txOut,

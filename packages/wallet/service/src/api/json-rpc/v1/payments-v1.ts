@@ -2,7 +2,8 @@ import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/ac
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import type { ServiceOrder, TransactionLog, WalletEngine } from "../../../model/engine.ts";
-import { nullable, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { described, nullable, text } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
 import { method } from "../method.ts";
 import { type AccountOrder, orderOf } from "../methods/orders.ts";
@@ -16,23 +17,32 @@ import { txProposalV1Model, txProposalV1Parameter } from "./tx-proposal-v1.ts";
 /** A transaction has at most 16 outputs, one of which is change. */
 const MAX_PAYEES = 15;
 
-const termParameters = { fee: take.optional(take.u64), tombstoneBlock: take.optional(take.u64) };
+const termParameters = {
+  fee: take.optional(take.u64).describe("The network fee, in picoMOB. Default: the network's minimum."),
+  tombstoneBlock: take.optional(take.u64).describe(about.tombstoneParameter),
+};
 
 /** The parameters that payments and gift codes share. */
 export const orderParametersV1 = {
-  accountId: take.code,
-  inputTxoIds: take.optional(take.listOf(take.code, 16)),
+  accountId: take.code.describe(about.payingAccountId),
+  inputTxoIds: take.optional(take.listOf(take.code, 16)).describe(about.inputTxoIds),
   ...termParameters,
-  maxSpendableValue: take.optional(take.u64),
+  maxSpendableValue: take.optional(take.u64).describe(about.maxSpendableValue),
 };
 
-const idempotencyKey = take.optional(take.code);
+const idempotencyKey = take.optional(take.code).describe(about.keyParameter);
 
 const paymentParameters = {
   ...orderParametersV1,
-  addressesAndValues: take.withDefault(take.listOf(take.pairOf(take.address, take.u64), MAX_PAYEES), []),
-  recipientPublicAddress: take.optional(take.address),
-  valuePmob: take.optional(take.u64),
+  addressesAndValues: take
+    .withDefault(take.listOf(take.pairOf(take.address, take.u64), MAX_PAYEES), [])
+    .describe(
+      "Up to 15 pairs of a Base58 address and a value in picoMOB, to pay several payees in one transaction.",
+    ),
+  recipientPublicAddress: take.optional(take.address).describe(about.payeeAddress),
+  valuePmob: take
+    .optional(take.u64)
+    .describe("The picoMOB that `recipient_public_address` receives. The fee is charged in addition."),
   idempotencyKey,
 };
 
@@ -59,7 +69,10 @@ function paymentOrder(
   );
 }
 
-const proposal = { txProposal: txProposalV1Model, transactionLogId: text };
+const proposal = {
+  txProposal: described(txProposalV1Model, about.builtProposal),
+  transactionLogId: described(text, about.transactionLogId),
+};
 
 /** Returns the v1 log of a submitted payment. A failed read only omits a detail, because an error would invite a repayment. */
 function submittedLog({ reads }: WalletEngine, log: TransactionLog) {
@@ -73,7 +86,10 @@ export const paymentMethodsV1 = [
     ignores: ["feeValue", "feeTokenId"],
     summary: "Builds and signs a MOB payment for submit_transaction.",
     // full-service accepts and ignores `log_tx_proposal`.
-    params: { ...paymentParameters, logTxProposal: take.optional(take.bool) },
+    params: {
+      ...paymentParameters,
+      logTxProposal: take.optional(take.bool).describe("Ignored, as in full-service."),
+    },
     result: proposal,
     run: async ({ engine }, { logTxProposal: _ignored, ...params }) =>
       build(await paymentOrder(engine, params)),
@@ -83,9 +99,14 @@ export const paymentMethodsV1 = [
     summary:
       "Builds and signs a transaction that splits one MOB output into several within the same account.",
     params: {
-      txoId: take.code,
-      outputValues: take.listOf(take.u64, MAX_PAYEES).refine(({ length }) => length > 0, "is empty"),
-      destinationSubaddressIndex: take.withDefault(take.subaddressIndex, DEFAULT_SUBADDRESS),
+      txoId: take.code.describe("The id of the MOB output to split."),
+      outputValues: take
+        .listOf(take.u64, MAX_PAYEES)
+        .refine(({ length }) => length > 0, "is empty")
+        .describe("The values of 1 to 15 new outputs, in picoMOB."),
+      destinationSubaddressIndex: take
+        .withDefault(take.subaddressIndex, DEFAULT_SUBADDRESS)
+        .describe("The index of the assigned address that receives the new outputs. Default: 0."),
       ...termParameters,
       idempotencyKey,
     },
@@ -122,8 +143,11 @@ export const paymentMethodsV1 = [
   method("build_and_submit_transaction", "submit", {
     spends: "order",
     summary: "Sends a MOB payment. Calls with the same idempotency_key pay only once.",
-    params: { ...paymentParameters, comment: take.optional(take.text) },
-    result: { transactionLog: transactionLogV1Model, txProposal: nullable(txProposalV1Model) },
+    params: { ...paymentParameters, comment: take.optional(take.text).describe(about.commentParameter) },
+    result: {
+      transactionLog: described(transactionLogV1Model, about.sentLog),
+      txProposal: described(nullable(txProposalV1Model), about.sentProposal),
+    },
     async run({ engine }, { comment, ...params }) {
       const { transactionLog, txProposal } = await buildAndSubmit(
         await paymentOrder(engine, params),
@@ -136,8 +160,8 @@ export const paymentMethodsV1 = [
     spends: "existing",
     summary:
       "Submits a signed transaction, built here or elsewhere, and returns its log if account_id is given.",
-    params: { ...submitParameters, txProposal: txProposalV1Parameter },
-    result: { transactionLog: nullable(transactionLogV1Model) },
+    params: { ...submitParameters, txProposal: txProposalV1Parameter.describe(about.signedProposal) },
+    result: { transactionLog: described(nullable(transactionLogV1Model), about.submittedLog) },
     async run({ engine }, { txProposal, ...options }) {
       const isLogShown = options.accountId !== undefined;
       const log = await submitTransaction(engine, { ...txProposal, ...options, isLogShown });

@@ -1,5 +1,6 @@
 import type { MaskedAmount, TxOut } from "@mobilecoin-ts/transaction";
-import { constant, listOf, named, nullable, text } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import { constant, described, listOf, named, nullable, text } from "../../shared/values/results.ts";
 import { method } from "../method.ts";
 import {
   checkReceiptAt,
@@ -20,7 +21,7 @@ const maskedAmountModel = named("MaskedAmountV1", {
 const receiptModel = named("ReceiverReceiptV1", {
   object: constant(text, "receiver_receipt"),
   ...receiptFields,
-  amount: nullable(maskedAmountModel),
+  amount: described(nullable(maskedAmountModel), about.maskedAmount),
 });
 
 const amountFields = {
@@ -60,16 +61,22 @@ export const receiptMethodsV1 = [
     ignores: ["accountId"],
     summary:
       "Creates a receipt for each recipient of a transaction, with which the recipient can track the payment.",
-    params: { txProposal: txProposalV1Parameter },
-    result: { receiverReceipts: listOf(receiptModel) },
+    params: { txProposal: txProposalV1Parameter.describe(about.signedProposal) },
+    result: { receiverReceipts: described(listOf(receiptModel), about.receipts) },
     run: (_context, { txProposal: { tx, payees } }) => ({
       receiverReceipts: payees.map((payee) => describeReceipt(tx, payee.txOut, payee.confirmationNumber)),
     }),
   }),
   method("check_receiver_receipt_status", "read", {
     summary: "Checks whether the payment described by a receipt has arrived.",
-    params: { address: take.address, receiverReceipt: receiptParameter },
-    result: { receiptTransactionStatus: receiptStatusModel, txo: nullable(txoV1Model) },
+    params: {
+      address: take.address.describe(about.anyAssignedAddress),
+      receiverReceipt: receiptParameter.describe(about.receipt),
+    },
+    result: {
+      receiptTransactionStatus: receiptStatusModel,
+      txo: described(nullable(txoV1Model), about.receiptTxo),
+    },
     async run({ engine }, { address, receiverReceipt: { amount, ...receipt } }) {
       const txo = await engine.reads.findTxo({ publicKey: receipt.publicKey });
       const maskedAmount = statedAmount(amount, txo?.txOut.maskedAmount);

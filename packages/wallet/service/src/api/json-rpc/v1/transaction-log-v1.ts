@@ -1,10 +1,12 @@
 import { sumValues } from "../../../model/amounts.ts";
 import type { LoggedOutput, TransactionLog, Txo, WalletEngine, WalletReads } from "../../../model/engine.ts";
 import { WalletServiceError } from "../../../model/error.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   bool,
   constant,
   decimal,
+  described,
   formatAddress,
   hex,
   integer,
@@ -18,32 +20,61 @@ import {
 import { optionalLogFields, outcomeModel } from "../models/transaction-log.ts";
 
 /** An output in a log. The recipient is empty for inputs and received outputs. */
-const txoFields = { txoIdHex: text, recipientAddressId: text, valuePmob: decimal, publicKey: hex };
+const txoFields = {
+  txoIdHex: described(text, about.txoId),
+  recipientAddressId: described(
+    text,
+    "The recipient's Base58 address. It is empty for inputs and received outputs.",
+  ),
+  valuePmob: described(decimal, "The output's value, in smallest units."),
+  publicKey: described(
+    hex,
+    "The output's public key in hex. It is empty for an input whose block the account has not scanned.",
+  ),
+};
 
 const txoSummaries = listOf(named("TxoAbbrevV1", txoFields));
 
 const logFields = {
   object: constant(text, "transaction_log"),
-  transactionLogId: text,
-  direction: text,
+  transactionLogId: described(text, "The id of a sent transaction's log, or of a received output."),
+  direction: described(text, "`tx_direction_sent` or `tx_direction_received`."),
   isSentRecovered: constant(nullable(bool), undefined),
-  accountId: text,
-  inputTxos: txoSummaries,
-  outputTxos: txoSummaries,
-  changeTxos: txoSummaries,
-  assignedAddressId: nullable(text),
-  valuePmob: decimal,
-  feePmob: nullable(decimal),
-  submittedBlockIndex: nullable(decimal),
-  finalizedBlockIndex: nullable(decimal),
-  status: text,
+  accountId: described(text, "The `id` of the account that sent or received the funds."),
+  inputTxos: described(
+    txoSummaries,
+    "The outputs that the transaction spends. The list is empty in a received log.",
+  ),
+  outputTxos: described(txoSummaries, "The outputs for the payees, or the one output that was received."),
+  changeTxos: described(txoSummaries, "The outputs that return change. The list is empty in a received log."),
+  assignedAddressId: described(
+    nullable(text),
+    "The Base58 address of the first payee, or the receiving address. It is null if there is no payee, or the receiving address is not assigned.",
+  ),
+  valuePmob: described(decimal, "The sum of `output_txos`, in smallest units."),
+  feePmob: described(
+    nullable(decimal),
+    "The network fee in smallest units, or null for a received log or an unknown fee.",
+  ),
+  submittedBlockIndex: described(
+    nullable(decimal),
+    "The block count at submission, or null for a received log or an unsubmitted transaction.",
+  ),
+  finalizedBlockIndex: described(nullable(decimal), about.finalizedBlockIndex),
+  status: described(
+    text,
+    "`tx_status_` followed by `built`, `pending`, `succeeded` or `failed`. The idempotency key of a failed transaction can still pay, unless `is_cancelled` is true.",
+  ),
   sentTime: constant(nullable(text), undefined),
-  comment: text,
+  comment: described(text, about.comment),
   failureCode: constant(nullable(integer), undefined),
   failureMessage: constant(nullable(text), undefined),
   outcome: omitIfUndefined(outcomeModel),
-  idempotencyKey: omitIfUndefined(text),
-  isCancelRequested: omitIfUndefined(bool),
+  idempotencyKey: described(
+    omitIfUndefined(text),
+    "The key that identifies the payment. Absent in a received log.",
+  ),
+  isCancelRequested: described(omitIfUndefined(bool), about.isCancelRequested),
   ...optionalLogFields,
 };
 

@@ -1,6 +1,15 @@
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import type { LogFilter, WalletEngine } from "../../../model/engine.ts";
-import { constant, decimal, listOf, object, text, wrappedHex } from "../../shared/values/results.ts";
+import * as about from "../../shared/values/descriptions.ts";
+import {
+  constant,
+  decimal,
+  described,
+  listOf,
+  object,
+  text,
+  wrappedHex,
+} from "../../shared/values/results.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
 import { confirmationsOf } from "../methods/transaction-logs.ts";
@@ -36,8 +45,12 @@ export const transactionLogMethodsV1 = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns the log of a sent transaction or, given an output's id, of a received output.",
-    params: { transactionLogId: take.code },
-    result: { transactionLog: transactionLogV1Model },
+    params: {
+      transactionLogId: take.code.describe("The id of a sent transaction's log, or of a received output."),
+    },
+    result: {
+      transactionLog: described(transactionLogV1Model, "The log, whose `direction` shows which kind it is."),
+    },
     async run({ engine }, { transactionLogId: id }) {
       const txo = await engine.reads.findTxo({ id });
       const [received] = await Array.fromAsync(receivedLogs(engine, txo ? [txo] : []));
@@ -50,10 +63,10 @@ export const transactionLogMethodsV1 = [
     summary:
       "Lists an account's sent and received logs. The page applies only to the sorted ids, and the block range only to sent logs.",
     params: {
-      accountId: take.code,
+      accountId: take.code.describe(about.accountId),
       ...pageParameters,
-      minBlockIndex: take.optional(take.u64),
-      maxBlockIndex: take.optional(take.u64),
+      minBlockIndex: take.optional(take.u64).describe(about.minBlockIndex),
+      maxBlockIndex: take.optional(take.u64).describe(about.maxBlockIndex),
     },
     result: logList,
     // Clients such as forest read the whole history from the map without paging.
@@ -64,7 +77,11 @@ export const transactionLogMethodsV1 = [
   listMethod("get_all_transaction_logs_for_block", "read", {
     summary:
       "Lists the logs of all outputs received in a block and all transactions submitted at that block.",
-    params: { blockIndex: take.u64 },
+    params: {
+      blockIndex: take.u64.describe(
+        "The block in which an output was received, or the `submitted_block_index` of a sent transaction.",
+      ),
+    },
     result: logList,
     run: ({ engine }, { blockIndex }) =>
       listLogs(
@@ -82,15 +99,18 @@ export const transactionLogMethodsV1 = [
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns the confirmation numbers that prove to a transaction's recipients who sent it.",
-    params: { transactionLogId: take.code },
+    params: { transactionLogId: take.code.describe(about.transactionLogId) },
     result: {
-      confirmations: listOf(
-        object({
-          object: constant(text, "confirmation"),
-          txoIdHex: text,
-          txoIndex: decimal,
-          confirmation: wrappedHex,
-        }),
+      confirmations: described(
+        listOf(
+          object({
+            object: constant(text, "confirmation"),
+            txoIdHex: described(text, about.txoId),
+            txoIndex: described(decimal, about.txoIndex),
+            confirmation: described(wrappedHex, about.wrappedConfirmation),
+          }),
+        ),
+        about.confirmations,
       ),
     },
     async run({ engine }, { transactionLogId }) {

@@ -6,9 +6,11 @@ import type { BuiltOutput, Txo } from "../../../model/engine.ts";
 import { addressFromApi } from "../../shared/proposals/api-messages.ts";
 import { addressJson, txJson } from "../../shared/proposals/transaction-shapes.ts";
 import { findOutputIndex } from "../../shared/proposals/tx-proposal.ts";
+import * as about from "../../shared/values/descriptions.ts";
 import {
   constant,
   decimal,
+  described,
   hex,
   integer,
   listOf,
@@ -25,10 +27,10 @@ import { inMob } from "./mob.ts";
 const inputModel = model(
   "UnspentTxOutV1",
   {
-    txOut: txOutModel,
-    subaddressIndex: decimal,
-    keyImage: nullable(hex),
-    value: integer,
+    txOut: described(txOutModel, about.ledgerTxOut),
+    subaddressIndex: described(decimal, about.inputSubaddressIndex),
+    keyImage: described(nullable(hex), about.knownKeyImage),
+    value: described(integer, "The output's value, in smallest units."),
     attemptedSpendHeight: constant(decimal, 0),
     attemptedSpendTombstone: constant(decimal, 0),
     monitorId: constant(text, ""),
@@ -42,16 +44,23 @@ const inputModel = model(
 );
 
 const receiverModel = named("PublicAddressV1", {
-  viewPublicKey: hex,
-  spendPublicKey: hex,
-  fogReportUrl: text,
-  fogAuthoritySig: hex,
-  fogReportId: text,
+  viewPublicKey: described(hex, about.viewPublicKey),
+  spendPublicKey: described(hex, about.spendPublicKey),
+  fogReportUrl: described(text, about.fogReportUrl),
+  fogAuthoritySig: described(
+    hex,
+    "The owner's signature of the Fog authority's key in hex, or an empty string without Fog.",
+  ),
+  fogReportId: described(text, about.fogReportId),
 });
 
 const outlayModel = model(
   "OutlayV1",
-  { value: decimal, receiver: receiverModel, tokenId: decimal },
+  {
+    value: described(decimal, about.value),
+    receiver: described(receiverModel, "The keys and Fog settings of the payee's address."),
+    tokenId: described(decimal, about.tokenId),
+  },
   ({ amount, recipient }: BuiltOutput) => ({ ...amount, receiver: recipient }),
 );
 
@@ -59,12 +68,18 @@ const outlayModel = model(
 export const txProposalV1Model = model(
   "TxProposalV1",
   {
-    inputList: listOf(inputModel),
-    outlayList: listOf(outlayModel),
-    tx: txModel,
-    fee: decimal,
-    outlayIndexToTxOutIndex: listOf(listOf(decimal)),
-    outlayConfirmationNumbers: listOf(listOf(integer)),
+    inputList: described(listOf(inputModel), about.inputs),
+    outlayList: described(listOf(outlayModel), "The payees and their amounts, without change."),
+    tx: described(txModel, about.signedTransaction),
+    fee: described(decimal, "The network fee, in smallest units."),
+    outlayIndexToTxOutIndex: described(
+      listOf(listOf(decimal)),
+      "Pairs of an index in `outlay_list` and the index of its output in `tx.prefix.outputs`.",
+    ),
+    outlayConfirmationNumbers: described(
+      listOf(listOf(integer)),
+      "The confirmation number of each entry of `outlay_list`, as an array of 32 bytes.",
+    ),
   },
   ({ inputs, outputs, tx }: SignedTransaction) => ({
     inputList: inputs,

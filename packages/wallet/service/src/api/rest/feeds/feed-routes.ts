@@ -29,7 +29,10 @@ export const feedQuery = pageQuery.extend({
     ),
 });
 
-const cursor = described(nullable(text), about.pageCursor);
+const cursor = described(
+  nullable(text),
+  "The `after` value for the next request. It is null if the page is empty and started at the beginning.",
+);
 const REASONS = { unknownSpends: "unknown_spends", ambiguous: "ambiguous" } as const;
 const reason = described(
   serialized(z.enum(REASONS), (name: keyof typeof REASONS) => REASONS[name]),

@@ -65,7 +65,9 @@ export const invoiceRequest = z.strictObject({
     ),
 });
 
-export const invoiceId = z.strictObject({ id: z.string().describe(about.invoiceId) });
+export const invoiceId = z.strictObject({
+  id: z.string().describe("The `id` that was returned when the invoice was created."),
+});
 
 export const invoiceListQuery = z.object({
   state: z

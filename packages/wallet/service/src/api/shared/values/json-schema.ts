@@ -26,6 +26,12 @@ export function jsonSchemaOf(schema: z.ZodType): object {
   return described;
 }
 
+/** Returns a parameter's JSON Schema, with its description also next to it, where OpenAPI and OpenRPC viewers read it. */
+export function describeParameter(parameter: z.ZodType): object {
+  const schema = jsonSchemaOf(parameter);
+  return { ...("description" in schema && { description: schema.description }), schema };
+}
+
 /** Returns the names of an object schema's top-level fields. */
 export function listOwnFields(schema: z.ZodType): string[] {
   const described = jsonSchemaOf(schema);

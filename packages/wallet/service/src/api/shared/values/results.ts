@@ -86,7 +86,11 @@ export function omitIfUndefined<T>(inner: Result<T>): Optional<T | undefined> {
 
 /** Returns the serializer of a member that always has the same value. */
 export function constant<T>({ schema, write }: Result<T>, value: T): Optional<unknown> {
-  return { schema, write: () => write(value), isOptional: true };
+  return {
+    schema: schema.describe(`Always \`${JSON.stringify(write(value))}\`, for full-service clients.`),
+    write: () => write(value),
+    isOptional: true,
+  };
 }
 
 /** Adds a description to a serializer's published schema. */
