@@ -9,7 +9,12 @@ export interface AccountErrorData {
    * An entropy value, key or hash has the wrong length.
    * @remedy Check the source of the bytes.
    */
-  readonly LengthMismatch: { readonly found: number; readonly required: number };
+  readonly LengthMismatch: {
+    /** The actual length, in bytes. */
+    readonly found: number;
+    /** The expected length, in bytes. */
+    readonly required: number;
+  };
   /**
    * An account or subaddress index is out of range for its integer type.
    * @remedy Use a non-negative integer.

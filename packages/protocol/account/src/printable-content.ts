@@ -24,16 +24,24 @@ export interface PaymentRequest {
 
 /** The entropy of the account that holds a transfer's funds. */
 export type TransferEntropy =
-  /** Legacy root entropy (32 bytes). Deprecated. */
-  | { readonly kind: "rootEntropy"; readonly bytes: Uint8Array }
-  /** The entropy of a BIP-39 phrase. The account index is 0. */
-  | { readonly kind: "bip39Entropy"; readonly bytes: Uint8Array };
+  | {
+      readonly kind: "rootEntropy";
+      /** Legacy root entropy (32 bytes). Deprecated. */
+      readonly bytes: Uint8Array;
+    }
+  | {
+      readonly kind: "bip39Entropy";
+      /** The entropy of a BIP-39 phrase. The account index is 0. */
+      readonly bytes: Uint8Array;
+    };
 
 /** A transfer of a funded account: the account's secret, and the output held by its subaddress 0. */
 export interface TransferPayload {
+  /** The secret from which the account's keys are derived. Anyone who has it can spend the funds. */
   readonly entropy: TransferEntropy;
   /** The output's public key (32 bytes). It is not validated as a point. */
   readonly txOutPublicKey: Uint8Array;
+  /** The sender's note, or an empty string. It is part of the code, and is not stored in the ledger. */
   readonly memo: string;
 }
 
@@ -44,6 +52,7 @@ export interface TransferPayload {
 export interface TxOutGiftCode {
   /** The index of the output in the ledger (u64). */
   readonly globalIndex: bigint;
+  /** The key that spends this output and no other. */
   readonly onetimePrivateKey: Scalar;
   /** The output's shared secret: the 32-byte encoding of a point. */
   readonly sharedSecret: Uint8Array;

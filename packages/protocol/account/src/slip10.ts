@@ -5,7 +5,9 @@ import { mnemonicSeed } from "./mnemonic.ts";
 
 /** An account's private keys: the view key `a` and the spend key `b`. */
 export interface AccountPrivateKeys {
+  /** The key that finds the account's outputs and reads their amounts. It cannot spend them. */
   readonly viewPrivateKey: Scalar;
+  /** The key from which the keys that spend the account's outputs are derived. */
   readonly spendPrivateKey: Scalar;
 }
 

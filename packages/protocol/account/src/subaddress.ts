@@ -10,7 +10,9 @@ export interface SubaddressPoints {
 
 /** The private keys of a subaddress: the view key `c` and the spend key `d`. */
 export interface SubaddressPrivateKeys {
+  /** The key that authenticates memo senders and signs the Fog authority key. */
   readonly viewPrivateKey: Scalar;
+  /** The key that is needed to spend the outputs sent to this subaddress. */
   readonly spendPrivateKey: Scalar;
 }
 
