@@ -1,8 +1,10 @@
 /** Describes functions, methods and constructors. */
 import ts from "typescript";
+import { splitUnion } from "./data-objects.ts";
 import { type Docstring, describe, findTags, readDocstring, splitFirstSentence } from "./docstrings.ts";
-import { abbreviate, expandType, type Field, formatType } from "./fields.ts";
+import { expandType, type Field } from "./fields.ts";
 import { checker, isPublic, locate } from "./program.ts";
+import { abbreviate, formatType, removeUndefined } from "./type-text.ts";
 
 export interface Parameter extends Field {
   /** The fields of an options object. */
@@ -48,7 +50,9 @@ function readParameter(symbol: ts.Symbol, docstring: Docstring): Parameter {
   const declared = checker.getTypeOfSymbol(symbol);
   const type = checker.getBaseConstraintOfType(declared) ?? declared;
   const name = node === undefined || ts.isIdentifier(node.name) ? symbol.name : "options";
-  const text = declared.isTypeParameter() ? formatType(type) : formatType(declared, node?.type);
+  const text = splitUnion(declared).some(({ flags }) => flags & ts.TypeFlags.Instantiable)
+    ? formatType(type)
+    : formatType(declared, node?.type);
   const fields = expandType(type, LITERAL_TYPES.test(text));
   const isOptional =
     node !== undefined && (checker.isOptionalParameter(node) || node.dotDotDotToken !== undefined);
@@ -60,7 +64,7 @@ function readParameter(symbol: ts.Symbol, docstring: Docstring): Parameter {
   const [ofType] = splitFirstSentence(named && isPublic(named) ? readDocstring(named).text : "");
   return {
     name: `${node?.dotDotDotToken ? "..." : ""}${name}`,
-    type: isOptional ? shown.replace(/ \| undefined$/, "") : shown,
+    type: isOptional ? removeUndefined(shown) : shown,
     isOptional,
     description: tag?.slice(name.length).replace(/^\s*(- )?/, "") || (fields.length > 0 ? "" : ofType),
     location: locate(node),

@@ -1,8 +1,8 @@
 /** Reads the error codes from the interfaces that define each code's `data`. */
 import ts from "typescript";
 import { type Docstring, readDocstring } from "./docstrings.ts";
-import { formatType } from "./fields.ts";
 import { checker, EXPORTED_NAMES } from "./program.ts";
+import { formatType } from "./type-text.ts";
 
 export interface ErrorCode {
   readonly code: string;

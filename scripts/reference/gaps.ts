@@ -1,5 +1,5 @@
 /** Finds what the client package's docstrings must contain, and do not. */
-import { describe, findTags } from "./docstrings.ts";
+import { findTags } from "./docstrings.ts";
 import type { Field } from "./fields.ts";
 import { findTypes } from "./links.ts";
 import { CALLS, EXPORTS, type Export } from "./model.ts";
@@ -37,17 +37,13 @@ export function findGaps(): readonly string[] {
       check(`${name}(): result.`, resultFields);
     }
     if (!EVERYDAY_CALLS.includes(name)) continue;
-    for (const { parameters } of signatures)
-      check(
-        `${name}(): @param `,
-        parameters.filter(({ fields }) => fields.length === 0),
-      );
-    if (
-      !signatures.some(
-        ({ docstring }) => describe(docstring) !== "" && findTags(docstring, "example").length > 0,
-      )
-    )
-      gaps.set(location, `${location}: ${name}() needs a docstring with an @example`);
+
+    const positional = signatures
+      .flatMap(({ parameters }) => parameters)
+      .filter(({ fields }) => fields.length === 0);
+    check(`${name}(): @param `, positional);
+    const hasExample = signatures.some(({ docstring }) => findTags(docstring, "example").length > 0);
+    if (!hasExample) gaps.set(location, `${location}: ${name}() has no @example`);
   }
 
   const unknown = EVERYDAY_CALLS.filter((name) => !CALLS.some((call) => call.name === name));

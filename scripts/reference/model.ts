@@ -1,12 +1,14 @@
 /** Collects every export and call, with the page and anchor at which each is documented exactly once. */
 import ts from "typescript";
 import { readSignatures, type Signature } from "./calls.ts";
+import { isMethod } from "./data-objects.ts";
 import { type Docstring, readDocstring } from "./docstrings.ts";
-import { expandType, type Field, formatType, isMethod, listFields } from "./fields.ts";
+import { expandType, type Field, listFields } from "./fields.ts";
 import { formatAnchor } from "./markdown.ts";
 import type { EntryPoint, PagePath } from "./pages.ts";
 import { checker, EXPORTED_NAMES, type ExportedName, isPublic, locate } from "./program.ts";
 import { findExportPage, findServicePage, findWalletMethodPage } from "./tasks.ts";
+import { formatType } from "./type-text.ts";
 
 export interface Section {
   /** The name in the heading, such as `Invoice`, `openWallet` or `wallet.pay`. */
@@ -69,9 +71,8 @@ export function findExport(name: string, entry: EntryPoint | undefined): Export 
     return named.findLast(({ isInClient, page }) => isInClient && !page.startsWith("service/"));
   const own = named.find(({ entries }) => entry !== undefined && entries.includes(entry));
   // The service's types share names such as `Balance` with unrelated types of the wallet.
-  return (
-    own ?? named.find(({ page }) => page.startsWith("service/") === (entry?.path === "client-service.md"))
-  );
+  const isService = entry?.path === "client-service.md";
+  return own ?? named.find(({ kind, page }) => kind === "class" || page.startsWith("service/") === isService);
 }
 
 function readExport({ name, symbol }: ExportedName, uses: readonly ExportedName[]): Export {
@@ -88,6 +89,8 @@ function readExport({ name, symbol }: ExportedName, uses: readonly ExportedName[
   const isTable = aliasFields.length > 0 && !type.isUnion() && !checker.isArrayType(type);
 
   let source = isTable ? undefined : alias?.getText().replace(/^export /, "");
+  // A mirror's own methods have sections, which show their docstrings.
+  if (isMirror) source = source?.replace(/ *\/\*\*[\s\S]*?\*\/\n/g, "");
   if (kind === "variable")
     source = `const ${name}: ${formatType(value, symbol.declarations?.find(ts.isVariableDeclaration)?.type)}`;
   const owner: Export = {

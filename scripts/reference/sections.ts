@@ -4,7 +4,7 @@ import { type Docstring, findTags, splitFirstSentence } from "./docstrings.ts";
 import type { Field } from "./fields.ts";
 import { type Context, findTypes, linkSection, linkText, linkType } from "./links.ts";
 import { formatCode, formatLink, formatTable, joinParagraphs } from "./markdown.ts";
-import { type Call, EXPORTS, type Export } from "./model.ts";
+import { type Call, EXPORTS, type Export, findExport } from "./model.ts";
 
 /** Returns a call's section: one sentence, the example, further details, the parameters, the result and the errors. */
 export function formatCall(call: Call, level: number): string {
@@ -112,10 +112,18 @@ function formatResult({ docstring, result, resultFields }: Signature, context: C
 }
 
 function formatErrors(docstring: Docstring, { owner, page }: Call): string {
-  const errors = [...findTags(docstring, "throws")];
-  if (owner.name === "ServiceClient")
-    errors.push("`ServiceClientError` if the request fails. Its `code` identifies the cause.");
-  const items = errors.map((text) => `- ${linkText(text, { page, owner }).replace(/\s+/g, " ")}`);
+  const context = { page, owner };
+  let errors = findTags(docstring, "throws").map((text) => linkText(text, context));
+  const serviceError = findExport("ServiceClientError", owner.entries[0]);
+  if (owner.name === "ServiceClient" && serviceError !== undefined) {
+    // A code that only the service uses has no row on the error page, so it links to the class that carries it.
+    const linkCode = (_: string, code: string) => linkSection(page, serviceError, code);
+    errors = errors.map((text) => text.replace(/^`(?!\w+Error`)(\w+)`/, linkCode));
+    errors.push(
+      `${linkSection(page, serviceError)} for any failed request. Its \`code\` identifies the cause.`,
+    );
+  }
+  const items = errors.map((text) => `- ${text.replace(/\s+/g, " ")}`);
   return items.length === 0 ? "" : joinParagraphs("**Errors**", items.join("\n"));
 }
 

@@ -1,5 +1,6 @@
 /** Writes the page of a task or service resource. The client package's calls come first, then its types, then the rest. */
 import { type Docstring, findTags } from "./docstrings.ts";
+import { linkSection } from "./links.ts";
 import { formatLink, joinParagraphs } from "./markdown.ts";
 import { CALLS, type Call, EXPORTS, type Export } from "./model.ts";
 import type { ReferencePage } from "./pages.ts";
@@ -31,12 +32,16 @@ export function formatTaskPage({ path, title, guide }: ReferencePage): string {
       ...calls.filter((call) => call.owner === owner).map((call) => formatCall(call, 3)),
     ]);
 
+  const main = calls.filter(({ owner }) => owner.isInClient);
+  const contents = main.map((call) => linkSection(path, call, `${call.name}()`));
+
   return joinParagraphs(
     `# ${title}`,
     guide === undefined
       ? ""
       : `For an introduction, see ${formatLink("the guide", path, `../../${guide}`)}. A name that ends with \`?\` is optional.`,
-    ...calls.filter(({ owner }) => owner.isInClient).map((call) => formatCall(call, 2)),
+    contents.length > 1 ? `**Calls:** ${contents.join(", ")}` : "",
+    ...main.map((call) => formatCall(call, 2)),
     formatGroup("## Constants", constants.map(formatExport)),
     formatGroup("## Types", types.map(formatExport)),
     formatGroup(`## Only in mobilecoin-ts\n\n${SDK_ONLY}`, sdkOnly),
