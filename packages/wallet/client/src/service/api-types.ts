@@ -1749,7 +1749,7 @@ export interface Payout {
     };
   }[];
   /**
-   * The network fee, in smallest units. It can be absent in a record of release 0.2.
+   * The network fee, in smallest units. It can be absent in an old record.
    */
   fee?: {
     /**
@@ -2182,11 +2182,11 @@ export interface WebhookProgress {
    */
   failing_since?: number;
   /**
-   * The time of the next retry, in milliseconds since the Unix epoch. Absent if none is scheduled.
+   * The time of the next retry, in milliseconds since the Unix epoch. Absent if there are no failures.
    */
   next_attempt_at?: number;
   /**
-   * The reason why the last failed attempt failed, if one is recorded.
+   * The cause of the latest of the consecutive failures. Absent if there are none.
    */
   last_failure?: string;
   /**

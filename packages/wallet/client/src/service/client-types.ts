@@ -64,11 +64,17 @@ export type Feed = keyof FeedEvents;
 
 /** The fields that identify a withdrawal. */
 export interface WithdrawalId extends Readonly<Pick<Payment, "account_id">> {
-  /** A result of `createIdempotencyKey` that you stored before the first call. Another format adds an output to the transaction. */
+  /**
+   * The key that you stored before the first call. Each key pays at most once from each account. Use a result of
+   * `createIdempotencyKey`, because a key in another format adds an output to the transaction.
+   */
   readonly idempotency_key: string;
 }
 
-type WithdrawalParams = Params<"build_and_submit_transaction", "amount" | "addresses_and_amounts"> &
+type WithdrawalParams = Omit<
+  Payment,
+  keyof WithdrawalId | "recipient_public_address" | "amount" | "addresses_and_amounts"
+> &
   WithdrawalId &
   Readonly<Required<Pick<Payment, "recipient_public_address">>> & {
     /** The amount for the payee, such as `"12.5 MOB"`, or a value in smallest units with its token. The fee is extra. */
@@ -124,7 +130,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `create_account` at `POST /wallet/v2`, and needs the `export` scope.
      *
      * @param params The account's optional settings.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The new account, without its keys.
      * @throws `InvalidParams` if `fog_info` is malformed.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -146,7 +152,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `import_account` at `POST /wallet/v2`, and needs the `export` scope.
      *
      * @param params The recovery phrase and the account's original settings.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The account, whose scan continues in the background.
      * @throws `AccountExists` if the service already has an account with these keys.
      * @throws `InvalidArgument` if the service has no ledger, and the account has no Fog or too many addresses.
@@ -168,7 +174,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `get_account_status` at `POST /wallet/v2`, and needs the `read` scope.
      *
      * @param accountId The `id` that `accounts.create` or `accounts.import` returned.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The account's status. It has a balance only for the tokens that the account has held.
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `Resyncing` if the account is rescanning the ledger.
@@ -189,7 +195,7 @@ export interface ServiceClient {
      *
      * It calls the JSON-RPC method `get_accounts` at `POST /wallet/v2`, and needs the `read` scope.
      *
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The accounts of all pages, without balances.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
@@ -212,7 +218,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `assign_address_for_account` at `POST /wallet/v2`, and needs the `build` scope.
      *
      * @param params The account, and optionally the address's index and label.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The assigned address.
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `InvalidArgument` if the index has other `metadata`, if the account uses the other kind of assignment, or
@@ -236,7 +242,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `get_addresses` at `POST /wallet/v2`, and needs the `read` scope.
      *
      * @param params An optional account to select.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The addresses of all pages, including each account's main and change addresses.
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -264,7 +270,7 @@ export interface ServiceClient {
      * It calls `GET /deposits`, and needs the `read` scope.
      *
      * @param query The cursor to resume from, and the account and token to select.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The deposits, which are final. Credit each `public_key` only once.
      * @throws `UnknownCursor` if the feed cannot resume from `after`. If `data.recovery` is `wait`, retry with the same
      * cursor.
@@ -332,7 +338,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `build_and_submit_transaction` at `POST /wallet/v2`, and needs the `submit` scope.
      *
      * @param params The payment, with the idempotency key that you stored for it.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The payment's log, which is usually still pending.
      * @throws `InsufficientFunds` if the account cannot cover the amount and the fee.
      * @throws `IdempotencyKeyReused` if the key has paid with other terms, or has been cancelled.
@@ -361,10 +367,10 @@ export interface ServiceClient {
      * scopes.
      *
      * @param params The sweep, with `dry_run: true`.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The `quote`, and the log of an earlier sweep with this key, if there is one.
      * @throws `AccountNotFound` if the service has no account with this id.
-     * @throws `InvalidParams` if the service is release 0.5, which would really sweep.
+     * @throws `InvalidParams` if the service is too old for dry runs, and would really sweep.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
      * ```ts
@@ -389,7 +395,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `build_and_submit_sweep` at `POST /wallet/v2`, and needs the `submit` scope.
      *
      * @param params The sweep. Any unknown parameter is rejected.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The payment's log, after the merges, which take at least one block each.
      * @throws `ViewOnly` if the service lacks the account's spend key.
      * @throws `FeeTooHigh` if a transaction's fee would exceed `max_fee_value`.
@@ -421,7 +427,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `get_transaction_log` at `POST /wallet/v2`, and needs the `read` scope.
      *
      * @param params The withdrawal's account and key. You can pass its whole request, log or event.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The log of the latest attempt.
      * @throws `TransactionLogNotFound` if the service has no log with this key. That does not prove that the withdrawal
      * is unpaid.
@@ -447,7 +453,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `cancel_transaction` at `POST /wallet/v2`, and needs the `submit` scope.
      *
      * @param params The payment to cancel, and the terms of the cancellation.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The current outcome. The key can still pay unless `is_cancelled` is true.
      * @throws `TransactionLogNotFound` if the service has no record of the key, and `final` is not set.
      * @throws `FeeTooHigh` if the network's fee exceeds `max_fee_value`.
@@ -474,7 +480,7 @@ export interface ServiceClient {
      * It calls the JSON-RPC method `get_transaction_logs` at `POST /wallet/v2`, and needs the `read` scope.
      *
      * @param params Optional filters, all of which must match.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The logs of all pages. They include the service's own merges and cancellations.
      * @throws `TypeError` if `params` has a `limit` or an `offset`. Leave the loop to stop early.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -496,7 +502,7 @@ export interface ServiceClient {
      * It calls `GET /withdrawals`, and needs the `read` scope.
      *
      * @param position The cursor to resume from. By default, the feed starts at its first event.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The events. A failure never permits a refund, because its key can still pay.
      * @throws `UnknownCursor` if the feed cannot resume from `after`. If `data.recovery` is `wait`, retry with the same
      * cursor.
@@ -525,7 +531,7 @@ export interface ServiceClient {
      * It calls `POST /invoices`, and needs the `invoices` or `build` scope.
      *
      * @param params The invoice's terms.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The invoice in its current state.
      * @throws `InvoiceConflict` if an invoice with this key has other terms.
      * @throws `AccountNotFound` if the service has no account with this id.
@@ -562,7 +568,7 @@ export interface ServiceClient {
      * It calls `GET /invoices?id=ID`, and needs the `invoices` or `read` scope.
      *
      * @param id The `id` that `invoices.create` returned.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The invoice, with its deposits.
      * @throws `InvoiceNotFound` if the service has no invoice with this id.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -585,7 +591,7 @@ export interface ServiceClient {
      * It calls `POST /invoices/cancel`, and needs the `invoices` or `build` scope.
      *
      * @param id The `id` that `invoices.create` returned.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The invoice, with `cancelled_at` set.
      * @throws `InvoiceNotFound` if the service has no invoice with this id.
      * @throws `InvoiceConflict` if the invoice has received its full amount.
@@ -609,7 +615,7 @@ export interface ServiceClient {
      * It calls `POST /invoices/recheck`, and needs the `invoices` or `build` scope.
      *
      * @param id The `id` that `invoices.create` returned.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The invoice. An unpaid one is `unknown` until the search has finished, and any payments follow as events.
      * @throws `InvoiceNotFound` if the service has no invoice with this id.
      * @throws `AccountFull` if the account tracks as many subaddresses as Fog allows. Retry later.
@@ -631,7 +637,7 @@ export interface ServiceClient {
      * It calls `GET /invoices`, and needs the `invoices` or `read` scope.
      *
      * @param params Optional filters, all of which must match.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The invoices of all pages.
      * @throws `InvalidArgument` if a filter is unknown or malformed.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -652,7 +658,7 @@ export interface ServiceClient {
      * It calls `GET /invoices/events`, and needs the `invoices` or `read` scope.
      *
      * @param position The cursor to resume from. By default, the feed starts at its first event.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The events. Skip each `id` that you have already processed.
      * @throws `UnknownCursor` if the feed cannot resume from `after`. If `data.recovery` is `wait`, retry with the same
      * cursor.
@@ -712,7 +718,7 @@ export interface ServiceClient {
      * It calls `GET /statement`, and needs the `read` scope.
      *
      * @param params The account and the period.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The statement, with amounts in smallest units.
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `NotSynced` if the service is not ready.
@@ -738,7 +744,7 @@ export interface ServiceClient {
      * It calls `GET /statement?format=csv`, and needs the `read` scope.
      *
      * @param params The account, the period and the number format.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The UTF-8 bytes, with amounts as exact decimals. The stream fails if the download is incomplete.
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `NotSynced` if the service is not ready.
@@ -769,7 +775,7 @@ export interface ServiceClient {
      * It calls `POST /webhooks`, and needs the `manage` scope.
      *
      * @param params The receiver, the topic and the first event to send.
-     * @param options An optional `signal` that stops the call.
+     * @param options An optional `signal` that stops waiting for the response.
      * @returns The webhook and its secret, which cannot be retrieved later.
      * @throws `InvalidArgument` if the URL is not acceptable.
      * @throws `UnknownCursor` if the feed cannot resume from `after`, and `redeliver` is not set.

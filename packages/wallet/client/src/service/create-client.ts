@@ -20,7 +20,8 @@ import { bindWithdrawals } from "./withdrawals.ts";
  * ```ts
  * import { createServiceClient } from "@mobilecoin-ts/client/service";
  *
- * const service = createServiceClient({ url: "http://localhost:9090", apiKey: process.env.SERVICE_API_KEY });
+ * declare const apiKey: string; // A secret from `mobilecoin wallet-service new-key`
+ * const service = createServiceClient({ url: "http://localhost:9090", apiKey });
  * for await (const deposit of service.deposits.list()) console.log(deposit.amount);
  * ```
  */

@@ -47,8 +47,10 @@ const MAX_SIGNATURES = 4;
  * ```ts
  * import { verifyWebhook } from "@mobilecoin-ts/client/service";
  *
+ * declare const secret: string; // The `secret` from webhooks.create
+ *
  * export async function POST(request: Request): Promise<Response> {
- *   const event = await verifyWebhook(request, process.env.WEBHOOK_SECRET);
+ *   const event = await verifyWebhook(request, secret);
  *   if (event.topic === "invoices") console.log(event.data.invoice.state);
  *   return new Response();
  * }

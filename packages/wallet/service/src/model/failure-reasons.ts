@@ -1,4 +1,4 @@
-/** The reasons why a payment can fail. See docs/reference/withdrawals.md. */
+/** The reasons why a payment can fail. `failureReason` in api/shared/values/descriptions.ts explains each. */
 export const FAILURE_REASONS = [
   "expired",
   "input_spent",

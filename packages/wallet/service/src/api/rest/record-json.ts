@@ -49,10 +49,7 @@ const payout = defineRecord<Payout>("Payout", {
     ),
     "The recipients, excluding the paying account itself.",
   ),
-  fee: described(
-    optional(amount),
-    "The network fee, in smallest units. It can be absent in a record of release 0.2.",
-  ),
+  fee: described(optional(amount), "The network fee, in smallest units. It can be absent in an old record."),
   redemptionMemo: described(
     optional(text),
     "The memo that determines who is credited for a burn, in hex. Absent for other payments.",
@@ -134,11 +131,11 @@ export const progressJson = defineRecord<Progress>("WebhookProgress", {
   ),
   nextAttemptAt: described(
     optional(time),
-    "The time of the next retry, in milliseconds since the Unix epoch. Absent if none is scheduled.",
+    "The time of the next retry, in milliseconds since the Unix epoch. Absent if there are no failures.",
   ),
   lastFailure: described(
     optional(text),
-    "The reason why the last failed attempt failed, if one is recorded.",
+    "The cause of the latest of the consecutive failures. Absent if there are none.",
   ),
   isStopped: described(
     out.bool,
