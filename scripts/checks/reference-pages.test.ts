@@ -53,7 +53,7 @@ test.each(Object.entries(releasedAnchors))(
       return anchors.split(" ").filter((anchor: string) => {
         if (isTask) return !headings.includes(subject);
         if (subject === "")
-          return !text.includes(`<a id="${anchor}">`) && githubSlug(headings[0] ?? "") !== anchor;
+          return !text.includes(`<a id="${anchor}">`) && !headings.map(githubSlug).includes(anchor);
         const [, label] =
           new RegExp(`<a id="${anchor}"></a>(?:<a [^>]*></a>)*\\[\`([^\`]+)\``).exec(line) ?? [];
         return !label?.startsWith(member ?? name) || headings.map(githubSlug).includes(anchor);

@@ -20,7 +20,8 @@ const RELEASED: Readonly<Record<string, Anchors>> = releasedAnchors;
 export function formatContents(): string {
   return joinParagraphs(
     "# API reference",
-    "Find a call by its task, or by the entry point that you import. [Errors](errors.md) lists every error code and how to handle it. " +
+    formatPageAnchors("README.md", "API reference") +
+      "Find a call by its task, or by the entry point that you import. [Errors](errors.md) lists every error code and how to handle it. " +
       "These pages are generated from the code by `npm run generate`.",
     ...PAGE_GROUPS.flatMap(({ title, pages }) => [
       `## ${title}`,
@@ -49,7 +50,7 @@ export function formatIndex(entry: EntryPoint): string {
   });
   return joinParagraphs(
     `# ${entry.title}`,
-    `${formatAnchors(anchors[""]?.split(" ").filter((id) => id !== formatAnchor(entry.title)))}${entry.contents}. Each name links to its section in the [API reference](README.md).`,
+    `${formatPageAnchors(entry.path, entry.title)}${entry.contents}. Each name links to its section in the [API reference](README.md).`,
     ...sections,
   );
 }
@@ -72,6 +73,11 @@ function formatItem(owner: Export, entry: EntryPoint, anchors: Anchors): string 
   const [sentence] = splitFirstSentence(isClient ? owner.docstring.text : "");
   const details = [sentence.replace(/\s+/g, " "), links.join(", ")].filter(Boolean).join(" ");
   return `- ${formatAnchors(findIds(owner))}${linkSection(entry.path, owner)}${details && `: ${details}`}`;
+}
+
+/** Returns the released anchors of a page's earlier titles. */
+function formatPageAnchors(path: string, title: string): string {
+  return formatAnchors(RELEASED[path]?.[""]?.split(" ").filter((id) => id !== formatAnchor(title)));
 }
 
 function formatAnchors(ids: readonly string[] = []): string {
