@@ -26,6 +26,11 @@ describe("layering check", () => {
     expect(importsOf(source)).toEqual(["a", "b", "c", "d", "e"]);
   });
 
+  test("ignores the imports of an example in a doc comment", () => {
+    const source = `export interface A {\n  /**\n   * import { a } from "a";\n   */\n}\nexport * from "b";`;
+    expect(importsOf(source)).toEqual(["b"]);
+  });
+
   test("finds built-ins loaded at run time", () => {
     const source = `globalThis.process?.getBuiltinModule?.("node:fs"); process.getBuiltinModule('node:crypto')`;
     expect(runtimeBuiltins(source)).toEqual(["node:fs", "node:crypto"]);

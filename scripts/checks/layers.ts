@@ -41,12 +41,14 @@ const OPTIONAL_BUILTINS = new Set(["node:crypto", "node:buffer"]);
 const SCOPE = "@mobilecoin-ts/";
 const IMPORT =
   /(?:^|\n)\s*(?:import|export)\s(?:[^"';]*?\sfrom\s*)?["']([^"']+)["']|import\(\s*["']([^"']+)["']\s*\)/g;
+/** Matches the lines of a doc comment, whose examples import what an app would. */
+const DOC_LINE = /^ *\* .*$/gm;
 const RUNTIME_BUILTIN = /getBuiltinModule\b(?:\??\.?\(\s*["']([^"']+)["']\s*\))?/g;
 const BUILTINS = new Set(builtinModules);
 
 /** Returns the module specifiers that a source file imports or re-exports. */
 export function importsOf(source: string): string[] {
-  return [...source.matchAll(IMPORT)].map((match) => match[1] ?? match[2] ?? "");
+  return [...source.replace(DOC_LINE, "").matchAll(IMPORT)].map((match) => match[1] ?? match[2] ?? "");
 }
 
 /**

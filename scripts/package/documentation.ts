@@ -14,7 +14,7 @@ const README = "README.md";
 /** The pages for app developers, who may have only the client package. */
 const CLIENT_PAGES = [
   "docs/{reference,sdk,wallet-service}/*.md",
-  "docs/sdk/api/errors.md",
+  "docs/sdk/api/{errors,tasks/*,service/*}.md",
   "packages/wallet/sdk/README.md",
 ];
 

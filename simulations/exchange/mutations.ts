@@ -199,8 +199,8 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
   ),
   mutation("v1-ignores-key", "wrongPayout", [
     "api/json-rpc/v1/payments-v1.ts",
-    "const idempotencyKey = take.optional(take.code);",
-    "const idempotencyKey = take.optional(take.code).transform(() => undefined);",
+    "const idempotencyKey = take.optional(take.code)",
+    "const idempotencyKey = take.optional(take.code).transform(() => undefined)",
   ]),
   mutation("camel-case-key-ignored", "wrongPayout", [
     "api/json-rpc/values/idempotency-key.ts",

@@ -165,11 +165,7 @@ function buildOutputMemory(): Table {
   const ordinary = [5e6, 14e6, 32e6];
   const capacities = [...ordinary, MAX_OUTPUT_CAPACITY];
   return [
-    [
-      "Output map capacity",
-      ...ordinary.map(formatCount),
-      `${formatCount(MAX_OUTPUT_CAPACITY)} (maximum)`,
-    ],
+    ["Output map capacity", ...ordinary.map(formatCount), `${formatCount(MAX_OUTPUT_CAPACITY)} (maximum)`],
     [
       "Bytes per unit of capacity",
       ...capacities.map((capacity) => round(sum(planOutputManifest(capacity).memories) / capacity)),
