@@ -6,7 +6,7 @@ import { expandType, type Field } from "./fields.ts";
 import { checker, isPublic, locate } from "./program.ts";
 import { abbreviate, formatType, removeUndefined } from "./type-text.ts";
 
-export interface Parameter extends Field {
+interface Parameter extends Field {
   /** The fields of an options object. */
   readonly fields: readonly Field[];
 }
