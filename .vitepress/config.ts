@@ -19,6 +19,7 @@ export default defineConfigWithTheme<ThemeConfig>({
   transformPageData(page) {
     // The layout is set here because GitHub would display front matter as a table.
     if (page.filePath === LANDING_PAGE) page.frontmatter.layout = "home";
+    if (page.filePath.startsWith("docs/sdk/api/")) page.frontmatter.pageClass = "api-reference";
   },
   markdown: {
     theme: { light: "github-light-default", dark: "github-dark-default" },
@@ -34,6 +35,17 @@ export default defineConfigWithTheme<ThemeConfig>({
       provider: "local",
       options: {
         _render: (text, env, md) => (MOVED_PAGES.includes(env.relativePath) ? "" : md.render(text, env)),
+        miniSearch: {
+          searchOptions: {
+            // VitePress copies this function's source to the browser, so it cannot use other declarations.
+            boostDocument(id: string) {
+              if (/\/api\/tasks\/(worker|low-level)/.test(id)) return 1;
+              if (/\/docs\/sdk\/api\/(tasks\/|service\/|errors)/.test(id)) return 4;
+              if (/\/docs\/(sdk|wallet-service)\/(?!api\/)|\/packages\/devnet\//.test(id)) return 3;
+              return /\/docs\/(protocol|internals)\/|\/packages\/(?!wallet\/sdk\/)/.test(id) ? 0.3 : 1;
+            },
+          },
+        },
       },
     },
   },

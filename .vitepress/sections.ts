@@ -14,9 +14,12 @@ export interface Section {
   readonly entries: readonly (string | readonly [page: string, label: string] | Section)[];
 }
 
-/** Returns the entries for pages of the API reference. */
-function listApiPages(pages: readonly { readonly path: string; readonly title: string }[]) {
-  return pages.map(({ path, title }) => [`docs/sdk/api/${path}`, title] as const);
+/** Returns the entries for pages of the API reference. The suffix tells them apart from guides with the same title. */
+function listApiPages(
+  pages: readonly { readonly path: string; readonly title: string }[],
+  suffix = " (API)",
+) {
+  return pages.map(({ path, title }) => [`docs/sdk/api/${path}`, title + suffix] as const);
 }
 
 /**
@@ -60,7 +63,7 @@ export const SECTIONS: readonly Section[] = [
           ...listApiPages(TASK_PAGES),
           "docs/sdk/api/errors.md",
           { title: "Platform APIs", entries: listApiPages(PLATFORM_PAGES) },
-          { title: "Low-level API", entries: listApiPages(LOW_LEVEL_PAGES) },
+          { title: "Low-level API", entries: listApiPages(LOW_LEVEL_PAGES, "") },
         ],
       },
       {
@@ -243,11 +246,10 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Reference",
     entries: [
-      ["docs/sdk/api/README.md", "API reference"],
+      ["docs/sdk/api/README.md", "API by task and resource"],
       {
-        title: "Entry points",
-        isOpen: true,
-        entries: listApiPages(ENTRY_POINTS),
+        title: "API by entry point",
+        entries: listApiPages(ENTRY_POINTS, ""),
       },
       {
         title: "Security and privacy",

@@ -7,6 +7,7 @@ import { root } from "../../.vitepress/pages.ts";
 import { PAGES } from "../reference/pages.ts";
 import releasedAnchors from "../reference/released-anchors.json" with { type: "json" };
 import { EVERYDAY_CALLS } from "../reference/tasks.ts";
+import { reportUndescribed } from "../reference/undescribed.ts";
 
 const directory = join(root, "docs/sdk/api");
 const read = (page: string) => readFileSync(join(directory, page), "utf8");
@@ -28,6 +29,16 @@ test.each(EVERYDAY_CALLS)(
     expect(example).toContain('from "@mobilecoin-ts/client');
   },
 );
+
+test("a field without a description is reported once, with its location", () => {
+  const described = { name: "id", description: "The invoice's id.", location: "invoice.ts:3" };
+  const blank = { name: "memo", description: "", location: "invoice.ts:4" };
+  const lines = reportUndescribed([
+    ["Invoice.", [described, blank]],
+    ["InvoiceEvent.", [{ ...blank, name: "invoice.memo" }]],
+  ]);
+  expect(lines).toEqual(["invoice.ts:4: Invoice.memo has no description"]);
+});
 
 test("no other heading takes the anchor of a method", () => {
   const hidden = PAGES.flatMap(({ path }) => {

@@ -19,8 +19,11 @@ export interface Signature {
   readonly resultFields: readonly Field[];
 }
 
-/** The parameters that a caller writes as an object literal. Their exported types are expanded in the call's table. */
-const LITERAL_TYPES = /(Options|Query|Position|Goal|Payee|WithdrawalRequest)\b/;
+/**
+ * The parameters that a caller writes as an object literal. Their exported types are expanded in the call's table, except
+ * for the service's `RequestOptions`, which every call accepts.
+ */
+const LITERAL_TYPES = /((?<!\bRequest)Options|Query|Position|Goal|Payee|WithdrawalRequest)\b/;
 
 /** Returns the description of each overload. An overload without a docstring uses that of `symbol`. */
 export function readSignatures(

@@ -12,6 +12,8 @@ export interface Field {
   readonly isOptional: boolean;
   readonly description: string;
   readonly location: string;
+  /** The number of the union's variant that has this field, if the variants need separate tables. */
+  readonly form?: number;
 }
 
 /** Returns a field's description. If an intersection redeclares the field, its last description applies. */
@@ -57,8 +59,8 @@ export function listFields(
 }
 
 /**
- * Returns the rows for the data objects in a type, or none if it has none. The fields of a union's variants are merged.
- * An exported type is expanded only if `includesExported` is true.
+ * Returns the rows for the data objects in a type, or none if it has none. The fields of a union's variants are merged,
+ * unless they conflict and no tag tells them apart. An exported type is expanded only if `includesExported` is true.
  */
 export function expandType(
   type: ts.Type,
@@ -76,7 +78,19 @@ export function expandType(
   if (variants.length <= 1) return variants[0]?.fields ?? [];
 
   const uses = variants.flatMap((variant) => variant.fields.map((field) => ({ ...variant, field })));
-  return [...Map.groupBy(uses, ({ field }) => field.name).values()].flatMap((group) => {
+  const groups = [...Map.groupBy(uses, ({ field }) => field.name).values()];
+  const hasConflict = groups.some((group) => {
+    const types = group.map(({ field }) => field.type).filter((text) => !/^(never|undefined)$/.test(text));
+    // Variants with only one field lose nothing in a merged row.
+    return new Set(types).size > 1 && group.some(({ fields }) => fields.length > 1);
+  });
+  if (hasConflict && variants.some(({ tag }) => tag === undefined)) {
+    // The list of forms would look complete without the exported variants, so it includes them.
+    if (!includesExported) return expandType(type, true, parents);
+    return variants.flatMap(({ fields }, index) => fields.map((field) => ({ ...field, form: index + 1 })));
+  }
+
+  return groups.flatMap((group) => {
     const [first] = group;
     if (first === undefined) return [];
     const isTag = group.every(({ field, tag }) => field === tag);

@@ -1,9 +1,9 @@
 /** Finds what the client package's docstrings must contain, and do not. */
 import { findTags } from "./docstrings.ts";
-import type { Field } from "./fields.ts";
 import { findTypes } from "./links.ts";
 import { CALLS, EXPORTS, type Export } from "./model.ts";
 import { EVERYDAY_CALLS } from "./tasks.ts";
+import { type FieldGroup, reportUndescribed } from "./undescribed.ts";
 
 /** Returns the client package's exports, and the data types that their fields, parameters and results lead to. */
 function listClientTypes(): ReadonlySet<Export> {
@@ -20,35 +20,29 @@ function listClientTypes(): ReadonlySet<Export> {
 
 /** Returns one line for each field without a description, and for each everyday call without an example. */
 export function findGaps(): readonly string[] {
-  const gaps = new Map<string, string>();
-  const check = (owner: string, fields: readonly Field[]) => {
-    for (const { name, description, location } of fields) {
-      const key = `${location} ${name.replace(/.*\./, "")}`;
-      if (description === "" && !gaps.has(key))
-        gaps.set(key, `${location}: ${owner}${name} has no description`);
-    }
-  };
+  const groups: FieldGroup[] = [];
+  const withoutExample: string[] = [];
 
-  for (const { name, fields } of listClientTypes()) check(`${name}.`, fields);
+  for (const { name, fields } of listClientTypes()) groups.push([`${name}.`, fields]);
   for (const { name, owner, signatures, location } of CALLS) {
     if (!owner.isInClient) continue;
     for (const { parameters, resultFields } of signatures) {
-      for (const parameter of parameters) check(`${name}(): ${parameter.name}.`, parameter.fields);
-      check(`${name}(): result.`, resultFields);
+      for (const parameter of parameters) groups.push([`${name}(): ${parameter.name}.`, parameter.fields]);
+      groups.push([`${name}(): result.`, resultFields]);
     }
     if (!EVERYDAY_CALLS.includes(name)) continue;
 
     const positional = signatures
       .flatMap(({ parameters }) => parameters)
       .filter(({ fields }) => fields.length === 0);
-    check(`${name}(): @param `, positional);
+    groups.push([`${name}(): @param `, positional]);
     const hasExample = signatures.some(({ docstring }) => findTags(docstring, "example").length > 0);
-    if (!hasExample) gaps.set(location, `${location}: ${name}() has no @example`);
+    if (!hasExample) withoutExample.push(`${location}: ${name}() has no @example`);
   }
 
   const unknown = EVERYDAY_CALLS.filter((name) => !CALLS.some((call) => call.name === name));
   return [
-    ...[...gaps.values()].sort(),
+    ...[...reportUndescribed(groups), ...withoutExample].sort(),
     ...unknown.map((name) => `tasks.ts lists ${name}(), which does not exist`),
   ];
 }

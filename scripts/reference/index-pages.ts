@@ -8,9 +8,10 @@
 import { splitFirstSentence } from "./docstrings.ts";
 import { linkSection } from "./links.ts";
 import { formatAnchor, formatLink, formatTable, joinParagraphs } from "./markdown.ts";
-import { EXPORTS, type Export } from "./model.ts";
-import { ENTRY_POINTS, type EntryPoint, PAGE_GROUPS, PAGES } from "./pages.ts";
+import { CALLS, EXPORTS, type Export } from "./model.ts";
+import { ENTRY_POINTS, type EntryPoint, PAGE_GROUPS, PAGES, type ReferencePage } from "./pages.ts";
 import releasedAnchors from "./released-anchors.json" with { type: "json" };
+import { EVERYDAY_CALLS } from "./tasks.ts";
 
 /** The anchors of each subject, separated by spaces. */
 type Anchors = Readonly<Record<string, string>>;
@@ -21,12 +22,10 @@ export function formatContents(): string {
   return joinParagraphs(
     "# API reference",
     formatPageAnchors("README.md", "API reference") +
-      "Find a call by its task, or by the entry point that you import. [Errors](errors.md) lists every error code and how to handle it. " +
+      "For an app with its own wallet, start with the [wallet tasks](#wallets). For a shop or an exchange, start with the [wallet service's resources](#wallet-service). " +
+      "To find a name, see the [entry points](#entry-points). [Errors](errors.md) lists every error code and how to handle it. " +
       "These pages are generated from the code by `npm run generate`.",
-    ...PAGE_GROUPS.flatMap(({ title, pages }) => [
-      `## ${title}`,
-      pages.map((page) => `- ${formatLink(page.title, "README.md", page.path)}`).join("\n"),
-    ]),
+    ...PAGE_GROUPS.flatMap(({ title, pages }) => [`## ${title}`, pages.map(formatPageItem).join("\n")]),
     "## Entry points",
     formatTable(
       ["Entry point", "Contents"],
@@ -38,11 +37,19 @@ export function formatContents(): string {
   );
 }
 
+/** Returns a page's line in the contents, with its everyday calls. */
+function formatPageItem({ title, path }: ReferencePage): string {
+  const links = EVERYDAY_CALLS.flatMap(
+    (name) => CALLS.find((call) => call.name === name && call.page === path) ?? [],
+  ).map((call) => linkSection("README.md", call, `${call.name}()`));
+  return `- **${formatLink(title, "README.md", path)}**${links.length === 0 ? "" : `: ${links.join(", ")}`}`;
+}
+
 export function formatIndex(entry: EntryPoint): string {
   const anchors = RELEASED[entry.path] ?? {};
-  const exports = EXPORTS.filter(({ entries }) => entries.includes(entry)).toSorted((a, b) =>
-    a.name.localeCompare(b.name, "en"),
-  );
+  const exports = EXPORTS.filter(
+    ({ entries, isImportable }) => isImportable && entries.includes(entry),
+  ).toSorted((a, b) => a.name.localeCompare(b.name, "en"));
   const sections = PAGES.flatMap(({ path, title }) => {
     const items = exports.filter(({ page }) => page === path).map((one) => formatItem(one, entry, anchors));
     if (items.length === 0 && anchors[title] === undefined) return [];

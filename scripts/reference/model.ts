@@ -8,7 +8,7 @@ import { formatAnchor } from "./markdown.ts";
 import type { EntryPoint, PagePath } from "./pages.ts";
 import { checker, EXPORTED_NAMES, type ExportedName, isPublic, locate } from "./program.ts";
 import { findExportPage, findServicePage, findWalletMethodPage } from "./tasks.ts";
-import { formatType } from "./type-text.ts";
+import { BRANDED_BIGINTS, formatType } from "./type-text.ts";
 
 export interface Section {
   /** The name in the heading, such as `Invoice`, `openWallet` or `wallet.pay`. */
@@ -31,6 +31,7 @@ export interface Export extends Section {
   /** The entry points that export it, starting with those of the client package. */
   readonly entries: readonly EntryPoint[];
   readonly isInClient: boolean;
+  readonly isImportable: boolean;
   readonly docstring: Docstring;
   /** The declaration of a constant, or of a type that a table cannot show. */
   readonly source: string | undefined;
@@ -86,9 +87,15 @@ function readExport({ name, symbol }: ExportedName, uses: readonly ExportedName[
   const alias = symbol.declarations?.find(ts.isTypeAliasDeclaration);
   const isMirror = alias !== undefined && MIRROR.test(alias.getText());
   const aliasFields = alias === undefined || isMirror ? [] : expandType(type, true);
-  const isTable = aliasFields.length > 0 && !type.isUnion() && !checker.isArrayType(type);
+  const isTable =
+    aliasFields.length > 0 && !alias?.typeParameters && !type.isUnion() && !checker.isArrayType(type);
 
-  let source = isTable ? undefined : alias?.getText().replace(/^export /, "");
+  let source = isTable
+    ? undefined
+    : alias
+        ?.getText()
+        .replace(/^export /, "")
+        .replace(BRANDED_BIGINTS, "bigint");
   // A mirror's own methods have sections, which show their docstrings.
   if (isMirror) source = source?.replace(/ *\/\*\*[\s\S]*?\*\/\n/g, "");
   if (kind === "variable")
@@ -100,6 +107,7 @@ function readExport({ name, symbol }: ExportedName, uses: readonly ExportedName[
     anchor: `${kind}-${name.toLowerCase()}`,
     entries,
     isInClient: entries.some(({ title }) => title.startsWith("@")),
+    isImportable: uses.some((use) => use.isImportable),
     docstring: readDocstring(symbol),
     source,
     // A union's named variants have their own sections.

@@ -19,10 +19,41 @@ export interface ExportedName {
   readonly symbol: ts.Symbol;
   /** Whether it is exported with `export type`, so that an app cannot construct it. */
   readonly isTypeOnly: boolean;
+  /** False for a type that has a section only because exports refer to it. */
+  readonly isImportable: boolean;
 }
 
+/** The unexported types that exports refer to by name: the entry point's index, the type's source, and its name. */
+const REFERENCED_TYPES = [
+  ["client.md", "base/runtime/src/coded-error.ts", "ErrorData"],
+  ["client.md", "base/curve/src/random.ts", "RandomBytes"],
+  ["client.md", "wallet/sdk/src/payments/journal/state.ts", "VoidReason"],
+  ["client-service.md", "base/runtime/src/coded-error.ts", "ErrorData"],
+  ["client-service.md", "wallet/client/src/service/api-types.ts", "Amount"],
+  ["client-service.md", "wallet/client/src/service/api-types.ts", "Coverage"],
+  ["client-service.md", "wallet/client/src/service/responses.ts", "JsonObject"],
+  ["client-service.md", "wallet/client/src/service/client-types.ts", "FeedEvents"],
+  ["client-service.md", "wallet/client/src/service/verify-webhook.ts", "Message"],
+  ["client-service.md", "wallet/client/src/service/webhook-request.ts", "NodeRequest"],
+] as const;
+
 /** The exports of every entry point, starting with those of the client package. */
-export const EXPORTED_NAMES: readonly ExportedName[] = ENTRY_POINTS.flatMap(listExports);
+export const EXPORTED_NAMES: readonly ExportedName[] = ENTRY_POINTS.flatMap((entry) => [
+  ...listExports(entry),
+  ...listReferencedTypes(entry),
+]);
+
+function listReferencedTypes(entry: EntryPoint): readonly ExportedName[] {
+  return REFERENCED_TYPES.filter(([path]) => path === entry.path).map(([, source, name]) => {
+    const declaration = program
+      .getSourceFile(join(root, "packages", source))
+      ?.statements.filter((node) => ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node))
+      .find((node) => node.name.text === name);
+    const symbol = declaration && checker.getSymbolAtLocation(declaration.name);
+    if (symbol === undefined) throw new Error(`${source} does not declare ${name}: correct program.ts`);
+    return { entry, name, symbol, isTypeOnly: true, isImportable: false };
+  });
+}
 
 function listExports(entry: EntryPoint): readonly ExportedName[] {
   const file = program.getSourceFile(findSource(entry));
@@ -35,7 +66,7 @@ function listExports(entry: EntryPoint): readonly ExportedName[] {
       isTypeOnly ||= symbol.declarations?.some(ts.isTypeOnlyImportOrExportDeclaration) ?? false;
       symbol = checker.getImmediateAliasedSymbol(symbol) ?? checker.getAliasedSymbol(symbol);
     }
-    return { entry, name: exported.name, symbol, isTypeOnly };
+    return { entry, name: exported.name, symbol, isTypeOnly, isImportable: true };
   });
 }
 

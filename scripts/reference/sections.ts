@@ -6,8 +6,14 @@ import { type Context, findTypes, linkSection, linkText, linkType } from "./link
 import { formatCode, formatLink, formatTable, joinParagraphs } from "./markdown.ts";
 import { type Call, EXPORTS, type Export, findExport } from "./model.ts";
 
+/** The field tables that a page's calls have shown so far. Later sections link to them instead of repeating them. */
+export type ShownTables = { readonly call: Call; readonly fields: readonly Field[] }[];
+
+/** A shorter table is repeated, because a link would save no space. */
+const MIN_LINKED_ROWS = 3;
+
 /** Returns a call's section: one sentence, the example, further details, the parameters, the result and the errors. */
-export function formatCall(call: Call, level: number): string {
+export function formatCall(call: Call, level: number, shown: ShownTables): string {
   const { name, owner, page, member, signatures } = call;
   const context = { page, owner };
   return joinParagraphs(
@@ -17,7 +23,7 @@ export function formatCall(call: Call, level: number): string {
       joinParagraphs(
         signatures.length > 1 ? `**Overload ${index + 1} of ${signatures.length}**` : "",
         formatIntroduction(signature.docstring, index === 0 ? formatOrigin(call) : "", context),
-        formatParameters(signature, context),
+        formatParameters(signature, call, shown),
         member === "constructor" ? "" : formatResult(signature, context),
         formatErrors(signature.docstring, call),
       ),
@@ -26,7 +32,7 @@ export function formatCall(call: Call, level: number): string {
 }
 
 /** Returns the section of a type or constant. Its methods have their own sections. */
-export function formatExport(owner: Export): string {
+export function formatExport(owner: Export, shown: ShownTables): string {
   const { name, page, anchor, source, fields, calls, docstring } = owner;
   const context = { page, owner };
   // A worker's type mirrors the wallet's type of the same name.
@@ -37,7 +43,9 @@ export function formatExport(owner: Export): string {
     `<a id="${anchor}"></a>`,
     `### ${name}`,
     formatIntroduction(docstring, formatImport(owner), context),
-    source === undefined ? formatFields(fields, context) : formatCode(source),
+    source === undefined
+      ? (linkShownFields("It has", fields, page, shown) ?? formatFields(fields, context))
+      : formatCode(source),
     related.length === 0 ? "" : `See ${related.map((type) => linkSection(page, type)).join(", ")}.`,
     methods.length === 0 ? "" : `**Methods:** ${methods.join(", ")}`,
   );
@@ -55,7 +63,8 @@ function formatIntroduction(docstring: Docstring, origin: string, context: Conte
 }
 
 /** Returns the sentence that says where a name is imported from. */
-function formatImport({ entries, isInClient, page }: Export): string {
+function formatImport({ entries, isInClient, isImportable, page }: Export): string {
+  if (!isImportable) return "Other types refer to this type, but you cannot import it by name.";
   const shown = isInClient ? entries.filter(({ title }) => title.startsWith("@")) : entries;
   const [main, ...others] = shown;
   if (main === undefined) return "";
@@ -69,8 +78,9 @@ function formatOrigin({ owner, page, member }: Call): string {
   return `A method of ${linkSection(page, owner)}.`;
 }
 
-function formatParameters({ parameters }: Signature, context: Context): string {
+function formatParameters({ parameters }: Signature, call: Call, shown: ShownTables): string {
   if (parameters.length === 0) return "";
+  const context = { page: call.page, owner: call.owner };
   const described = parameters.map((parameter) => ({
     ...parameter,
     description: parameter.description || (parameter.fields.length > 0 ? "See its fields below." : ""),
@@ -78,14 +88,42 @@ function formatParameters({ parameters }: Signature, context: Context): string {
   return joinParagraphs(
     "**Parameters**",
     formatFields(described.map(markRequired), context, "Parameter"),
-    ...parameters.map(({ name, fields }) =>
-      formatFields(
+    ...parameters.map(({ name, fields }) => {
+      const link = linkShownFields(`\`${name}\` has`, fields, call.page, shown);
+      if (link !== undefined) return link;
+      shown.push({ call, fields });
+      return formatFields(
         fields.toSorted((a, b) => rankInput(a, fields) - rankInput(b, fields)).map(markRequired),
         context,
         `Field of \`${name}\``,
-      ),
-    ),
+      );
+    }),
   );
+}
+
+/** Returns a sentence that names the fields and links to an earlier table, or undefined if no table has them all. */
+function linkShownFields(
+  subject: string,
+  fields: readonly Field[],
+  page: string,
+  shown: ShownTables,
+): string | undefined {
+  if (fields.length < MIN_LINKED_ROWS) return undefined;
+  const formatKey = ({ name, isOptional, type, description, form }: Field) =>
+    JSON.stringify([name, isOptional, type, description, form]);
+  const keys = new Set(fields.map(formatKey));
+  const earlier = shown.find((table) => keys.isSubsetOf(new Set(table.fields.map(formatKey))));
+  if (earlier === undefined) return undefined;
+
+  const link = linkSection(page, earlier.call, `${earlier.call.name}()`);
+  if (fields.some(({ form }) => form !== undefined))
+    return `${subject} the forms that are described under ${link}.`;
+  const names = fields.filter(({ name }) => !name.includes(".")).map(formatName);
+  return `${subject} these fields, which are described under ${link}: ${names.join(", ")}.`;
+}
+
+function formatName({ name, isOptional }: Field): string {
+  return `\`${name}${isOptional ? "?" : ""}\``;
 }
 
 /** Puts required fields first and deprecated ones last. A nested field stays with its parent. */
@@ -127,13 +165,18 @@ function formatErrors(docstring: Docstring, { owner, page }: Call): string {
   return items.length === 0 ? "" : joinParagraphs("**Errors**", items.join("\n"));
 }
 
+/** Returns a table of fields, or one for each form of a union whose fields conflict. */
 function formatFields(fields: readonly Field[], context: Context, title = "Field"): string {
-  return formatTable(
-    [title, "Type", "Description"],
-    fields.map(({ name, isOptional, type, description }) => [
-      `\`${name}${isOptional ? "?" : ""}\``,
-      linkType(type, context),
-      linkText(description, context),
-    ]),
+  const forms = [...Map.groupBy(fields, ({ form }) => form ?? 0)].toSorted(([a], [b]) => a - b);
+  const tables = forms.map(([form, rows]) =>
+    formatTable(
+      [form === 0 ? title : `${title} (form ${form})`, "Type", "Description"],
+      rows.map((field) => [
+        formatName(field),
+        linkType(field.type, context),
+        linkText(field.description, context),
+      ]),
+    ),
   );
+  return joinParagraphs(...tables);
 }

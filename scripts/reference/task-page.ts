@@ -4,7 +4,7 @@ import { linkSection } from "./links.ts";
 import { formatLink, joinParagraphs } from "./markdown.ts";
 import { CALLS, type Call, EXPORTS, type Export } from "./model.ts";
 import type { ReferencePage } from "./pages.ts";
-import { formatCall, formatExport } from "./sections.ts";
+import { formatCall, formatExport, type ShownTables } from "./sections.ts";
 import { rank } from "./tasks.ts";
 
 const SDK_ONLY =
@@ -26,11 +26,14 @@ export function formatTaskPage({ path, title, guide }: ReferencePage): string {
   const types = others.filter(({ kind }) => kind !== "variable");
   const sdkOnly = exports
     .filter(({ isInClient }) => !isInClient)
-    .toSorted((a, b) => Number(isType(a)) - Number(isType(b)))
-    .flatMap((owner) => [
-      owner.kind === "function" ? "" : formatExport(owner),
-      ...calls.filter((call) => call.owner === owner).map((call) => formatCall(call, 3)),
-    ]);
+    .toSorted((a, b) => Number(isType(a)) - Number(isType(b)));
+
+  const shown: ShownTables = [];
+  const formatOwner = (owner: Export) => formatExport(owner, shown);
+  const formatWithCalls = (owner: Export) => [
+    owner.kind === "function" ? "" : formatOwner(owner),
+    ...calls.filter((call) => call.owner === owner).map((call) => formatCall(call, 3, shown)),
+  ];
 
   const main = calls.filter(({ owner }) => owner.isInClient);
   const contents = main.map((call) => linkSection(path, call, `${call.name}()`));
@@ -41,10 +44,10 @@ export function formatTaskPage({ path, title, guide }: ReferencePage): string {
       ? ""
       : `For an introduction, see ${formatLink("the guide", path, `../../${guide}`)}. A name that ends with \`?\` is optional.`,
     contents.length > 1 ? `**Calls:** ${contents.join(", ")}` : "",
-    ...main.map((call) => formatCall(call, 2)),
-    formatGroup("## Constants", constants.map(formatExport)),
-    formatGroup("## Types", types.map(formatExport)),
-    formatGroup(`## Only in mobilecoin-ts\n\n${SDK_ONLY}`, sdkOnly),
+    ...main.map((call) => formatCall(call, 2, shown)),
+    formatGroup("## Constants", constants.map(formatOwner)),
+    formatGroup("## Types", types.map(formatOwner)),
+    formatGroup(`## Only in mobilecoin-ts\n\n${SDK_ONLY}`, sdkOnly.flatMap(formatWithCalls)),
   );
 }
 

@@ -22,7 +22,7 @@ const EXPORT_RULES: Rules = [
   ],
   [
     "tasks/track.md",
-    /^(Found|Submitted)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms)|^(PaidOutput|CancelOptions|WaitOptions)/,
+    /^(Found|Submitted)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms)|^(PaidOutput|CancelOptions|WaitOptions|VoidReason)/,
   ],
   [
     "tasks/send.md",
@@ -35,18 +35,18 @@ const EXPORT_RULES: Rules = [
   ["tasks/networks.md", /Network|^(main|test)net|^connect|Credentials|Transport|Enclave|^ServiceName/i],
   ["tasks/recover.md", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],
   ["tasks/key-files.md", /KeyFile|PubFile/],
-  ["tasks/keys.md", /Mnemonic|AccountKey(?!sOf)|PrivateKeys|RootIdentity/i],
+  ["tasks/keys.md", /Mnemonic|AccountKey(?!sOf)|PrivateKeys|RootIdentity|^RandomBytes$/i],
   ["tasks/addresses.md", /Address|Printable/i],
 ];
 
 const SERVICE_RULES: Rules = [
-  ["service/accounts.md", /^Account/i],
+  ["service/accounts.md", /^Account|^Coverage$/i],
   ["service/addresses.md", /^Address/i],
   ["service/invoices.md", /^Invoice/i],
   ["service/deposits.md", /^Deposit/i],
   ["service/withdrawals.md", /^(Withdrawal|Settle|Sweep|TransactionLog)/i],
   ["service/statements.md", /^Statement/i],
-  ["service/webhooks.md", /Webhook/i],
+  ["service/webhooks.md", /Webhook|^(Message|NodeRequest)$/i],
 ];
 
 /** The wallet's methods are on the pages of their tasks. */

@@ -8,7 +8,7 @@ const COMPUTED =
   /\w\[["\w]|\btypeof (?!(globalThis\.)?fetch)|\b(Params|Result|Pick|Omit|Parameters|ReturnType|Extract|Exclude|NonNullable)</;
 
 /** Matches the private types to which an app can assign any `bigint`. */
-const BRANDED_BIGINTS = /\bBlock(Index|Count)\b/g;
+export const BRANDED_BIGINTS = /\bBlock(Index|Count)\b/g;
 
 const printer = ts.createPrinter({ removeComments: true });
 
