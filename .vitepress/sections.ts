@@ -1,10 +1,6 @@
-import {
-  ENTRY_POINTS,
-  LOW_LEVEL_PAGES,
-  PLATFORM_PAGES,
-  SERVICE_PAGES,
-  TASK_PAGES,
-} from "../scripts/reference/pages.ts";
+import { ENTRY_POINTS, PAGE_GROUPS } from "../scripts/reference/pages.ts";
+
+const [TASKS, PLATFORMS, SERVICE, LOW_LEVEL] = PAGE_GROUPS;
 
 /** A sidebar or a group in it. Each entry is a page, a glob pattern, a page with its label, or a nested group. */
 export interface Section {
@@ -60,10 +56,10 @@ export const SECTIONS: readonly Section[] = [
         title: "API reference",
         isOpen: true,
         entries: [
-          ...listApiPages(TASK_PAGES),
+          ...listApiPages(TASKS.pages),
           "docs/sdk/api/errors.md",
-          { title: "Platform APIs", entries: listApiPages(PLATFORM_PAGES) },
-          { title: "Low-level API", entries: listApiPages(LOW_LEVEL_PAGES, "") },
+          { title: "Platform APIs", entries: listApiPages(PLATFORMS.pages) },
+          { title: "Low-level API", entries: listApiPages(LOW_LEVEL.pages, "") },
         ],
       },
       {
@@ -117,7 +113,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/wallet-service/*.md",
         ],
       },
-      { title: "API reference", isOpen: true, entries: listApiPages(SERVICE_PAGES) },
+      { title: "API reference", isOpen: true, entries: listApiPages(SERVICE.pages) },
       {
         title: "Run the service",
         entries: [

@@ -9,7 +9,7 @@ export interface ReferencePage {
 }
 
 /** One page for each task of an app that has its own wallet. */
-export const TASK_PAGES = [
+const TASK_PAGES = [
   { path: "tasks/open-wallet.md", title: "Open a wallet", guide: "reference/wallets.md" },
   { path: "tasks/balance.md", title: "Read the balance", guide: "sdk/receive.md" },
   { path: "tasks/receive.md", title: "Receive payments", guide: "sdk/receive.md" },
@@ -29,7 +29,7 @@ export const TASK_PAGES = [
 ] as const satisfies readonly ReferencePage[];
 
 /** One page for each platform that has its own entry point. */
-export const PLATFORM_PAGES = [
+const PLATFORM_PAGES = [
   { path: "tasks/react.md", title: "Use React hooks", guide: "sdk/react.md" },
   { path: "tasks/worker.md", title: "Run a wallet in a worker", guide: "sdk/browser.md" },
   { path: "tasks/react-native.md", title: "Run a wallet in React Native", guide: "sdk/react-native.md" },
@@ -38,7 +38,7 @@ export const PLATFORM_PAGES = [
 ] as const satisfies readonly ReferencePage[];
 
 /** One page for the wallet service's client, and one for each of its resources. */
-export const SERVICE_PAGES = [
+const SERVICE_PAGES = [
   { path: "service/client.md", title: "Service client", guide: "wallet-service/client.md" },
   { path: "service/accounts.md", title: "Accounts", guide: "wallet-service/client.md" },
   { path: "service/addresses.md", title: "Addresses", guide: "wallet-service/deposits.md" },
@@ -49,7 +49,7 @@ export const SERVICE_PAGES = [
   { path: "service/webhooks.md", title: "Webhooks", guide: "wallet-service/deposits.md" },
 ] as const satisfies readonly ReferencePage[];
 
-export const LOW_LEVEL_PAGES = [
+const LOW_LEVEL_PAGES = [
   { path: "tasks/low-level.md", title: "Low-level building blocks", guide: "reference/low-level-wallet.md" },
   { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "reference/networks.md" },
 ] as const satisfies readonly ReferencePage[];
