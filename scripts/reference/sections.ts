@@ -111,8 +111,8 @@ function linkShownFields(
   if (fields.length < MIN_LINKED_ROWS) return undefined;
   const formatKey = ({ name, isOptional, type, description, form }: Field) =>
     JSON.stringify([name, isOptional, type, description, form]);
-  const keys = new Set(fields.map(formatKey));
-  const earlier = shown.find((table) => keys.isSubsetOf(new Set(table.fields.map(formatKey))));
+  const keys = fields.map(formatKey);
+  const earlier = shown.find((table) => keys.every((key) => table.fields.map(formatKey).includes(key)));
   if (earlier === undefined) return undefined;
 
   const link = linkSection(page, earlier.call, `${earlier.call.name}()`);
