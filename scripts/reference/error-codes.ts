@@ -1,5 +1,8 @@
-/** Reads the error codes from the interfaces that define each code's `data`. */
+/** Reads the error codes from the interfaces that define each code's `data`, and from the service's descriptions. */
 import ts from "typescript";
+import { CLIENT_ERRORS } from "../../packages/wallet/client/src/service/error-codes.ts";
+import { RPC_ERRORS } from "../../packages/wallet/service/src/api/json-rpc/error.ts";
+import { ROUTE_ERRORS } from "../../packages/wallet/service/src/api/rest/page-error.ts";
 import { type Docstring, readDocstring } from "./docstrings.ts";
 import { checker, EXPORTED_NAMES } from "./program.ts";
 import { formatType } from "./type-text.ts";
@@ -14,11 +17,14 @@ export interface ErrorCode {
 
 export const SDK_CODES = readCodes("SdkError");
 export const ACCOUNT_CODES = readCodes("AccountError");
+export const SERVICE_CODES = Object.entries({ ...ROUTE_ERRORS, ...RPC_ERRORS, ...CLIENT_ERRORS })
+  .toSorted(([a], [b]) => a.localeCompare(b, "en"))
+  .map(([code, description]) => ({ code, anchor: `ServiceClientError-${code}`.toLowerCase(), description }));
 
-/** Returns the anchor of an error code, or undefined if it is not one. Both classes may have the same code. */
+/** Returns the anchor of an error code, or undefined if it is not one. Several classes may have the same code. */
 export function findErrorAnchor(name: string, prefersAccount: boolean): string | undefined {
   const codes = prefersAccount ? [...ACCOUNT_CODES, ...SDK_CODES] : [...SDK_CODES, ...ACCOUNT_CODES];
-  return codes.find(({ code }) => code === name)?.anchor;
+  return [...codes, ...SERVICE_CODES].find(({ code }) => code === name)?.anchor;
 }
 
 function readCodes(error: string): readonly ErrorCode[] {

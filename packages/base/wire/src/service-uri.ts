@@ -5,7 +5,11 @@ import { readServiceUri } from "./read-service-uri.ts";
 import { type NodeId, parseResponderId } from "./responder-id.ts";
 import { SERVICES, type ServiceKind } from "./services.ts";
 
-/** The configured or published address of a service (01 section 2.16). */
+/**
+ * The configured or published address of a service.
+ *
+ * @see 01 section 2.16
+ */
 export class ServiceUri {
   readonly kind: ServiceKind;
   /** Whether the scheme requires TLS. */

@@ -5,7 +5,9 @@ import type { PublicAddress } from "./public-address.ts";
 
 /**
  * The view private key of the burn address: 32 bytes of 0x01. Anyone can find burned outputs, but no one knows the
- * spend key (01 section 2.13.6).
+ * spend key.
+ *
+ * @see 01 section 2.13.6
  */
 export const BURN_VIEW_PRIVATE_KEY: Scalar = Scalar.fromBytes(new Uint8Array(32).fill(1));
 

@@ -1,9 +1,8 @@
 import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
 
-/**
- * The error codes of this package, named as in the protocol (01 section 3), with the type of `data` for each. `@remedy`
- * describes the fix. None of these errors is retryable. The error reference is generated from these comments.
- */
+// The codes are named as in 01 section 3. The error reference is generated from the comments below, in which `@remedy`
+// describes how to handle the error.
+/** Maps each `AccountError` code to the type of its `data`. None of these errors is retryable. */
 export interface AccountErrorData {
   /**
    * An entropy value, key or hash has the wrong length.

@@ -7,7 +7,9 @@ const CONTEXT = "Fog authority signature";
 
 /**
  * Signs the Fog authority's key (a complete DER SubjectPublicKeyInfo) with a subaddress's view private key, and returns
- * the 64-byte signature (01 section 2.13.5). The signature does not cover the report URL or the report id.
+ * the 64-byte signature. The signature does not cover the report URL or the report id.
+ *
+ * @see 01 section 2.13.5
  */
 export function signFogAuthority(subaddressViewPrivateKey: Scalar, authoritySpki: Uint8Array): Uint8Array {
   return schnorrkelSign(subaddressViewPrivateKey, CONTEXT, authoritySpki);

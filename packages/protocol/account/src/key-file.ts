@@ -28,7 +28,11 @@ export interface PrivateKeysKeyFile {
   readonly fog?: FogInfo;
 }
 
-/** The contents of a `<name>.json` key file (01 section 2.12.4). */
+/**
+ * The contents of a `<name>.json` key file.
+ *
+ * @see 01 section 2.12.4
+ */
 export type KeyFile = MnemonicKeyFile | RootEntropyKeyFile | PrivateKeysKeyFile;
 
 /** Returns the account key for a key file. */

@@ -19,7 +19,11 @@ import {
 import type { PublicAddress } from "./public-address.ts";
 import { publicAddressFromApi, publicAddressToApi } from "./public-address-codec.ts";
 
-/** The contents of a printable code (01 section 2.14). */
+/**
+ * The contents of a printable code.
+ *
+ * @see 01 section 2.14
+ */
 export type Printable =
   | {
       readonly kind: "publicAddress";

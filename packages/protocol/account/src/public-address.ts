@@ -25,7 +25,11 @@ export interface PublicAddress {
 /** The length of a short address hash, in bytes. */
 export const SHORT_ADDRESS_HASH_LENGTH = 16;
 
-/** The digest schema of an address (01 section 2.13.4). */
+/**
+ * The digest schema of an address.
+ *
+ * @see 01 section 2.13.4
+ */
 export const publicAddressDigestible: Digestible<PublicAddress> = d.struct<PublicAddress>("PublicAddress", [
   ["view_public_key", d.ristretto],
   ["spend_public_key", d.ristretto],

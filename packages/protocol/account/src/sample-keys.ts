@@ -13,8 +13,10 @@ export interface SampleKey {
 export const DEFAULT_SAMPLE_SEED: Uint8Array = new Uint8Array(32).fill(1);
 
 /**
- * Returns the deterministic accounts that test networks are funded with (01 section 2.12.4). Their keys are public, so
+ * Returns the deterministic accounts that test networks are funded with. Their keys are public, so
  * never use them for real funds. Each account uses the next 32 bytes of HC-128 output as its BIP-39 entropy.
+ *
+ * @see 01 section 2.12.4
  */
 export function sampleKeys(
   count: number,

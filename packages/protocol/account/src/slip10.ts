@@ -17,8 +17,10 @@ const ZERO = Uint8Array.of(0);
 const U32_MAX = 0xffff_ffff;
 
 /**
- * Derives the 32-byte SLIP-0010 Ed25519 key of a phrase at the path m/44'/866'/accountIndex' (01 section 2.12.2). Bit
+ * Derives the 32-byte SLIP-0010 Ed25519 key of a phrase at the path m/44'/866'/accountIndex'. Bit
  * 31 of the index is ignored. Throws `InvalidMnemonic` or `IndexOutOfRange`.
+ *
+ * @see 01 section 2.12.2
  */
 export function slip10KeyFromMnemonic(mnemonic: string, accountIndex = 0): Uint8Array {
   return slip10KeyFromSeed(mnemonicSeed(mnemonic), accountIndex);

@@ -22,10 +22,9 @@ export type ClockFailure = {
   readonly clock?: "behind" | "ahead";
 };
 
-/**
- * Maps each SDK error code to the type of its `data`. The `@remedy` tag describes how to handle the error, and the
- * `@retryable` tag describes when `retryable` is true. The error reference is generated from these comments.
- */
+// The error reference is generated from the comments below. The `@remedy` tag describes how to handle the error, and the
+// `@retryable` tag describes when `retryable` is true.
+/** Maps each SDK error code to the type of its `data`. */
 export interface SdkErrorData {
   /**
    * The string is not a valid amount of the token, or the value passed to `formatAmount` is not an amount.
@@ -491,6 +490,7 @@ export type SdkErrorCode = keyof SdkErrorData;
  * ```
  */
 export class SdkError extends CodedError<SdkErrorCode, SdkErrorData> {
+  /** Creates an error with a code and a message, for example to report a failure from a custom store. */
   constructor(code: SdkErrorCode, message: string, options?: CodedErrorOptions) {
     super("SdkError", code, message, options);
   }

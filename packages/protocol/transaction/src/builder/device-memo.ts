@@ -7,7 +7,11 @@ import { decodeKey } from "../tx-out/onetime-keys.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import type { UnsignedTx } from "./unsigned-tx.ts";
 
-/** A sender memo to be authenticated by a device that holds the spend keys (02 section 2.20). */
+/**
+ * A sender memo to be authenticated by a device that holds the spend keys.
+ *
+ * @see 02 section 2.20
+ */
 export interface DeviceMemo {
   /** The index of the subaddress that the memo names as the sender. */
   readonly senderSubaddress: bigint;

@@ -7,7 +7,11 @@ import type { Tx, TxPrefix } from "../tx/tx.ts";
 import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
 import type { TxOutSummaryUnblindingData } from "./unblinding-data.ts";
 
-/** An unsigned transaction, with everything that a signer needs apart from the spend keys (02 section 2.20). */
+/**
+ * An unsigned transaction, with everything that a signer needs apart from the spend keys.
+ *
+ * @see 02 section 2.20
+ */
 export interface UnsignedTx {
   readonly txPrefix: TxPrefix;
   /** One ring per input, in prefix order. */

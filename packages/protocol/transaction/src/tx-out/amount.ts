@@ -2,7 +2,11 @@ import type { Scalar } from "@mobilecoin-ts/curve";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { curveScalarCodec } from "./key-codecs.ts";
 
-/** An amount of a token. The value and the token id are both u64 (02 section 2.5). */
+/**
+ * An amount of a token. The value and the token id are unsigned 64-bit integers.
+ *
+ * @see 02 section 2.5
+ */
 export interface Amount {
   /** The value in the token's smallest unit (10^-12 MOB for token 0). */
   readonly value: bigint;

@@ -229,11 +229,11 @@ export interface Methods {
        */
       fee_value?: string | number | bigint;
       /**
-       * The token in which to pay the fee. Default: the payment's token.
+       * The fee's token. It must be the payment's token, which is the default.
        */
       fee_token_id?: string | number | bigint;
       /**
-       * The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks.
+       * The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks. It is lowered to the expiry of any Fog key that the transaction uses, and nodes reject a value more than 20,160 blocks ahead.
        */
       tombstone_block?: string | number | bigint;
       /**

@@ -132,6 +132,7 @@ export interface ServiceClient {
      * @param params The account's optional settings.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The new account, without its keys.
+     * @throws `InvalidRequest` if a parameter is malformed, such as a `name` that is too long.
      * @throws `InvalidParams` if `fog_info` is malformed.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
@@ -154,6 +155,7 @@ export interface ServiceClient {
      * @param params The recovery phrase and the account's original settings.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The account, whose scan continues in the background.
+     * @throws `InvalidMnemonic` if `mnemonic` is not a valid recovery phrase.
      * @throws `AccountExists` if the service already has an account with these keys.
      * @throws `InvalidArgument` if the service has no ledger, and the account has no Fog or too many addresses.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -295,9 +297,13 @@ export interface ServiceClient {
     /**
      * Pays a stored request, and returns once the ledger has decided it.
      *
-     * It waits through outages, approvals, expiry and restores, and is safe to call again from any process. It cancels
-     * the withdrawal if any caller has requested that, or if the request can never succeed. If it throws, the withdrawal
-     * stays open, so call it again instead of refunding.
+     * It waits through outages, approvals, expiry and restores, and is safe to call again from any process. If it throws, the
+     * withdrawal stays open, so call it again instead of refunding.
+     *
+     * **A request that can never succeed is cancelled instead of throwing.** Examples are a mistyped address, an amount
+     * of 0, an unknown token and a rejected approval. The call then returns `cancelled`, the account pays a network fee,
+     * and the key can never pay, so a corrected request needs a new key. The same happens if any caller has requested a
+     * cancellation.
      *
      * It calls the JSON-RPC methods `get_transaction_log`, `build_and_submit_transaction` and `cancel_transaction` at
      * `POST /wallet/v2`, and needs the `read` and `submit` scopes.
@@ -305,11 +311,14 @@ export interface ServiceClient {
      * @param request The withdrawal, as you stored it before the first call.
      * @param options Whether to cancel the withdrawal, and how to wait.
      * @returns The final status. Only `cancelled` permits a refund.
-     * @throws `InsufficientFunds` if the account cannot cover the amount and the fee.
+     * @throws `InsufficientFunds` if the account cannot cover the amount and the fee, or the fee of a cancellation.
+     * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `LimitExceeded` if the payment would exceed the API key's daily limit.
      * @throws `PayeeNotAllowed` if the API key may not pay this address.
-     * @throws `TypeError` if the request is incomplete, or has a field that could restrict the payment.
+     * @throws `TypeError` if the request is incomplete, if `amount` has no token, as in `"1"`, or if a field could
+     * restrict the payment.
      * @throws `Forbidden` if the API key lacks the scope.
+     * @throws The signal's reason if `signal` aborts. The withdrawal can still be paid.
      * @example
      * ```ts
      * import { createIdempotencyKey, createServiceClient } from "@mobilecoin-ts/client/service";
@@ -340,11 +349,22 @@ export interface ServiceClient {
      * @param params The payment, with the idempotency key that you stored for it.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The payment's log, which is usually still pending.
+     * @throws `InvalidRequest` if a parameter is malformed, such as a mistyped address.
+     * @throws `InvalidPayment` if the amount is 0.
+     * @throws `InvalidArgument` if `fee_token_id` is not the payment's token.
+     * @throws `InvalidParams` if `block_version` is not the network's.
+     * @throws `AccountNotFound` if the service has no account with this id.
+     * @throws `TxoNotFound` if `input_txo_ids` lists an unknown output.
+     * @throws `UnknownToken` if the network does not support the token.
      * @throws `InsufficientFunds` if the account cannot cover the amount and the fee.
+     * @throws `TombstonePassed` if the ledger has already reached `tombstone_block`.
+     * @throws `Rejected` if a node rejected the transaction. The node may still have forwarded it.
      * @throws `IdempotencyKeyReused` if the key has paid with other terms, or has been cancelled.
      * @throws `ApprovalNeeded` if another API key must approve the payment. Repeat the call afterwards.
      * @throws `LimitExceeded` if the payment would exceed the API key's daily limit.
      * @throws `PayeeNotAllowed` if the API key may not pay this address.
+     * @throws `SdkError` with the code `AmountFormat` or `AmountTooLarge` if `amount` is a string that `parseAmount`
+     * rejects.
      * @throws `TypeError` if `idempotency_key` is missing or blank.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
@@ -369,6 +389,10 @@ export interface ServiceClient {
      * @param params The sweep, with `dry_run: true`.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The `quote`, and the log of an earlier sweep with this key, if there is one.
+     * @throws `InvalidRequest` if a parameter is malformed, such as a mistyped address.
+     * @throws `UnknownToken` if the network does not support the token.
+     * @throws `InsufficientFunds` if nothing remains to sweep after the fee.
+     * @throws `FeeTooHigh` if a transaction's fee would exceed `max_fee_value`.
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `InvalidParams` if the service is too old for dry runs, and would really sweep.
      * @throws `Forbidden` if the API key lacks the scope.
@@ -397,6 +421,10 @@ export interface ServiceClient {
      * @param params The sweep. Any unknown parameter is rejected.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The payment's log, after the merges, which take at least one block each.
+     * @throws `InvalidRequest` if a parameter is malformed, such as a mistyped address.
+     * @throws `UnknownToken` if the network does not support the token.
+     * @throws `InsufficientFunds` if nothing remains to sweep after the fee.
+     * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `ViewOnly` if the service lacks the account's spend key.
      * @throws `FeeTooHigh` if a transaction's fee would exceed `max_fee_value`.
      * @throws `IdempotencyKeyReused` if the key has paid with other terms, or has been cancelled.
@@ -455,6 +483,7 @@ export interface ServiceClient {
      * @param params The payment to cancel, and the terms of the cancellation.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The current outcome. The key can still pay unless `is_cancelled` is true.
+     * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `TransactionLogNotFound` if the service has no record of the key, and `final` is not set.
      * @throws `FeeTooHigh` if the network's fee exceeds `max_fee_value`.
      * @throws `InsufficientFunds` if the account cannot pay the cancellation's fee.
@@ -537,7 +566,8 @@ export interface ServiceClient {
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `AccountFull` if the account tracks as many subaddresses as Fog allows. Retry later.
      * @throws `InvalidArgument` if a parameter is invalid, or if the service could miss a payment to the invoice.
-     * @throws `SdkError` if `amount` is a string that cannot be parsed.
+     * @throws `SdkError` with the code `AmountFormat` or `AmountTooLarge` if `amount` is a string that `parseAmount`
+     * rejects.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
      * ```ts
@@ -687,11 +717,12 @@ export interface ServiceClient {
    *
    * @param feed The feed to read: `deposits`, `withdrawals` or `invoices`.
    * @param position The cursor to resume from. For deposits, it can also select an account and a token.
-   * @param options The `signal` that ends the loop, and how to poll.
+   * @param options The `signal` that stops the feed, and how to poll.
    * @returns An endless sequence of events. Store each `cursor` after you have processed its event.
    * @throws `UnknownCursor` if `after` is malformed, or if it cannot be resumed and `redeliver` is false.
    * @throws `TypeError` if the feed's name is unknown.
    * @throws `Forbidden` if the API key lacks the scope.
+   * @throws The signal's reason if `signal` aborts. Catch it to end the loop without an error.
    * @example
    * ```ts
    * import { createServiceClient } from "@mobilecoin-ts/client/service";

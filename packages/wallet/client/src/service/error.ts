@@ -3,13 +3,11 @@ import { readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
 
 /**
  * A failed call to the wallet service, or a rejected webhook message. `code` is the service's error code, such as
- * `InsufficientFunds`, or one of the client's:
- *
- * - `Unreachable`: no complete response arrived in time.
- * - `BadResponse`: the response came from something other than an active wallet service, such as a proxy.
- * - `InvalidWebhook`: a message is not genuine.
+ * `InsufficientFunds`, or one of the client's: `Unreachable`, `BadResponse` or `InvalidWebhook`. The API reference's
+ * error page describes every code.
  */
 export class ServiceClientError extends CodedError<string> {
+  /** Creates an error with a code and a message, for example to simulate a failed call in a test. */
   constructor(code: string, message: string, options?: CodedErrorOptions) {
     super("ServiceClientError", code, message, options);
   }

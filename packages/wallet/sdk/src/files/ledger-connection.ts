@@ -195,6 +195,7 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     if (this.#ownsStore) await this.store.close();
   }
 
+  /** Calls `close` at the end of an `await using` block. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }

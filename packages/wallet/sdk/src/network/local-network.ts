@@ -42,7 +42,7 @@ export interface LocalNetworkOptions {
  *
  * declare const mnemonic: string; // The recovery phrase.
  *
- * // Start the devnet first, in the clone: npm run devnet
+ * // Start the devnet first: mobilecoin devnet (or npm run devnet in a clone)
  * const network = await localNetwork({ url: "http://localhost:3100" });
  * await using wallet = await openWallet({ network, account: mnemonic });
  * ```

@@ -14,7 +14,10 @@ export interface PaymentRequestOptions {
   readonly note?: string;
   /** The subaddress that receives the payment. Defaults to the account's default subaddress. */
   readonly subaddress?: bigint;
-  /** A nonzero unsigned 64-bit id, which the payer includes in the payment's memo. Defaults to a random id. */
+  /**
+   * An unsigned 64-bit id, which the payer includes in the payment's memo. Defaults to a random id. With 0, the request
+   * has no id, so its payments cannot be matched to it.
+   */
   readonly id?: bigint;
 }
 

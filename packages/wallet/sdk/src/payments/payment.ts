@@ -63,11 +63,11 @@ export class Payment implements PaymentTerms {
   /** The token of `amount`. MOB is 0, and eUSD is 1. */
   readonly tokenId: bigint;
   /**
-   * The amount paid in smallest units, excluding the fee. If the account pays itself, this is the amount spent,
-   * including the fee.
+   * The amount paid in smallest units, excluding the fee. If `purpose` is `merge`, `claimGift`, `cancelGift` or
+   * `cancelSwap`, it is the value of the spent outputs, including the fee. It is 0 for an adopted transaction.
    */
   readonly amount: bigint;
-  /** The recipients' addresses. The list is empty if the account pays itself. */
+  /** The payees' addresses, which can include the account's own. The list is empty unless `purpose` is `pay`. */
   readonly recipients: PaymentTerms["recipients"];
   /**
    * Additional terms that depend on the purpose: a batch's space-separated amounts, a gift's note, or the value and

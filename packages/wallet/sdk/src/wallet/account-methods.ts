@@ -475,8 +475,10 @@ export abstract class AccountMethods {
    *
    * @param options The amount, the note and the receiving subaddress.
    * @returns The request's id, code and URI. The wallet does not store the request, so save its id.
-   * @throws `AmountFormat` if `amount` is a string that `parseAmount` rejects.
-   * @throws `AccountError` if the note makes the request longer than about 2,000 bytes.
+   * @throws `InvalidPayment` if `amount` or `tokenId` is malformed, such as a string that `parseAmount` rejects.
+   * @throws `AmountTooLarge` if `amount` is a bigint above 2^64 - 1.
+   * @throws `AccountError` if the note makes the request longer than about 2,000 bytes, or `id` is not an unsigned
+   * 64-bit integer.
    * @throws `RangeError` if `subaddress` is not an unsigned 64-bit integer.
    * @example
    * ```ts

@@ -23,11 +23,13 @@ export interface ReservedSubaddresses {
 }
 
 /**
- * A policy that determines the memo for each output of a transaction (02 section 2.7.5).
+ * A policy that determines the memo for each output of a transaction.
  *
  * The transaction builder sets the fee, then requests a memo for each output as it is added. The change output comes
  * last. Memo builders are stateful: use each one for a single transaction. Their state is not rolled back if a call
  * fails.
+ *
+ * @see 02 section 2.7.5
  */
 export interface MemoBuilder {
   /**

@@ -38,11 +38,11 @@ export interface PaymentTerms {
   readonly purpose: PaymentPurpose;
   readonly tokenId: bigint;
   /**
-   * The amount paid in smallest units, excluding the fee. If the account pays itself, this is the amount spent,
-   * including the fee.
+   * The amount paid in smallest units, excluding the fee. If `purpose` is `merge`, `claimGift`, `cancelGift` or
+   * `cancelSwap`, it is the value of the spent outputs, including the fee. It is 0 for an adopted transaction.
    */
   readonly amount: bigint;
-  /** The recipients' addresses. The list is empty if the account pays itself. */
+  /** The payees' addresses, which can include the account's own. The list is empty unless `purpose` is `pay`. */
   readonly recipients: readonly PublicAddress[];
   /**
    * Additional terms that depend on the kind of payment. For a batch, these are the space-separated amounts. For a

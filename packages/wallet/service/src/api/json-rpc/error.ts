@@ -2,22 +2,21 @@ import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-
 import { type Json, jsonName } from "../shared/values/json.ts";
 import { type FullServiceError, fullServiceErrorOf } from "./full-service-errors.ts";
 
-export type RpcErrorCode =
-  /** The request is not valid JSON. */
-  | "ParseError"
-  /** The JSON is not a valid request, or a parameter is missing or invalid. The message names the problem. */
-  | "InvalidRequest"
-  | "UnknownMethod"
-  /** The parameters are inconsistent. */
-  | "InvalidParams"
-  /** The account is rescanning the ledger, so its data is incomplete. */
-  | "Resyncing"
-  /** The gift code is not stored in this service. */
-  | "GiftCodeNotFound"
-  /** The service cannot perform the operation, for example because the required data is not in the ledger. */
-  | "Unavailable"
-  /** The service failed unexpectedly. The service log shows where the failure occurred. */
-  | "Internal";
+/** The errors of the JSON-RPC layer. The API reference shows these descriptions. */
+export const RPC_ERRORS = {
+  ParseError: "The request is not valid JSON.",
+  InvalidRequest:
+    "The JSON is not a valid request, or a parameter is missing or invalid. The message names the problem.",
+  UnknownMethod: "The service has no JSON-RPC method with this name.",
+  InvalidParams: "The parameters are inconsistent.",
+  Resyncing: "The account is rescanning the ledger, so its data is incomplete. The call can be retried.",
+  GiftCodeNotFound: "The gift code is not stored in this service.",
+  Unavailable:
+    "The service cannot perform the operation, for example because the required data is not in the ledger.",
+  Internal: "The service failed unexpectedly. The service log shows where the failure occurred.",
+} satisfies Record<string, string>;
+
+export type RpcErrorCode = keyof typeof RPC_ERRORS;
 
 /** The JSON-RPC error codes and their names. */
 const KINDS = {

@@ -1,6 +1,7 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import { z } from "zod";
 import { describeParameter, jsonSchemaOf } from "../shared/values/json-schema.ts";
+import { ROUTE_ERRORS } from "./page-error.ts";
 import type { Route } from "./route.ts";
 
 const errorJson = z.object({
@@ -35,7 +36,17 @@ export function describeRoutes(title: string, routes: readonly Route[]): object 
     webhooks[feed.topic] = { post: { summary: feed.summary, ...describeBody(feed.event), responses } };
   }
   const components = { securitySchemes: { apiKey: { type: "apiKey", in: "header", name: "X-API-KEY" } } };
-  return { openapi: "3.1.0", info: { title, version: VERSION }, components, paths, webhooks };
+  const info = { title, version: VERSION, description: describeErrors() };
+  return { openapi: "3.1.0", info, components, paths, webhooks };
+}
+
+function describeErrors(): string {
+  const items = Object.entries(ROUTE_ERRORS).map(([code, description]) => `- \`${code}\`: ${description}`);
+  return [
+    "An error's `code` is an SDK error code, such as `InsufficientFunds`, or one of these:",
+    "",
+    ...items,
+  ].join("\n");
 }
 
 function describeRoute(route: Route) {

@@ -1,6 +1,16 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import { errorLocation, HttpError } from "@mobilecoin-ts/service/http";
+import { REQUEST_ERRORS } from "../../model/error.ts";
+import { RPC_ERRORS } from "../json-rpc/error.ts";
+
+/** The service's own codes in a route's error, with their descriptions. */
+export const ROUTE_ERRORS = {
+  ...REQUEST_ERRORS,
+  Internal: RPC_ERRORS.Internal,
+  NotFound: "No route matches the request's method and path.",
+  Overloaded: "The service is receiving too many large requests. The call can be retried.",
+};
 
 /** HTTP statuses by error code. Other known errors have status 400. */
 const STATUSES: Partial<Record<string, number>> = {
@@ -16,7 +26,7 @@ const STATUSES: Partial<Record<string, number>> = {
   AccountFull: 503,
   Closed: 503,
   Overloaded: 503,
-};
+} satisfies { [Code in keyof typeof ROUTE_ERRORS]?: number };
 
 interface PageError {
   readonly status: number;

@@ -20,7 +20,7 @@ export const orderParameters = {
     .describe("The network fee, in smallest units. Default: the network's minimum."),
   feeTokenId: take
     .optional(take.u64)
-    .describe("The token in which to pay the fee. Default: the payment's token."),
+    .describe("The fee's token. It must be the payment's token, which is the default."),
   tombstoneBlock: take.optional(take.u64).describe(about.tombstoneParameter),
   maxSpendableValue: take.optional(take.u64).describe(about.maxSpendableValue),
   blockVersion: take
