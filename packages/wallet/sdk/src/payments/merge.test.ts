@@ -54,6 +54,13 @@ test("merges only approved steps, and resumes an approved step after a crash", a
   expect(second.snapshot.balance().total).toBe(8n * MOB - FEE);
 });
 
+test.each([0, Number.NaN])("a goal of %d outputs is invalid, whatever the balance", async (outputs) => {
+  await using wallet = await walletOf(alice, fragmented());
+  await expect(wallet.merge({ amount: MOB, outputs }).next()).rejects.toMatchObject({
+    code: "InvalidPayment",
+  });
+});
+
 test("merging stops if it cannot reach the goal", async () => {
   await using wallet = await walletOf(alice, fragmented());
   const steps = wallet.merge({ amount: 8n * MOB });

@@ -2,6 +2,7 @@ import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { SdkError } from "../error.ts";
 import type { PaymentContext } from "./context.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import { type AmountLike, amountWithToken, readValue } from "./model/arguments.ts";
@@ -147,10 +148,13 @@ interface MergeOptions {
 /**
  * Returns the next merge, or undefined if the goal is reached.
  *
- * @throws SdkError `UnknownToken` or `InsufficientFunds`. `InsufficientFunds` is also thrown if the merge fee exceeds
- * the value that merging adds.
+ * @throws SdkError `InvalidPayment`, `UnknownToken` or `InsufficientFunds`. `InsufficientFunds` is also thrown if the
+ * merge fee exceeds the value that merging adds.
  */
 export function planMerge(core: PaymentContext, goal: MergeGoal, options: MergeOptions) {
+  const { outputs = 1 } = goal;
+  if (!(outputs >= 1))
+    throw new SdkError("InvalidPayment", `expected outputs to be at least 1, got ${outputs}`);
   const { value: amount, tokenId } = amountWithToken(core.network, goal.amount, goal.tokenId);
   const maxFee = readValue(core.network, options.maxFee, tokenId, "maxFee");
   const { drafter, planner } = core.pipeline;

@@ -91,7 +91,10 @@ export class Payment implements PaymentTerms {
    * is `unknown`. The field is false again once the payment is paid, or a new request has reopened it.
    */
   declare readonly isCancelRequested: boolean;
-  /** The fee in smallest units, or undefined if another device built the transaction. */
+  /**
+   * The fee in smallest units, or undefined if another device built the transaction. It is in the token of `amount`, except
+   * that an accepted swap pays it in the token that it receives.
+   */
   declare readonly fee: bigint | undefined;
   /** The fee that another device's transaction paid, in smallest units, if its memo records it. */
   declare readonly externalFee: bigint | undefined;

@@ -31,7 +31,7 @@ import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
 export interface SwapOffer {
   /** The serialized signed contingent input (SCI), which the counterparty passes to `inspect` and `accept`. */
   readonly bytes: Uint8Array;
-  /** The amounts from the taker's point of view, and the expiry. */
+  /** The amounts that the maker gives and wants, and the expiry. */
   readonly terms: SwapTerms;
 }
 
@@ -59,7 +59,7 @@ export type SwapStatus =
        * least `minFill`. In that case, `terms` still describes the offer, not the amount that was paid.
        */
       readonly state: "open" | "taken" | "cancelled" | "expired";
-      /** The amounts from the taker's point of view, and the expiry. */
+      /** The amounts that the maker gives and wants, and the expiry. */
       readonly terms: SwapTerms;
     }
   | {
@@ -119,6 +119,9 @@ export class Swaps {
    *
    * The wallet does not publish the offer: the caller delivers its bytes to the counterparty. They include the
    * membership proofs that the Android and iOS SDKs need.
+   *
+   * An offer reserves a whole output, which can be worth more than `offerAmount`. The wallet does not check that the
+   * network supports the requested token.
    *
    * @param offerAmount The amount that the account gives.
    * @param requestAmount The amount that the account receives, in a different token.
@@ -227,7 +230,9 @@ export class Swaps {
    *
    * @param bytes The serialized offer.
    * @param options The amount of a partial fill.
-   * @returns The offer's state, and its terms unless the state is `invalid`.
+   * @returns The offer's state, and its terms unless the state is `invalid`. A `fill` that the offer does not allow
+   * also returns `invalid`.
+   * @throws `InvalidPayment` if `fill` is not a valid amount.
    * @throws Any error from `wallet.sync`.
    * @example
    * ```ts
@@ -390,6 +395,7 @@ export class Swaps {
    * @param options The amount of a partial fill.
    * @returns The id to pass to `wallet.payment`.
    * @throws `InvalidOffer` if the offer is malformed.
+   * @throws `InvalidPayment` if `fill` is not a valid amount.
    * @example
    * ```ts
    * import type { OpenWallet } from "@mobilecoin-ts/client";
