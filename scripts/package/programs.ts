@@ -2,12 +2,12 @@
  * Bundles the combined package's programs: the CLI and the devnet's processes. Node.js loads a few large modules much
  * faster than a thousand small ones. Library entry points never import a bundle, so each class exists once in a process.
  *
- * The code is not minified, so stack traces keep their function names, and a `#region` comment names each source module.
+ * The code is not minified, so stack traces keep their function names.
  */
 import { isBuiltin } from "node:module";
 import { join, posix, relative } from "node:path";
 import { transform } from "esbuild";
-import { type Plugin, rolldown } from "rolldown";
+import { type OutputChunk, type Plugin, rolldown } from "rolldown";
 import { licencesOf } from "../apps/licences.ts";
 import { addPrelude, type PackageFiles, pathTo } from "./published.ts";
 
@@ -23,7 +23,8 @@ const BUNDLE_DIRECTORY = "programs";
 
 /**
  * Matches the dependencies to bundle, at the versions in the lockfile. The others stay external, because they are rarely
- * loaded or need their own files, such as native binaries, WebAssembly and thread scripts.
+ * loaded or need their own files, such as native binaries, WebAssembly and thread scripts. A library that is imported for its
+ * side effects cannot be bundled.
  */
 const BUNDLED_LIBRARY = /^(?:@bufbuild|@connectrpc|@noble|@scure|commander|kysely|smol-toml|zod)(?:\/|$)/;
 
@@ -31,13 +32,13 @@ const BUNDLED_LIBRARY = /^(?:@bufbuild|@connectrpc|@noble|@scure|commander|kysel
  * The code that most commands need, which would otherwise be split into many tiny chunks. Each chunk also takes the
  * dependencies of its modules, unless an earlier chunk has them.
  */
-const SHARED_CHUNKS = [
+export const SHARED_CHUNKS = [
   { name: "runtime", test: /^mobilecoin-ts\/lib\/runtime\// },
   { name: "protocol", test: /^mobilecoin-ts\/lib\/(?:account|crypto|curve|ledger|transaction)\// },
 ];
 
 /** The prefix of the module ids of the package's own files, which are in memory. */
-const OWN = "mobilecoin-ts/lib/";
+export const OWN = "mobilecoin-ts/lib/";
 
 /**
  * Returns the package's files with the bundles and their license notices added. Each program's file is replaced by a
@@ -48,27 +49,7 @@ export async function bundlePrograms(
   files: PackageFiles,
   programs: readonly string[] = PROGRAMS,
 ): Promise<PackageFiles> {
-  await using bundle = await rolldown({
-    cwd: root,
-    input: [...programs.map((path) => OWN + path), join(import.meta.dirname, "compile-cache.ts")],
-    platform: "node",
-    resolve: { mainFields: ["module", "main"] },
-    // A chunk that imported shared code from an entry would wait forever for the entry's top-level `await`.
-    preserveEntrySignatures: "strict",
-    treeshake: { moduleSideEffects: "no-external" },
-    checks: { pluginTimings: false },
-    plugins: [createPackagePlugin(root, files)],
-  });
-  const { output } = await bundle.generate({
-    // The compile cache has an entry for each path, so hashed names would make it grow with every upgrade.
-    chunkFileNames: "[name].js",
-    codeSplitting: { groups: SHARED_CHUNKS },
-    keepNames: true,
-    comments: { jsdoc: false },
-    minifyInternalExports: false,
-  });
-
-  const chunks = output.filter((file) => file.type === "chunk");
+  const chunks = await createChunks(root, files, programs);
   const bundled = new Map(files);
   for (const { fileName, code } of chunks) bundled.set(`${BUNDLE_DIRECTORY}/${fileName}`, code);
   for (const path of programs) bundled.set(path, createLauncher(path));
@@ -78,6 +59,34 @@ export async function bundlePrograms(
     .filter((id) => id.includes("node_modules"))
     .map((id) => relative(root, id).replaceAll("\\", "/"));
   return bundled.set(`${BUNDLE_DIRECTORY}/licenses.txt`, licencesOf(root, sources));
+}
+
+/** Bundles the programs, and returns their chunks. Each dynamically imported module starts a chunk. */
+export async function createChunks(
+  root: string,
+  files: PackageFiles,
+  programs: readonly string[] = PROGRAMS,
+): Promise<OutputChunk[]> {
+  await using bundle = await rolldown({
+    cwd: root,
+    input: [...programs.map((path) => OWN + path), join(import.meta.dirname, "compile-cache.ts")],
+    platform: "node",
+    resolve: { mainFields: ["module", "main"] },
+    // A chunk that imported shared code from an entry would wait forever for the entry's top-level `await`.
+    preserveEntrySignatures: "strict",
+    treeshake: { moduleSideEffects: "no-external" },
+    checks: { pluginTimings: false },
+    plugins: [createPackagePlugin(root, files), dropBareChunkImports()],
+  });
+  const { output } = await bundle.generate({
+    // The compile cache has an entry for each path, so hashed names would make it grow with every upgrade.
+    chunkFileNames: "[name].js",
+    codeSplitting: { groups: SHARED_CHUNKS },
+    keepNames: true,
+    comments: { jsdoc: false },
+    minifyInternalExports: false,
+  });
+  return output.filter((file) => file.type === "chunk");
 }
 
 /** Returns the module that starts a program. The import is dynamic, because the cache must be enabled before compilation. */
@@ -107,6 +116,23 @@ function createPackagePlugin(root: string, files: PackageFiles): Plugin {
       const text = files.get(path);
       if (typeof text !== "string") throw new Error(`cannot bundle ${path}: it is not a built module`);
       return text.includes("import.meta.url") ? preserveModuleUrl(text, path) : text;
+    },
+  };
+}
+
+/**
+ * Returns a plugin that removes bare imports of chunks. Bundled modules are imported only for their exports.
+ *
+ * For a dynamic import of a package's index, Rolldown imports the chunk of every module that the index re-exports, even if
+ * the program uses nothing from it. Such a module shares a chunk with its real users, so one server would load another.
+ */
+function dropBareChunkImports(): Plugin {
+  return {
+    name: "drop-bare-chunk-imports",
+    generateBundle(_options, bundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.type === "chunk") file.code = file.code.replace(/^import "\.\/[^"]+";\n/gm, "");
+      }
     },
   };
 }

@@ -94,9 +94,11 @@ type SyncTask = Omit<FollowLedgerOptions, "signal">;
 
 async function openSources(options: SyncOptions): Promise<BlockSources> {
   const { archivesOf, openBlockSources, peersOf } = await import("../../network/block-sources.ts");
-  const { networkNamed } = await import("../../network/named-network.ts");
   const { peer, txSourceUrl = [], quorumSet } = options;
-  const network = options.network === undefined ? undefined : await networkNamed(options.network);
+  const network =
+    options.network === undefined
+      ? undefined
+      : await (await import("../../network/named-network.ts")).networkNamed(options.network);
   const nodes = peer === undefined ? network && peersOf(network) : { peers: peer };
   if (nodes === undefined) throw new CliError("either --network or --peer is required", { exitCode: 2 });
   return openBlockSources({ ...nodes, archives: archivesOf(network, txSourceUrl), quorumSet });
