@@ -3,12 +3,13 @@ import { availableParallelism } from "node:os";
 import { Command } from "commander";
 import { exitOnSignals } from "./network/cleanup.ts";
 import { DEFAULT_LEDGER_OUTPUTS, loadFixture } from "./network/fixture.ts";
+import { installOurProgram } from "./network/installed-programs.ts";
 import { calibrate, countCalibrationPayments } from "./network/measured-costs.ts";
 import { parseInteger, parsePaymentCount } from "./network/options.ts";
 
 const command = new Command("npm run -s bench -- cores")
   .description(
-    "Measures the CPU time per payment of each stage and thread of real nodes. Requires Linux and two cores. See bench/README.md.",
+    "Measures the CPU time per payment of each stage and thread of nodes from the installed package. Requires Linux and two cores. See bench/README.md.",
   )
   .option("--seed <n>", "accepted for compatibility, and ignored", parseInteger(0, Number.MAX_SAFE_INTEGER))
   .option("--payments <n>", "payments in each timed round", parsePaymentCount, 1000)
@@ -25,7 +26,7 @@ const print = (line: string): void => void process.stdout.write(`${line}\n`);
 exitOnSignals();
 const fixture = await loadFixture(DEFAULT_LEDGER_OUTPUTS, countCalibrationPayments(payments), log);
 const paymentBytes = fixture.payments[0]!.length;
-const { costs, single } = await calibrate(fixture, payments, log);
+const { costs, single } = await calibrate(await installOurProgram(log), fixture, payments, log);
 
 print(`Measured CPU time per payment of ${(paymentBytes / 1000).toFixed(0)} KB, in ms`);
 for (const [stage, cost] of Object.entries(costs)) {

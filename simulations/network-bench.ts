@@ -4,14 +4,9 @@ import { fileURLToPath } from "node:url";
 import { Command, Option } from "commander";
 import { exitOnSignals } from "./network/cleanup.ts";
 import { countCoins, DEFAULT_LEDGER_OUTPUTS, loadFixture } from "./network/fixture.ts";
+import { installCommitProgram, installOurProgram } from "./network/installed-programs.ts";
 import { countPayments, measureNetwork, planWorkload, type RunResult } from "./network/measure-network.ts";
-import {
-  externalProgram,
-  installCommitProgram,
-  type NodeProgram,
-  OUR_PROGRAM,
-  UNTUNED_PROGRAM,
-} from "./network/node-programs.ts";
+import { disableMemorySettings, externalProgram, type NodeProgram } from "./network/node-programs.ts";
 import { parseInteger, parsePaymentCount } from "./network/options.ts";
 import { NodeProfiler } from "./network/profiled-nodes.ts";
 import { buildReport, describeSize, formatReport, type NetworkReport, summarize } from "./network/report.ts";
@@ -35,7 +30,7 @@ interface Options {
 
 const command: Command = new Command("npm run -s bench -- network")
   .description(
-    "Starts networks of consensus-node processes on this machine, and measures their throughput, CPU time, latency and memory. Clients and nodes share the cores. Requires Linux. See bench/README.md.",
+    "Packs and installs this checkout, starts networks of its consensus-node processes on this machine, and measures their throughput, CPU time, latency and memory. Clients and nodes share the cores. Requires Linux. See bench/README.md.",
   )
   .option("--nodes <list>", "network sizes (default: 1,3,5, or 3 with --mixed)", (list) =>
     list.split(",").map(parseInteger(1, 25)),
@@ -61,7 +56,10 @@ const command: Command = new Command("npm run -s bench -- network")
     ]),
   )
   .addOption(
-    new Option("--against <commit>", "compare with a commit or a release, such as 0.3").conflicts("memory"),
+    new Option(
+      "--against <commit>",
+      "compare with the installed package of a commit or a release, such as 0.3",
+    ).conflicts("memory"),
   )
   .option("--memory", "compare with nodes that run without their memory settings")
   .addOption(
@@ -89,16 +87,10 @@ const count = countPayments(options.payments, options.lone === true);
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 const print = (text: string): void => void (options.json || process.stdout.write(`${text}\n`));
 
-function chooseBaseline({ nodeProgram, against, memory }: Options): NodeProgram | undefined {
-  if (against !== undefined) return installCommitProgram(against);
-  if (memory) return UNTUNED_PROGRAM;
-  if (nodeProgram === undefined) return undefined;
-  try {
-    accessSync(nodeProgram, constants.X_OK);
-  } catch {
-    command.error(`error: --node-program must be an executable file, got "${nodeProgram}"`);
-  }
-  return externalProgram(nodeProgram);
+async function chooseBaseline(ours: NodeProgram): Promise<NodeProgram | undefined> {
+  if (options.against !== undefined) return installCommitProgram(options.against, log);
+  if (options.memory) return disableMemorySettings(ours);
+  return options.nodeProgram === undefined ? undefined : externalProgram(options.nodeProgram);
 }
 
 if (process.platform !== "linux") command.error("error: this benchmark requires Linux");
@@ -109,11 +101,17 @@ if (options.outputs < countCoins(count)) {
 }
 if (options.mixed && sizes.includes(1))
   command.error("error: --mixed needs at least two nodes; raise --nodes");
-const baseline = chooseBaseline(options);
-if (options.mixed && baseline === undefined)
+if (options.mixed && !(options.against ?? options.nodeProgram ?? options.memory))
   command.error("error: --mixed needs --node-program or --against");
+try {
+  if (options.nodeProgram !== undefined) accessSync(options.nodeProgram, constants.X_OK);
+} catch {
+  command.error(`error: --node-program must be an executable file, got "${options.nodeProgram}"`);
+}
 
 exitOnSignals();
+const installed = await installOurProgram(log);
+const baseline = await chooseBaseline(installed);
 const fixture = await loadFixture(options.outputs, count, log, options.payments);
 const shared = {
   ledger: fixture.ledger,
@@ -121,7 +119,7 @@ const shared = {
   rttMs: options.rtt,
   log,
 };
-using profiler = options.profile ? new NodeProfiler() : undefined;
+using profiler = options.profile ? new NodeProfiler(installed) : undefined;
 
 /** Returns the networks to measure for one size: ours and the baseline's, or one network that has both programs. */
 function planNetworks(nodes: number) {
@@ -131,11 +129,10 @@ function planNetworks(nodes: number) {
   };
   const alternate = (...programs: readonly NodeProgram[]) =>
     Array.from({ length: nodes }, (_, i) => programs[i % programs.length]!);
-  const ours = plan(OUR_PROGRAM.name, alternate(profiler?.program ?? OUR_PROGRAM));
+  const ours = plan(installed.name, alternate(profiler?.program ?? installed));
   if (baseline === undefined) return [ours];
   // In a mixed network, every node must agree, so that the slower program takes part in every slot.
-  if (options.mixed)
-    return [plan("mixed network", alternate(OUR_PROGRAM, baseline), { threshold: nodes - 1 })];
+  if (options.mixed) return [plan("mixed network", alternate(installed, baseline), { threshold: nodes - 1 })];
   return [ours, plan(baseline.name, alternate(baseline))];
 }
 

@@ -2,7 +2,6 @@
 import { execFile } from "node:child_process";
 import {
   cpSync,
-  existsSync,
   globSync,
   mkdirSync,
   mkdtempSync,
@@ -22,6 +21,7 @@ import { LOCK_FILE, readLockfile } from "../../scripts/package/locked-dependenci
 import { readManifest } from "../../scripts/package/workspace.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import type { RunningCommand } from "../../testkit/cli/running-command.ts";
+import { packCommit } from "../../testkit/commits/commit-package.ts";
 import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { readStages } from "../../testkit/package/containerfile.ts";
 import { buildPackages, onNode, type Tarballs } from "../../testkit/package/installed-package.ts";
@@ -142,8 +142,7 @@ test.runIf(process.platform === "linux")(
   { timeout: 900_000 },
   async () => {
     const old = otherCommit("0.8");
-    const OLD = join(old.directory, "dist/mobilecoin-ts-0.8.0.tgz");
-    if (!existsSync(OLD)) await run(old.node, ["scripts/package.ts"], { cwd: old.directory });
+    const OLD = await packCommit(old);
     const cwd = mkdtempSync(join(directory, "upgrade-"));
     const options = {
       cwd,

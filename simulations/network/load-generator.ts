@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { readCpuMs, sum } from "../../testkit/runs/process-tree.ts";
+import { readCpuMs, readThreadTimes, sum } from "../../testkit/runs/process-tree.ts";
 import { LedgerWatcher } from "./ledger-watcher.ts";
 import { NodeClient } from "./node-client.ts";
 import type { RunningNode } from "./start-network.ts";
@@ -20,6 +20,8 @@ export interface LoadResult {
   readonly perSecond: number;
   /** The CPU time per payment and node, in milliseconds. */
   readonly cpuMs: number;
+  /** The part of `cpuMs` that is spent on the node's main thread. */
+  readonly mainThreadMs: number;
   /** The CPU time per payment of this process, which runs the clients and the delayed links. */
   readonly clientCpuMs: number;
   /** The number of payments in each block. */
@@ -72,6 +74,7 @@ export class LoadGenerator implements Disposable {
     const before = {
       blocks: blocks.length,
       cpuMs: this.#readCpuMs(),
+      mainThreadMs: this.#readMainThreadMs(),
       client: process.cpuUsage(),
       at: performance.now(),
     };
@@ -97,6 +100,7 @@ export class LoadGenerator implements Disposable {
     return {
       perSecond: payments.length / seconds,
       cpuMs: (this.#readCpuMs() - before.cpuMs) / payments.length / this.#nodes.length,
+      mainThreadMs: (this.#readMainThreadMs() - before.mainThreadMs) / payments.length / this.#nodes.length,
       clientCpuMs: (user + system) / 1000 / payments.length,
       blockSizes: blocks.slice(before.blocks).map((block) => block.payments),
       retries,
@@ -114,6 +118,11 @@ export class LoadGenerator implements Disposable {
 
   #readCpuMs(): number {
     return sum(this.#nodes.map(({ pid }) => readCpuMs(pid)));
+  }
+
+  #readMainThreadMs(): number {
+    const threads = this.#nodes.flatMap(({ pid }) => readThreadTimes(pid).filter(({ id }) => id === pid));
+    return sum(threads.map(({ cpuMs }) => cpuMs));
   }
 
   /** Opens the sessions of the first `count` clients, so that handshakes are not measured. */

@@ -15,7 +15,10 @@ export interface Workload {
   readonly load: readonly Uint8Array[];
 }
 
-/** The results of one run. The load's fields are missing if the workload has no load. */
+/**
+ * The results of one run. The load's fields are missing if the workload has no load, and `mainThreadMs` is missing
+ * if a node runs an external program.
+ */
 export interface RunResult extends Partial<LoadResult> {
   /** The median time until a single payment is in a ledger. */
   readonly loneMs: number;
@@ -58,9 +61,13 @@ export async function measureNetwork(options: MeasureOptions): Promise<RunResult
   if (workload.load.length === 0) return { loneMs, memory: memory.peak() };
   log(`  submitting ${workload.load.length} payments under load`);
   await profiler?.start(network.nodes);
-  const result = { ...(await generator.payUnderLoad(workload.load)), loneMs, memory: memory.peak() };
+  const { mainThreadMs, ...result } = {
+    ...(await generator.payUnderLoad(workload.load)),
+    loneMs,
+    memory: memory.peak(),
+  };
   await profiler?.stop();
-  return result;
+  return options.programs.some(({ isExternal }) => isExternal) ? result : { ...result, mainThreadMs };
 }
 
 function watchMemory(nodes: readonly RunningNode[]): Disposable & { peak(): number } {

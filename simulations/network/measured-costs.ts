@@ -1,6 +1,7 @@
 import { readThreadTimes, sum, type ThreadTime } from "../../testkit/runs/process-tree.ts";
 import type { Fixture } from "./fixture.ts";
 import { LoadGenerator, type LoadResult } from "./load-generator.ts";
+import type { NodeProgram } from "./node-programs.ts";
 import { NodeProfiler, type Parts, type ThreadKind } from "./profiled-nodes.ts";
 import { type RunningNode, startNetwork } from "./start-network.ts";
 
@@ -47,8 +48,8 @@ const STAGES = [
   ["form", /^(formBlock|#form) /],
   ["append", /^(appendBlock|settle|dropInvalid|#complete) /],
   // SCP is excluded from the results, because much of its cost is per slot.
-  ["scp", /\/(scp\/src|consensus\/src\/(messages|document))\//],
-  ["checks", /^isValid .*\/value-rules\.ts/],
+  ["scp", /\/lib\/(scp|consensus\/(messages|document))\//],
+  ["checks", /^isValid .*\/value-rules\.js/],
 ] as const satisfies Parts;
 type Stage = (typeof STAGES)[number][0] | "other";
 
@@ -72,14 +73,15 @@ export function countCalibrationPayments(timed: number): number {
 
 /** Measures the threads of real nodes under load, first alone and then with peers. */
 export async function calibrate(
+  program: NodeProgram,
   fixture: Fixture,
   timed: number,
   log: (line: string) => void,
 ): Promise<Calibration> {
   log("measuring one node");
-  const single = await measureThreads(fixture, timed, { size: 1, rttMs: 0 });
+  const single = await measureThreads(program, fixture, timed, { size: 1, rttMs: 0 });
   log(`measuring ${MESH.size} nodes`);
-  const mesh = await measureThreads(fixture, timed, MESH);
+  const mesh = await measureThreads(program, fixture, timed, MESH);
   const { costOf } = single;
   const onBoth = (cost: (kind: keyof ThreadCosts) => number): ThreadCosts => ({
     main: cost("main"),
@@ -129,11 +131,12 @@ function readTimes(nodes: readonly RunningNode[]): Record<ThreadKind | "helpers"
 
 /** Profiling adds overhead, so one round measures each thread's total time, and another divides it among the stages. */
 async function measureThreads(
+  program: NodeProgram,
   { ledger, payments }: Fixture,
   timed: number,
   { size, rttMs }: typeof MESH,
 ): Promise<Measured> {
-  using profiler = new NodeProfiler();
+  using profiler = new NodeProfiler(program);
   using network = await startNetwork({
     ledger,
     rttMs,

@@ -1,6 +1,7 @@
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { otherCommit } from "../../testkit/commits/other-commit.ts";
+
+export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The files of one node that are not part of the reference's flags. */
 interface NodeFiles {
@@ -15,14 +16,17 @@ export interface NodeProgram {
   /** Returns the executable and the arguments that precede the reference's flags. */
   readonly command: (files: NodeFiles) => readonly [string, ...string[]];
   readonly env?: Readonly<Record<string, string>>;
+  /** True for another implementation, whose threads do not correspond to ours. */
+  readonly isExternal?: true;
 }
 
-function checkoutProgram(name: string, node: string, root: string): NodeProgram {
+/** Returns the `consensus-node` command of the CLI that starts at `entry`, with its default settings. */
+export function createCliProgram(name: string, node: string, entry: string): NodeProgram {
   return {
     name,
     command: ({ enclaveCss, sealDirectory }) => [
       node,
-      join(root, "apps/cli/src/main.ts"),
+      entry,
       "consensus-node",
       "--simulation-root=reference",
       `--enclave-css=${enclaveCss}`,
@@ -31,26 +35,18 @@ function checkoutProgram(name: string, node: string, root: string): NodeProgram 
   };
 }
 
-/** `mobilecoin consensus-node` from this checkout, with its default settings. */
-export const OUR_PROGRAM: NodeProgram = checkoutProgram(
-  "this checkout",
-  process.execPath,
-  fileURLToPath(new URL("../..", import.meta.url)),
-);
+export function createSourceProgram(name: string, node: string, root: string): NodeProgram {
+  return createCliProgram(name, node, join(root, "apps/cli/src/main.ts"));
+}
 
-export const UNTUNED_PROGRAM: NodeProgram = {
-  ...OUR_PROGRAM,
-  name: "no memory settings",
-  env: { MC_TUNE_MEMORY: "0" },
-};
+/** This checkout's sources, for tests. Benchmarks measure the installed package instead. */
+export const OUR_PROGRAM: NodeProgram = createSourceProgram("this checkout", process.execPath, ROOT);
 
-/** Installs another commit or release, and returns its `mobilecoin consensus-node`. */
-export function installCommitProgram(revision: string): NodeProgram {
-  const { name, node, directory } = otherCommit(revision);
-  return checkoutProgram(name, node, directory);
+export function disableMemorySettings(program: NodeProgram): NodeProgram {
+  return { ...program, name: "no memory settings", env: { ...program.env, MC_TUNE_MEMORY: "0" } };
 }
 
 /** Returns the program for an executable that meets the contract in bench/README.md. */
 export function externalProgram(path: string): NodeProgram {
-  return { name: "other program", command: () => [resolve(path)] };
+  return { name: "other program", command: () => [resolve(path)], isExternal: true };
 }

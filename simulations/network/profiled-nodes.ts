@@ -3,15 +3,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listProcessTree, sum } from "../../testkit/runs/process-tree.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
+import { BundledSources } from "./bundled-sources.ts";
 import { temporaryDirectory } from "./cleanup.ts";
-import { type NodeProgram, OUR_PROGRAM } from "./node-programs.ts";
+import type { NodeProgram } from "./node-programs.ts";
 import type { RunningNode } from "./start-network.ts";
 
 /** A thread's V8 CPU profile, as returned by the inspector. */
 interface Profile {
   readonly nodes: readonly {
     readonly id: number;
-    readonly callFrame: { readonly functionName: string; readonly url: string };
+    readonly callFrame: { readonly functionName: string; readonly url: string; readonly lineNumber: number };
     readonly children?: readonly number[];
   }[];
   readonly samples: readonly number[];
@@ -20,21 +21,22 @@ interface Profile {
 }
 
 /**
- * Patterns that assign functions to categories. A callee inherits its caller's category unless it matches a pattern
- * itself. Enclave functions are matched by name, because the enclave is bundled into one file.
+ * Patterns that assign functions to categories. They match a function's name, a space and its module's path in the
+ * installed package. A callee inherits its caller's category unless it matches a pattern itself. Enclave functions are
+ * matched by name, because the enclave's bundle does not name its modules.
  */
 export type Parts = readonly (readonly [part: string, functions: RegExp])[];
 
 const PARTS: Parts = [
   ["garbage collection", /^\(garbage collector\)/],
   ["validation", /^validateTransactions /],
-  ["hashing of transactions", /^(txHash|feeOutputs) /],
-  ["decoding of transactions", /^(receiveTx|receiveTxList) /],
+  ["hashing of transactions", /^(txHash|deriveFeeOutputs) /],
+  ["decoding of transactions", /^(takeIn|decodeProposedTx) /],
   ["forming of blocks", /^formBlock /],
   ["ledger", /\/(ledger-store|lmdb)\//],
-  ["consensus", /\/(scp\/src|consensus\/src\/(messages|document|node\/worker))/],
-  ["enclave calls", /^(handleCall|postMessage) |\/enclave\/src\/host\//],
-  ["RPC", /\/(@connectrpc|@bufbuild)\/|\/service\/src\/|node:(internal\/)?(http2|net|stream|streams)/],
+  ["consensus", /\/lib\/(scp\/|consensus\/(messages|document|node\/worker))/],
+  ["enclave calls", /^(handleCall|postMessage) |\/lib\/enclave\/host\//],
+  ["RPC", /\/(@connectrpc|@bufbuild)\/|\/lib\/service\/|node:(internal\/)?(http2|net|stream|streams)/],
 ];
 
 /** Matches idle time and profiler overhead, which are not counted. */
@@ -55,17 +57,21 @@ export interface ThreadProfile {
 /** Profiles every JavaScript thread of the nodes that run its `program`. */
 export class NodeProfiler implements Disposable {
   readonly #directory = temporaryDirectory(join(tmpdir(), "network-profiles-"));
-  /** This checkout's node, with the profiling module preloaded. */
-  readonly program: NodeProgram = {
-    ...OUR_PROGRAM,
-    env: {
-      NODE_PROFILES: this.#directory.path,
-      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --import ${new URL("./profile-node.ts", import.meta.url)}`,
-    },
-  };
+  readonly #sources = new BundledSources();
+  /** The installed program, with the profiling module preloaded. */
+  readonly program: NodeProgram;
   /** The profiles that the last call of `stop` collected. */
   threads: readonly ThreadProfile[] = [];
   #processes: readonly { readonly pid: number; readonly isEnclave: boolean }[] = [];
+
+  constructor(installed: NodeProgram) {
+    const env = {
+      ...installed.env,
+      NODE_PROFILES: this.#directory.path,
+      NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --import ${new URL("./profile-node.ts", import.meta.url)}`,
+    };
+    this.program = { ...installed, env };
+  }
 
   async start(nodes: readonly RunningNode[]): Promise<void> {
     this.#processes = nodes.flatMap((node) =>
@@ -109,7 +115,8 @@ export class NodeProfiler implements Disposable {
   /** Returns the non-idle time of one kind of thread, in microseconds per category. */
   timesOn(kind: ThreadKind, parts: Parts): Map<string, number> {
     const spent = new Map<string, number>();
-    for (const thread of this.threads) if (thread.kind === kind) addTimes(thread.profile, parts, spent);
+    for (const thread of this.threads)
+      if (thread.kind === kind) addTimes(thread.profile, this.#sources, parts, spent);
     return spent;
   }
 
@@ -135,6 +142,7 @@ export class NodeProfiler implements Disposable {
 /** Adds a thread's non-idle time to `spent`, in microseconds per category. */
 function addTimes(
   { nodes, samples, timeDeltas }: Profile,
+  sources: BundledSources,
   partsOfFunctions: Parts,
   spent: Map<string, number>,
 ): void {
@@ -142,8 +150,7 @@ function addTimes(
   const parts = new Map<number, string | undefined>();
   const visit = (id: number, caller: string): void => {
     const node = byId.get(id)!;
-    const { functionName, url } = node.callFrame;
-    const name = `${functionName} ${url}`;
+    const name = `${node.callFrame.functionName} ${sources.findModule(node.callFrame)}`;
     const part = partsOfFunctions.find(([, functions]) => functions.test(name))?.[0] ?? caller;
     parts.set(id, NOT_COUNTED.test(name) ? undefined : part);
     for (const child of node.children ?? []) visit(child, part);

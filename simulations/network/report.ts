@@ -7,6 +7,7 @@ export interface Summary {
   readonly program: string;
   readonly perSecond: number | undefined;
   readonly cpuMs: number | undefined;
+  readonly mainThreadMs: number | undefined;
   readonly loneMs: number | undefined;
   readonly memory: number | undefined;
   readonly meanBlock: number | undefined;
@@ -22,7 +23,9 @@ export interface NetworkReport {
   readonly ours: Summary;
   readonly theirs?: Summary;
   /** Our results divided by the baseline's. */
-  readonly ratios?: Readonly<Record<"perSecond" | "cpu" | "lone" | "memory", number | undefined>>;
+  readonly ratios?: Readonly<
+    Record<"perSecond" | "cpu" | "mainThread" | "lone" | "memory", number | undefined>
+  >;
 }
 
 type Measurement = Exclude<keyof Summary, "program" | "runs">;
@@ -30,6 +33,7 @@ type Measurement = Exclude<keyof Summary, "program" | "runs">;
 const ROWS: readonly (readonly [title: string, key: Measurement, digits: number, unit?: number])[] = [
   ["Throughput (payments/s)", "perSecond", 1],
   ["CPU time per payment and node (ms)", "cpuMs", 2],
+  ["  On the node's main thread (ms)", "mainThreadMs", 2],
   ["Latency of a single payment (ms)", "loneMs", 1],
   ["Peak private memory (MB)", "memory", 0, 1e6],
   ["Payments per block, mean", "meanBlock", 1],
@@ -47,6 +51,7 @@ export function summarize(program: string, runs: readonly RunResult[]): Summary 
     program,
     perSecond: findMedian((run) => run.perSecond),
     cpuMs: findMedian((run) => run.cpuMs),
+    mainThreadMs: findMedian((run) => run.mainThreadMs),
     loneMs: findMedian((run) => run.loneMs),
     memory: findMedian((run) => run.memory),
     meanBlock: findMedian(({ blockSizes }) => blockSizes && sum(blockSizes) / blockSizes.length),
@@ -67,6 +72,7 @@ export function buildReport(nodes: number, ours: Summary, theirs: Summary | unde
   const ratios = {
     perSecond: ratio("perSecond"),
     cpu: ratio("cpuMs"),
+    mainThread: ratio("mainThreadMs"),
     lone: ratio("loneMs"),
     memory: ratio("memory"),
   };
