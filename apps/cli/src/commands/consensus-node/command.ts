@@ -186,7 +186,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--enclave-workers <n>",
-        "extra enclave threads for validation (default: one per core, at most 14; none with one core or gramine)",
+        "extra enclave threads for validation (default: one per core, at most 8; none with one core or gramine)",
       )
         .env("MC_ENCLAVE_WORKERS")
         .argParser(parseWholeNumber(0, MAX_WORKERS)),

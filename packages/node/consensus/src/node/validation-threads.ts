@@ -1,14 +1,14 @@
 import { availableParallelism } from "node:os";
 
 /**
- * The maximum useful number of validation threads. Beyond it, the main threads of the node and enclave become the
- * bottleneck.
+ * The default's upper limit. The node's main thread is the bottleneck before this many threads are busy, and each
+ * additional thread still takes memory.
  */
-const MAX_THREADS = 14;
+const MAX_THREADS = 8;
 
 /**
  * Returns the number of validation threads that a node can use in addition to the enclave's main thread. This is one
- * per core, because the main threads do little of the work. A node with a single core gets none.
+ * per core, up to eight, because the main threads do little of the work. A node with a single core gets none.
  *
  * @param nodes The number of nodes that share the machine.
  */
