@@ -6,9 +6,10 @@ interface Position {
   readonly lineNumber: number;
 }
 
-const REGION = /^\/\/#region (.+)/;
+/** The comment that the bundler writes before each module. */
+const MODULE_COMMENT = /^\/\/ (\S+\.[cm]?js)$/;
 
-/** Maps positions in the package's bundles to their modules, which the bundler names in `#region` comments. */
+/** Maps positions in the package's bundles to their modules. */
 export class BundledSources {
   /** The module of each line, by the file's URL. */
   readonly #modules = new Map<string, readonly string[]>();
@@ -27,7 +28,7 @@ function readModules(url: string): string[] {
   return readFileSync(new URL(url), "utf8")
     .split("\n")
     .map((line) => {
-      current = line.startsWith("//#endregion") ? url : (REGION.exec(line)?.[1] ?? current);
+      current = MODULE_COMMENT.exec(line)?.[1] ?? current;
       return current;
     });
 }
