@@ -1,10 +1,25 @@
 import { execFileSync } from "node:child_process";
-import { chmodSync, globSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, posix } from "node:path";
+import { transform } from "esbuild";
+import type { OutputChunk } from "rolldown";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { bundlePrograms } from "./programs.ts";
-import type { PackageFiles } from "./published.ts";
+import { bundlePrograms, createChunks, OWN, SHARED_CHUNKS } from "./programs.ts";
+import { builtPath, combinedPackageFiles, type PackageFiles } from "./published.ts";
+import { readWorkspace } from "./workspace.ts";
+
+const root = join(import.meta.dirname, "../..");
 
 const SOURCES = {
   "package.json": '{ "type": "module" }',
@@ -33,9 +48,7 @@ let files: PackageFiles;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "programs-"));
-  files = await bundlePrograms(join(import.meta.dirname, "../.."), new Map(Object.entries(SOURCES)), [
-    "cli/main.js",
-  ]);
+  files = await bundlePrograms(root, new Map(Object.entries(SOURCES)), ["cli/main.js"]);
   for (const [path, content] of files) {
     mkdirSync(dirname(join(directory, path)), { recursive: true });
     writeFileSync(join(directory, path), content);
@@ -92,3 +105,121 @@ describe.skipIf(process.platform === "win32")("the compile cache", () => {
     expect(globSync("*", { cwd: home })).toEqual([]);
   });
 });
+
+describe("the workspace's programs", () => {
+  let sources: PackageFiles;
+  let chunks: ReadonlyMap<string, OutputChunk>;
+
+  beforeAll(async () => {
+    sources = await compileSources();
+    chunks = new Map((await createChunks(root, sources)).map((chunk) => [`./${chunk.fileName}`, chunk]));
+  });
+
+  const readSource = (path: string): string => String(sources.get(path) ?? "");
+  const listSourceImports = memoize((path) =>
+    listStaticImports(readSource(path)).map((name) =>
+      name.startsWith(".") ? posix.join(posix.dirname(path), name) : name,
+    ),
+  );
+  const listChunkImports = memoize((name) => listStaticImports(chunks.get(name)?.code ?? ""));
+  /** Returns the own modules in a chunk, or the name itself if it is an external library. */
+  const listOwnModules = (name: string): string[] =>
+    chunks
+      .get(name)
+      ?.moduleIds.filter((id) => id.startsWith(OWN))
+      .map((id) => id.slice(OWN.length)) ?? [name];
+
+  /** Returns the packages and libraries that the modules belong to or import directly. */
+  function listPackages(modules: readonly string[]): Set<string> {
+    const libraries = modules.flatMap(listSourceImports).filter((name) => !sources.has(name));
+    const names = [...modules, ...libraries].filter((name) => !isBuiltin(name));
+    return new Set(names.map((name) => name.split("/", name.startsWith("@") ? 2 : 1).join("/")));
+  }
+
+  /** Returns the modules of the sources that a chunk replaces. Every program may also load the shared chunks. */
+  function listAllowedModules(path: string): string[] {
+    const shared = [...sources.keys()].filter((name) =>
+      SHARED_CHUNKS.some(({ test }) => test.test(OWN + name)),
+    );
+    return findReachable([path, ...shared], listSourceImports);
+  }
+
+  // A process loads its entry and some dynamic imports, so checking each of those covers every command in every
+  // configuration, including the child processes.
+  test("no entry or dynamic import loads a package or library that its sources do not", () => {
+    const extras = new Map<string, string[]>();
+    for (const [name, { facadeModuleId }] of chunks) {
+      if (!facadeModuleId?.startsWith(OWN)) continue;
+      const path = facadeModuleId.slice(OWN.length);
+      const allowed = listPackages(listAllowedModules(path));
+      const loaded = listPackages(findReachable([name], listChunkImports).flatMap(listOwnModules));
+      extras.set(
+        path,
+        [...loaded].filter((library) => !allowed.has(library)),
+      );
+    }
+
+    const commands = ["cli/program.js", "cli/commands/reference-commands.js"].flatMap((list) =>
+      [...readSource(list).matchAll(/\bimport\("(.+?)"\)/g)].map(([, path = ""]) =>
+        posix.join(posix.dirname(list), path),
+      ),
+    );
+    expect(commands).toContain("cli/commands/consensus-node/command.js");
+    expect(commands.filter((path) => !extras.has(path))).toEqual([]);
+    expect([...extras].filter(([, libraries]) => libraries.length > 0)).toEqual([]);
+  });
+
+  test("no module loads a PostgreSQL driver before it opens such a database", () => {
+    const imports = [...chunks.keys()].flatMap(listChunkImports);
+    expect(imports.filter((name) => ["pg", "@electric-sql/pglite"].includes(name))).toEqual([]);
+  });
+
+  test("chunks have no import cycles, so each module is initialized after its dependencies", () => {
+    const isCyclic = (name: string): boolean =>
+      findReachable(listChunkImports(name), listChunkImports).includes(name);
+    expect([...chunks.keys()].filter(isCyclic)).toEqual([]);
+  });
+});
+
+/** Returns the combined package's modules. It skips the slow steps of a build: declarations, enclaves and browser bundles. */
+async function compileSources(): Promise<PackageFiles> {
+  const packages = readWorkspace(root);
+  const paths = packages.flatMap(({ name, folder }) =>
+    globSync("src/**/*.ts", { cwd: join(root, folder), exclude: ["**/*.test.ts", "**/kernel/**"] }).map(
+      (path) => [`${name}/${builtPath(path.replaceAll("\\", "/"))}`, join(folder, path)] as const,
+    ),
+  );
+  const options = {
+    loader: "ts",
+    target: "node22",
+    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
+  } as const;
+  const modules = await Promise.all(
+    [...paths, ["node-22.js", "scripts/package/node-22.ts"] as const].map(async ([path, source]) => {
+      const { code } = await transform(readFileSync(join(root, source), "utf8"), options);
+      return [path, code] as const;
+    }),
+  );
+  return combinedPackageFiles(root, { modules: new Map(modules), verbatim: new Map() }, packages);
+}
+
+function listStaticImports(code: string): string[] {
+  return [...code.matchAll(/^(?:import |(?:import|export) [^;"]*? from )"([^"]+)"/gm)].map(
+    ([, name = ""]) => name,
+  );
+}
+
+function findReachable(starts: readonly string[], listNext: (name: string) => string[]): string[] {
+  const found = new Set(starts);
+  for (const name of found) for (const next of listNext(name)) found.add(next);
+  return [...found];
+}
+
+function memoize(list: (name: string) => string[]): (name: string) => string[] {
+  const results = new Map<string, string[]>();
+  return (name) => {
+    const result = results.get(name) ?? list(name);
+    results.set(name, result);
+    return result;
+  };
+}

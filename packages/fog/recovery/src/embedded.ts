@@ -1,7 +1,6 @@
 import { existsSync, openAsBlob } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { PGlite } from "@electric-sql/pglite";
 import { compileBaselinePostgres } from "./baseline-postgres.ts";
 import { sqlOf } from "./embedded-sql.ts";
 import type { Sql } from "./sql.ts";
@@ -27,12 +26,15 @@ const BEGINNING = fileURLToPath(new URL("./generated/database.tar.gz", import.me
  */
 export async function embedded({ folder, lightweight = false }: EmbeddedOptions = {}): Promise<Sql> {
   const isNew = folder === undefined || !existsSync(join(folder, "PG_VERSION"));
+  // Compile before the first `await`, so that no thread can start in the meantime.
+  const baseline = lightweight ? compileBaselinePostgres() : undefined;
+  const { PGlite } = await import("@electric-sql/pglite");
   return sqlOf(
     await PGlite.create({
       ...(folder === undefined ? {} : { dataDir: folder }),
-      ...(lightweight
+      ...(baseline
         ? {
-            pgliteWasmModule: compileBaselinePostgres(),
+            pgliteWasmModule: baseline,
             startParams: [...PGlite.defaultStartParams, "-c", "shared_buffers=8MB"],
           }
         : {}),

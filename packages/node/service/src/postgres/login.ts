@@ -1,7 +1,8 @@
 /** Logs in to one address, with or without TLS as `sslmode` specifies. */
 import { Socket } from "node:net";
 import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
-import pg from "pg";
+import type pg from "pg";
+import { isDatabaseError, loadDriver } from "./driver.ts";
 import { isConnectionFailure, PostgresError } from "./error.ts";
 import { passwordFor } from "./password-file.ts";
 import type { Host, Settings } from "./settings.ts";
@@ -52,7 +53,7 @@ export async function logIn(
   const isTemporary =
     signal.aborted ||
     isNetworkFailure(cause) ||
-    (cause instanceof pg.DatabaseError && isConnectionFailure(cause.code ?? ""));
+    (isDatabaseError(cause) && isConnectionFailure(cause.code ?? ""));
   const reasons = [...new Set(relevant.map(reasonOf))].join("; ");
   throw new PostgresError(isTemporary ? "CannotConnect" : "Rejected", reasons, { cause });
 }
@@ -74,6 +75,7 @@ async function attempt(
   usesTls: boolean,
   signal: AbortSignal,
 ): Promise<Connection> {
+  const { Client } = await loadDriver();
   signal.throwIfAborted();
   const socket = new Socket();
   const destroy = (): void => {
@@ -93,7 +95,7 @@ async function attempt(
     keepAlive: settings.keepAliveMs !== undefined,
     keepAliveInitialDelayMillis: settings.keepAliveMs,
   };
-  const client = new pg.Client(config);
+  const client = new Client(config);
   setStartupParameters(client, settings);
   // An error event without a listener would crash the process.
   client.on("error", () => {});

@@ -1,7 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { Socket } from "node:net";
 import { pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";
-import pg from "pg";
+import type pg from "pg";
+import { isDatabaseError } from "./driver.ts";
 import { isConnectionFailure, PostgresError } from "./error.ts";
 import { type Connection, logOut } from "./login.ts";
 import type { PostgresQueries, PostgresRow, PostgresSession, PostgresValue } from "./session-types.ts";
@@ -105,7 +106,7 @@ export class Session implements PostgresSession {
       try {
         return await this.#connection.client.query<PostgresRow>(this.#tag + text, [...values]);
       } catch (cause) {
-        const sqlState = cause instanceof pg.DatabaseError ? cause.code : undefined;
+        const sqlState = isDatabaseError(cause) ? cause.code : undefined;
         if (sqlState === undefined || isConnectionFailure(sqlState)) throw this.#lose(cause);
         const retryable = RETRYABLE_STATES.has(sqlState);
         throw new PostgresError("Statement", reasonOf(cause), { cause, data: { sqlState }, retryable });

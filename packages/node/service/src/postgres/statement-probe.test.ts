@@ -1,7 +1,9 @@
-import pg from "pg";
 import { expect, test } from "vitest";
+import { loadDriver } from "./driver.ts";
 import { PostgresError } from "./error.ts";
 import { probeStatement } from "./statement-probe.ts";
+
+const pg = await loadDriver();
 
 test.for([
   ["server login has been failing, try again later (server_login_retry)", "absent"],

@@ -3,7 +3,7 @@
  * Statements are identified by a leading comment, because PgBouncer hides the server's process ids.
  */
 import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
-import pg from "pg";
+import { isDatabaseError } from "./driver.ts";
 import { PostgresError } from "./error.ts";
 import { type Connection, logOut } from "./login.ts";
 import type { PostgresRow } from "./session-types.ts";
@@ -48,7 +48,7 @@ export async function probeStatement(
     connection = await connect(AbortSignal.any([closed, timeout]));
   } catch (error) {
     const hasResponded =
-      error instanceof PostgresError && (error.is("Rejected") || error.cause instanceof pg.DatabaseError);
+      error instanceof PostgresError && (error.is("Rejected") || isDatabaseError(error.cause));
     return hasResponded && !isPoolerDisconnected(error) ? "unknown" : "absent";
   }
   const query = (text: string) => abortable(connection.client.query<PostgresRow>(text, [tag]), timeout);
