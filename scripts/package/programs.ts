@@ -2,7 +2,7 @@
  * Bundles the combined package's programs: the CLI and the devnet's processes. Node.js loads a few large modules much
  * faster than a thousand small ones. Library entry points never import a bundle, so each class exists once in a process.
  *
- * The code is not minified, so stack traces keep their function names.
+ * The code is not minified, so stack traces keep their function names, and a comment names each source module.
  */
 import { isBuiltin } from "node:module";
 import { join, posix, relative } from "node:path";
