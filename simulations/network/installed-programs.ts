@@ -2,11 +2,11 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { hasPackage, packCommit } from "../../testkit/commits/commit-package.ts";
+import { packCommit } from "../../testkit/commits/commit-package.ts";
 import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { buildPackages, installIn } from "../../testkit/package/installed-package.ts";
 import { buildOnce } from "../../testkit/package/shared-build.ts";
-import { createCliProgram, createSourceProgram, type NodeProgram, ROOT } from "./node-programs.ts";
+import { createCliProgram, type NodeProgram, ROOT } from "./node-programs.ts";
 
 type Log = (line: string) => void;
 
@@ -17,12 +17,11 @@ export async function installOurProgram(log: Log): Promise<NodeProgram> {
   return installProgram({ name: "this checkout", node: process.execPath, directory: ROOT }, whole);
 }
 
-/** Returns the installed `mobilecoin consensus-node` of another commit or release, or its sources if it has no package. */
+/** Returns the installed `mobilecoin consensus-node` of another commit or release. */
 export async function installCommitProgram(revision: string, log: Log): Promise<NodeProgram> {
   log(`preparing the package of ${revision}`);
   const commit = otherCommit(revision);
-  if (hasPackage(commit)) return installProgram(commit, await packCommit(commit));
-  return createSourceProgram(`${commit.name} from source`, commit.node, commit.directory);
+  return installProgram(commit, await packCommit(commit));
 }
 
 /** Installs a checkout's tarball in that checkout's `.state`. The installation is reused only for the same bytes. */

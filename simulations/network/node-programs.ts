@@ -35,12 +35,12 @@ export function createCliProgram(name: string, node: string, entry: string): Nod
   };
 }
 
-export function createSourceProgram(name: string, node: string, root: string): NodeProgram {
-  return createCliProgram(name, node, join(root, "apps/cli/src/main.ts"));
-}
-
 /** This checkout's sources, for tests. Benchmarks measure the installed package instead. */
-export const OUR_PROGRAM: NodeProgram = createSourceProgram("this checkout", process.execPath, ROOT);
+export const OUR_PROGRAM: NodeProgram = createCliProgram(
+  "this checkout",
+  process.execPath,
+  join(ROOT, "apps/cli/src/main.ts"),
+);
 
 export function disableMemorySettings(program: NodeProgram): NodeProgram {
   return { ...program, name: "no memory settings", env: { ...program.env, MC_TUNE_MEMORY: "0" } };

@@ -63,12 +63,9 @@ export async function buildPackages(): Promise<Tarballs> {
   };
 }
 
-/** The script that packs a checkout, relative to its root. */
-export const PACKAGE_SCRIPT = "scripts/package.ts";
-
 /** Packs a checkout with the `node` executable, and copies its tarballs to `directory`. */
 export async function packInto(directory: string, checkout = root, node = process.execPath): Promise<void> {
-  await run(node, [PACKAGE_SCRIPT], { cwd: checkout });
+  await run(node, ["scripts/package.ts"], { cwd: checkout });
   for (const name of globSync("*.tgz", { cwd: join(checkout, "dist") }))
     cpSync(join(checkout, "dist", name), join(directory, name));
 }
