@@ -3,13 +3,14 @@ import { createServer } from "node:net";
 import { Duplex } from "node:stream";
 import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
+import { concat, releaseBytes } from "@mobilecoin-ts/crypto";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { CHILD_SIGNAL_FLAGS } from "@mobilecoin-ts/service/internal";
 import { EnclaveError } from "../error.ts";
-import { FrameStream } from "../frame-stream.ts";
 import { resolveCommand } from "../gramine/resolve-command.ts";
 import { HOST_CHANNEL_FD, HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 import { PROCESS_LIMITS, THREAD_LIMITS } from "../young-generation.ts";
+import { FrameSocket } from "./frame-socket.ts";
 
 /** The connection timeout. A multi-gigabyte enclave is slow to load on SGX. */
 const CONNECT_TIMEOUT_MS = 300_000;
@@ -18,12 +19,14 @@ const STANDARD_ERROR_FD = 2;
 
 /** The transport that carries frames to a running enclave. */
 export interface EnclaveChannel {
-  send(frame: Uint8Array): void;
+  /** Sends the concatenation of `parts` as a frame. The caller must not use them afterwards. */
+  send(parts: readonly Uint8Array[]): void;
   /** Stops the enclave and resolves when it has exited. */
   close(): Promise<void>;
 }
 
 export interface ChannelEvents {
+  /** Receives each frame as a view that is valid only until the callback returns. */
   readonly onFrame: (frame: Uint8Array) => void;
   /** Called once when the enclave exits, with the reason as far as it is known. */
   readonly onEnd: (reason: string) => void;
@@ -39,7 +42,9 @@ export function workerChannel(file: string, { onFrame, onEnd }: ChannelEvents): 
     resourceLimits: THREAD_LIMITS,
   });
   worker.on("message", (frame: unknown) => {
-    if (frame instanceof Uint8Array) onFrame(frame);
+    if (!(frame instanceof Uint8Array)) return;
+    onFrame(frame);
+    releaseBytes(frame);
   });
   let reason = "";
   worker.once("error", (error: unknown) => {
@@ -47,7 +52,11 @@ export function workerChannel(file: string, { onFrame, onEnd }: ChannelEvents): 
   });
   worker.once("exit", (code) => onEnd(reason === "" ? `its thread exited with code ${code}` : reason));
   return {
-    send: (frame) => worker.postMessage(frame, frame.buffer instanceof ArrayBuffer ? [frame.buffer] : []),
+    send: (parts) => {
+      const frame = concat(...parts);
+      parts.forEach(releaseBytes);
+      worker.postMessage(frame, frame.buffer instanceof ArrayBuffer ? [frame.buffer] : []);
+    },
     close: async () => {
       await worker.terminate();
     },
@@ -131,23 +140,12 @@ export async function loopbackChannel(
   }
 }
 
-/**
- * Gives each received chunk a dedicated buffer, because `FrameStream` frees it. Node.js 24 uses the rest of a partly
- * filled buffer for the next TLS read, which would then end the process.
- */
-function unshareChunks(socket: Duplex): Duplex {
-  const push = socket.push.bind(socket);
-  socket.push = (chunk: Uint8Array | null) =>
-    push(chunk !== null && chunk.length < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk);
-  return socket;
-}
-
 function childChannel(
   child: ChildProcess,
   socket: Duplex,
   { onFrame, onEnd }: ChannelEvents,
 ): EnclaveChannel {
-  const stream = new FrameStream(unshareChunks(socket), onFrame, () => undefined);
+  const stream = new FrameSocket(socket, onFrame);
   const ended = new Promise<void>((resolve) => {
     let reported = false;
     const report = (reason: string): void => {
@@ -159,7 +157,7 @@ function childChannel(
     child.once("exit", (code, signal) => report(`its process exited with ${signal ?? code}`));
   });
   return {
-    send: (frame) => stream.send(frame),
+    send: (parts) => stream.send(parts),
     close: async () => {
       stream.close();
       child.kill("SIGKILL");

@@ -1,6 +1,5 @@
 import { dirname } from "node:path";
 import { type AttestationRoot, type Measurement, simulatedMeasurement } from "@mobilecoin-ts/attestation";
-import { releaseBytes } from "@mobilecoin-ts/crypto";
 import type { AnyCalls, EnclaveCalls, EnclaveDeclaration } from "../declaration.ts";
 import { EnclaveError } from "../error.ts";
 import { decodeFrame, encodeFrame, type Frame } from "../frame.ts";
@@ -17,6 +16,8 @@ import {
 import { loadOrCreateSealRoot } from "./seal-root.ts";
 
 const LOG_LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error"];
+
+const EMPTY = new Uint8Array(0);
 
 /**
  * The maximum number of pending calls of one name. Beyond it, the host must queue or reject requests. Each name has its
@@ -91,7 +92,8 @@ export interface RunningEnclave<Declaration> extends AsyncDisposable {
 
 interface PendingCall {
   readonly name: string;
-  readonly resolve: (payload: Uint8Array) => void;
+  /** Settles the call with a view of its response. */
+  readonly respond: (response: Uint8Array) => void;
   readonly reject: (error: EnclaveError) => void;
 }
 
@@ -201,40 +203,34 @@ class EnclaveHost<Calls extends AnyCalls> {
   /** Returns an object with one method for each declared call. */
   calls(): EnclaveCalls<EnclaveDeclaration<Calls>> {
     const entries = Object.entries(this.#declaration.calls).map(
-      ([name, { input, output, maxInput, maxOutput, isTransient }]) => [
-        name,
-        async (value: unknown): Promise<unknown> => {
+      ([name, { input, output, maxInput, maxOutput, isTransient }]) => {
+        const decode = (response: Uint8Array): unknown => {
+          if (response.length > maxOutput) throw tooLarge(`output of ${name}`, response.length, maxOutput);
+          // Only the codec of a transient call is known to decode to copies.
+          return output.decode(isTransient ? response : response.slice());
+        };
+        const invoke = async (value: unknown): Promise<unknown> => {
           const payload = input.encode(value);
-          if (payload.length > maxInput) {
-            throw new EnclaveError(
-              "TooLarge",
-              `the input of ${name} is too large: ${payload.length} bytes, limit ${maxInput}`,
-            );
-          }
-          // The call copies the payload into a frame before it returns.
-          const pending = this.#call(name, payload);
-          if (isTransient) releaseBytes(payload);
-          const response = await pending;
-          if (response.length > maxOutput) {
-            throw new EnclaveError(
-              "TooLarge",
-              `the output of ${name} is too large: ${response.length} bytes, limit ${maxOutput}`,
-            );
-          }
-          const result: unknown = output.decode(response);
-          if (isTransient) releaseBytes(response);
-          return result;
-        },
-      ],
+          if (payload.length > maxInput) throw tooLarge(`input of ${name}`, payload.length, maxInput);
+          return await this.#call("call", name, payload, decode);
+        };
+        return [name, invoke];
+      },
     );
     return Object.fromEntries(entries);
   }
 
   quote(): Promise<Uint8Array> {
-    return this.#call("quote", new Uint8Array(0), "quote");
+    return this.#call("quote", "quote", EMPTY, (response) => response.slice());
   }
 
-  #call(name: string, payload: Uint8Array, kind: "call" | "quote" = "call"): Promise<Uint8Array> {
+  /** Sends a call, and frees `payload`. `decode` receives a view of the response that it must not retain. */
+  #call<Result>(
+    kind: "call" | "quote",
+    name: string,
+    payload: Uint8Array,
+    decode: (response: Uint8Array) => Result,
+  ): Promise<Result> {
     if (this.#ended !== undefined || this.#channel === undefined) {
       return Promise.reject(
         new EnclaveError("Ended", `the enclave has exited: ${this.#ended ?? "it was closed"}`),
@@ -249,15 +245,29 @@ class EnclaveHost<Calls extends AnyCalls> {
     const id = this.#next;
     this.#next = this.#next === 0xffff_ffff ? 1 : this.#next + 1;
     this.#pendingByName.set(name, pending + 1);
-    return new Promise<Uint8Array>((resolve, reject) => {
-      this.#waiting.set(id, { name, resolve, reject });
+    return new Promise((resolve, reject) => {
+      const respond = (response: Uint8Array): void => {
+        try {
+          resolve(decode(response));
+        } catch (error) {
+          reject(error);
+        }
+      };
+      this.#waiting.set(id, { name, respond, reject });
       this.#send({ kind, id, name, payload });
-    }).finally(() => this.#pendingByName.set(name, (this.#pendingByName.get(name) ?? 1) - 1));
+    });
   }
 
-  #send(frame: Frame): void {
-    this.#options.observe?.("in", frame.name, frame.payload.slice());
-    this.#channel?.send(encodeFrame(frame));
+  /** Sends a frame, and frees its payload. */
+  #send({ kind, id, name, payload }: Frame): void {
+    this.#options.observe?.("in", name, payload.slice());
+    this.#channel?.send([encodeFrame({ kind, id, name, payload: EMPTY }), payload]);
+  }
+
+  /** Forgets a call that has received its response. */
+  #finish(id: number, { name }: PendingCall): void {
+    this.#waiting.delete(id);
+    this.#pendingByName.set(name, (this.#pendingByName.get(name) ?? 1) - 1);
   }
 
   #receive(bytes: Uint8Array): void {
@@ -279,13 +289,13 @@ class EnclaveHost<Calls extends AnyCalls> {
         this.#options.onLog?.(levelOf(frame.name), new TextDecoder().decode(frame.payload));
         break;
       case "result":
-        this.#waiting.delete(frame.id);
-        waiting?.resolve(frame.payload);
+        if (waiting !== undefined) this.#finish(frame.id, waiting);
+        waiting?.respond(frame.payload);
         break;
       case "failure":
-        this.#waiting.delete(frame.id);
+        if (waiting !== undefined) this.#finish(frame.id, waiting);
         if (frame.id === 0) this.#ready?.reject(this.#startFailed(new TextDecoder().decode(frame.payload)));
-        waiting?.reject(failure(waiting.name, frame.payload));
+        waiting?.reject(failure(waiting.name, frame.payload.slice()));
         break;
     }
   }
@@ -314,6 +324,10 @@ class EnclaveHost<Calls extends AnyCalls> {
  */
 function levelOf(name: string): LogLevel {
   return LOG_LEVELS.find((level) => level === name) ?? "warn";
+}
+
+function tooLarge(subject: string, length: number, limit: number): EnclaveError {
+  return new EnclaveError("TooLarge", `the ${subject} is too large: ${length} bytes, limit ${limit}`);
 }
 
 function failure(name: string, payload: Uint8Array): EnclaveError {
