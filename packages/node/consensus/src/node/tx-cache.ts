@@ -1,4 +1,4 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { bytesToHex, releaseBytes } from "@mobilecoin-ts/crypto";
 import type { BlockContents } from "@mobilecoin-ts/ledger";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { WellFormedTxContext } from "../enclave-api/index.ts";
@@ -35,7 +35,8 @@ interface SettledTx extends HeldTx {
 /**
  * A cache of well-formed transactions, keyed by hash (hex). A transaction is *settled* once no future block can include
  * it. A settled transaction's bytes are retained briefly for peers that are slightly behind. Its context is remembered
- * for longer, so that the transaction is not validated again if it is resent.
+ * for longer, so that the transaction is not validated again if it is resent. Eviction frees a settled transaction's bytes,
+ * so a caller must not hold them across an `await`.
  */
 export class TxCache {
   readonly #waiting = new Map<string, HeldTx>();
@@ -138,5 +139,6 @@ export class TxCache {
   #forgetSettled(key: string, { wellFormedEncryptedTx }: HeldTx): void {
     this.#settled.delete(key);
     this.#settledBytes -= wellFormedEncryptedTx.length;
+    releaseBytes(wellFormedEncryptedTx);
   }
 }

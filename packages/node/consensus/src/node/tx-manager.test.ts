@@ -86,6 +86,16 @@ test.each<[string, Partial<WellFormedProperties>, string | undefined]>([
   expect(manager.refusalOf(txHash)).toBe(rejection);
 });
 
+test("reads the ledger once per block for a valid transaction, and rejects it once a block spends its input", async () => {
+  const lookUp = vi.spyOn(ledger.store, "keyImageBlockIndex");
+  const { txHash } = await insert(1, { keyImages: chain[2]!.contents.keyImages.slice(0, 1) });
+  expect([manager.refusalOf(txHash), manager.refusalOf(txHash)]).toEqual([undefined, undefined]);
+  expect(lookUp).toHaveBeenCalledOnce();
+  ledger.store.appendBlock(chain[2]!);
+  const spent = "ContainsSpentKeyImage";
+  expect([manager.refusalOf(txHash), manager.refusalOf(txHash)]).toEqual([spent, spent]);
+});
+
 test("rejects transactions while the pending ones exceed the size limit, and evicts settled ones to make room", async () => {
   const locallyEncryptedTx = new Uint8Array(2 ** 28);
   const large = (number: number): TxContext => ({ ...txContext(number), locallyEncryptedTx });
@@ -112,6 +122,7 @@ describe("cache eviction", () => {
     const locallyEncryptedTx = new Uint8Array(2 ** 28);
     for (const number of [1, 2]) await manager.insert({ ...txContext(number), locallyEncryptedTx });
     await expect(manager.insert(txContext(3))).rejects.toMatchObject({ code: "OverCapacity" });
+    ledger.store.appendBlock(chain[2]!);
     vi.spyOn(ledger.store, "keyImageBlockIndex").mockReturnValue(1n);
     manager.settleByLedger();
     await manager.insert(txContext(3));

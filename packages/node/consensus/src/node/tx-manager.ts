@@ -60,6 +60,14 @@ const FINAL_REJECTIONS: ReadonlySet<ProposeTxResult | undefined> = new Set([
   "TombstoneBlockExceeded",
 ] as const);
 
+/** The facts that hold until the next block. The block count identifies them, because the ledger is append-only. */
+interface LedgerState {
+  readonly blockCount: bigint;
+  readonly txOutCount: bigint;
+  /** The transactions that the next block can include. */
+  readonly valid: Set<RememberedTx>;
+}
+
 /** Membership proofs from a single ledger state, keyed by output index. */
 type KnownProofs = Map<bigint, TxOutMembershipProof>;
 
@@ -75,6 +83,7 @@ export class TxManager {
   /** The total size of the transactions being validated. */
   #insertingBytes = 0;
   #inserted = 0;
+  #ledgerState: LedgerState | undefined;
   readonly #batcher: AdaptiveBatcher<TxContext, HeldTx | NodeError>;
   readonly #metrics: Pick<NodeMetrics, "duration"> | undefined;
 
@@ -212,8 +221,8 @@ export class TxManager {
    * @param known A cache of proofs from the same ledger state, shared between transactions. New proofs are added to it.
    */
   #rootProofs(highestIndices: readonly bigint[], known: KnownProofs): TxOutMembershipProof[] | NodeError {
-    const count = this.#store.txOutCount();
-    if (highestIndices.some((index) => index >= count)) {
+    const { txOutCount } = this.#readLedgerState();
+    if (highestIndices.some((index) => index >= txOutCount)) {
       return new NodeError(
         "TransactionRefused",
         "a membership proof refers to an output that is not in this node's ledger",
@@ -242,19 +251,32 @@ export class TxManager {
    * @throws NodeError `NotInCache`
    */
   refusalOf(txHash: Uint8Array): ProposeTxResult | undefined {
-    const context = this.contextOf(txHash);
+    return this.#rejectionReason(this.contextOf(txHash));
+  }
+
+  /** Reads the ledger at most once per block for a valid transaction, which each stage of consensus checks again. */
+  #rejectionReason(context: RememberedTx): ProposeTxResult | undefined {
+    const { blockCount, valid } = this.#readLedgerState();
+    if (valid.has(context)) return undefined;
+
     const started = performance.now();
-    const rejection = this.#rejectionReason(context);
+    const rejection = this.#checkLedger(context, nextBlockIndex(blockCount));
     this.#metrics?.duration("validate_tx_time", (performance.now() - started) / 1000);
+    if (rejection === undefined) valid.add(context);
     return rejection;
   }
 
-  #rejectionReason({
-    tombstoneBlock,
-    keyImages,
-    outputPublicKeys,
-  }: RememberedTx): ProposeTxResult | undefined {
-    const blockIndex = nextBlockIndex(this.#store.blockCount());
+  #readLedgerState(): LedgerState {
+    const blockCount = this.#store.blockCount();
+    if (this.#ledgerState?.blockCount !== blockCount)
+      this.#ledgerState = { blockCount, txOutCount: this.#store.txOutCount(), valid: new Set() };
+    return this.#ledgerState;
+  }
+
+  #checkLedger(
+    { tombstoneBlock, keyImages, outputPublicKeys }: RememberedTx,
+    blockIndex: BlockIndex,
+  ): ProposeTxResult | undefined {
     const breach = tombstoneBreach(tombstoneBlock, blockIndex);
     if (breach !== undefined) return breach.code;
     if (keyImages.some((keyImage) => this.#store.keyImageBlockIndex(keyImage) !== undefined)) {

@@ -1,3 +1,4 @@
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { NodeId } from "@mobilecoin-ts/wire";
 import type { TxContext } from "../enclave-api/index.ts";
@@ -57,10 +58,11 @@ export class ValueIntake {
     for (const submission of held) this.submit(...submission);
   }
 
-  /** Validates and submits a transaction from a peer. It never throws. */
+  /** Validates and submits a transaction from a peer, and then frees its bytes. It never throws. */
   async acceptFromPeer(context: TxContext, route: TxProposeAad | undefined): Promise<void> {
     try {
       await this.#options.txManager.insert(context);
+      releaseBytes(context.locallyEncryptedTx);
       this.submit({ kind: "txHash", hash: context.txHash }, route?.originNode, route?.relayedBy);
     } catch (error) {
       if (error instanceof NodeError && error.result === "LedgerTxOutIndexOutOfBounds") {

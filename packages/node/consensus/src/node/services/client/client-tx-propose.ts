@@ -1,4 +1,4 @@
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { bytesToHex, releaseBytes } from "@mobilecoin-ts/crypto";
 import { LruSet } from "@mobilecoin-ts/runtime";
 import { ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { toProposeRejection } from "../../enclave-failure.ts";
@@ -48,7 +48,10 @@ export function clientTxPropose(options: ClientServiceOptions): ClientRpc<"clien
     }
     try {
       const txContext = await enqueue(bytes, () => enclave.clientTxPropose(message));
+      // Both copies would otherwise outlive validation, after which only a full garbage collection frees them.
+      releaseBytes(data);
       await txManager.insert(txContext);
+      releaseBytes(txContext.locallyEncryptedTx);
       const rejected = txManager.refusalOf(txContext.txHash);
       if (rejected !== undefined) throw new NodeError("TransactionRefused", rejected, { result: rejected });
       options.submit({ kind: "txHash", hash: txContext.txHash });
