@@ -212,7 +212,8 @@ class EnclaveHost<Calls extends AnyCalls> {
         const invoke = async (value: unknown): Promise<unknown> => {
           const payload = input.encode(value);
           if (payload.length > maxInput) throw tooLarge(`input of ${name}`, payload.length, maxInput);
-          return await this.#call("call", name, payload, decode);
+          // Another call's codec may return bytes that the caller still uses.
+          return await this.#call("call", name, isTransient ? payload : new Uint8Array(payload), decode);
         };
         return [name, invoke];
       },
