@@ -52,7 +52,7 @@ async function main(dataDir: string, name: string): Promise<void> {
   if (!process.connected) throw new Error("a node process must be started by its network, not directly");
   const enclaveWorkers = usefulValidationThreads(plan.nodes.length);
   const host = await runNode(plan, node, fatal, { enclaveWorkers });
-  compileEarly();
+  if (plan.nodes.length > 1) compileEarly();
   process.on("message", (message: unknown) => {
     if (isRequest(message)) handleRequest(host, message).catch(fatal);
   });

@@ -14,13 +14,14 @@ export interface ProcessSettings {
 const V8_FLAGS = { "--max-semi-space-size": 4, "--heap-growing-percent": 50 };
 
 /**
- * With these settings, glibc's allocator shares a few arenas among all threads, and returns allocations above 128 KiB to
- * the system as soon as they are freed. Other allocators ignore them.
+ * With these settings, glibc's allocator shares a few arenas among all threads, and returns allocations above 4 MiB to
+ * the system as soon as they are freed. It reuses smaller ones, such as a batch of transactions, whose pages would otherwise
+ * be mapped and cleared for every call. Other allocators ignore the settings.
  */
 const ALLOCATOR_VARIABLES = {
   MALLOC_ARENA_MAX: "2",
-  MALLOC_MMAP_THRESHOLD_: `${128 * 1024}`,
-  MALLOC_TRIM_THRESHOLD_: `${4 * 1024 * 1024}`,
+  MALLOC_MMAP_THRESHOLD_: `${4 * 1024 * 1024}`,
+  MALLOC_TRIM_THRESHOLD_: `${8 * 1024 * 1024}`,
 };
 
 /**

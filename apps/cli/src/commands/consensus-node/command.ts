@@ -286,7 +286,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
         onFatal,
       }),
     );
-    compileEarly();
+    if (network.broadcastPeers.length > 0) compileEarly();
     print(
       `Consensus node ${peerResponderId}: client API at ${options.clientListenUri.href}, peer API at ${options.peerListenUri.href} (Ctrl-C to stop)`,
     );

@@ -15,7 +15,7 @@ const COMPILER_FLAGS = [
 /**
  * Makes V8 compile hot code after a few blocks instead of hundreds, at a cost of about 7 MB of memory. It sets
  * process-wide flags, so use it only in a process that runs a single node. Call it after startup, so that startup code
- * is not compiled.
+ * is not compiled. Do not use it for a node without peers, which needs the memory for its higher load.
  */
 export function compileEarly(): void {
   for (const flag of COMPILER_FLAGS) setFlagsFromString(flag);
