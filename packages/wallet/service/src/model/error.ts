@@ -64,3 +64,7 @@ export class WalletServiceError extends CodedError<WalletServiceErrorCode> {
     super("WalletServiceError", code, message, options);
   }
 }
+
+/** The description of the code `Internal`, which every API returns for an unexpected error. */
+export const INTERNAL_ERROR =
+  "The service failed unexpectedly. The service log shows where the failure occurred.";

@@ -1,4 +1,5 @@
 import { CodedError, type CodedErrorOptions, type ErrorData } from "@mobilecoin-ts/runtime";
+import { INTERNAL_ERROR } from "../../model/error.ts";
 import { type Json, jsonName } from "../shared/values/json.ts";
 import { type FullServiceError, fullServiceErrorOf } from "./full-service-errors.ts";
 
@@ -13,7 +14,7 @@ export const RPC_ERRORS = {
   GiftCodeNotFound: "The gift code is not stored in this service.",
   Unavailable:
     "The service cannot perform the operation, for example because the required data is not in the ledger.",
-  Internal: "The service failed unexpectedly. The service log shows where the failure occurred.",
+  Internal: INTERNAL_ERROR,
 } satisfies Record<string, string>;
 
 export type RpcErrorCode = keyof typeof RPC_ERRORS;

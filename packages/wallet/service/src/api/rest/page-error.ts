@@ -1,13 +1,12 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import { errorLocation, HttpError } from "@mobilecoin-ts/service/http";
-import { REQUEST_ERRORS } from "../../model/error.ts";
-import { RPC_ERRORS } from "../json-rpc/error.ts";
+import { INTERNAL_ERROR, REQUEST_ERRORS } from "../../model/error.ts";
 
 /** The service's own codes in a route's error, with their descriptions. */
 export const ROUTE_ERRORS = {
   ...REQUEST_ERRORS,
-  Internal: RPC_ERRORS.Internal,
+  Internal: INTERNAL_ERROR,
   NotFound: "No route matches the request's method and path.",
   Overloaded: "The service is receiving too many large requests. The call can be retried.",
 };
