@@ -63,6 +63,8 @@ const FIRST_SLOT = 1n;
 const REPEAT_MS = 1000;
 const SOON_MS = 200;
 const SLOW_TO_PROPOSE_MS = 8000;
+/** How long a real node tries to externalize a slot itself after its peers have, before it fetches the block. */
+const BEHIND_GRACE_MS = 10_000;
 const MAX_SLOTS_PER_RESPONSE = 10;
 /** The number of relayed statements to remember. */
 const MAX_RELAYED = 10_000;
@@ -171,8 +173,10 @@ export class Host {
   }
 
   #receive(from: number, message: Message<number>): void {
-    const { slotIndex } = message;
-    if (slotIndex > this.#highestSeen) this.#highestSeen = slotIndex;
+    const { slotIndex, topic } = message;
+    this.#observeSlot(slotIndex);
+    // The sender has this slot's block, although its statements for the next slot may never arrive.
+    if (topic.kind === "externalize") this.#later(BEHIND_GRACE_MS, () => this.#observeSlot(slotIndex + 1n));
     if (slotIndex > this.#nextSlot) {
       if (this.#early.length < MAX_EARLY) this.#early.push(message);
       return;
@@ -180,6 +184,11 @@ export class Host {
     if (this.#options.relays) this.#relay(from, message);
     this.#inbox.push(message);
     if (this.#inbox.length === 1) this.#later(5 * this.#options.random.unit(), () => this.#readInbox());
+  }
+
+  /** Records that a peer has reached a slot. The host requests the earlier slots that it lacks. */
+  #observeSlot(slotIndex: bigint): void {
+    if (slotIndex > this.#highestSeen) this.#highestSeen = slotIndex;
   }
 
   /**

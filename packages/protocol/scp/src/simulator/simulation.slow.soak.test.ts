@@ -13,7 +13,7 @@ const SEED_COUNT = inject("isFullSize") ? 240 : 66;
 // once stalled.
 const SEEDS = [
   ...Array.from({ length: SEED_COUNT }, (_, i) => i + 1).filter((seed) => !LARGE_AGAIN.has(seed)),
-  ...[335, 455, 663, 1426, 1853, 1865, 2351, 3302, 3581, 4382, 4672, 4885, 6644, 7964, 9979],
+  ...[335, 455, 663, 1426, 1853, 1865, 2351, 3302, 3581, 4382, 4672, 4885, 6644, 7964, 9979, 732206165],
 ];
 
 describe("simulated networks", () => {

@@ -21,15 +21,16 @@ export function reliesOn(...nodes: readonly TestNode[]): QuorumSet {
   };
 }
 
-/** Returns a signed statement about a slot from a node whose quorum set is node `a`. */
+/** Returns a node's signed statement about a slot. Its quorum set defaults to node `a`. */
 export function statement(
   { seed, responderId, publicKey }: TestNode,
   slotIndex: bigint,
   topic: Topic<ConsensusValue>,
   previousBlockId: Uint8Array = new Uint8Array(32),
+  quorumSet: QuorumSet = reliesOn(testNode("a")),
 ): ConsensusMessage {
   const sender = { responderId, publicKey };
-  const message = { sender, slotIndex, quorumSet: reliesOn(testNode("a")), topic };
+  const message = { sender, slotIndex, quorumSet, topic };
   return signConsensusMessage(message, previousBlockId, seed);
 }
 

@@ -177,6 +177,23 @@ test("a node that falls behind waits ten seconds, catches up, and rejoins consen
   expect(node.hasTaken(next)).toBe(true);
 });
 
+test("a node that cannot confirm its quorum set's decision fetches the block, even if no later slot starts", async () => {
+  begin(4);
+  const value: ConsensusValue = { kind: "mintConfigTx", tx: mintConfigTx(1) };
+  const externalize = { kind: "externalize" as const, c: { counter: 1, values: [value] }, hn: 1 };
+  node.catchUp.mockImplementation(async () => {
+    for (const block of chain.slice(4, 5)) node.ledger.store.appendBlock(block);
+    return { appended: 1, targetBlockIndex: 4n };
+  });
+  const start = node.clock.now();
+  // Node `b` relies on node `c`, whose statements never arrive.
+  node.receive(statement(b, 4n, externalize, idOf(3), reliesOn(testNode("c"))));
+  await node.clock.skipPauses(until(() => expect(node.ledger.store.blockCount()).toBe(5n)));
+
+  expect(node.catchUp).toHaveBeenCalledOnce();
+  expect(node.clock.now() - start).toBeGreaterThan(10_000);
+});
+
 test("a node that hears the network only under an unknown key does not serve", async () => {
   begin(4);
   const stranger = { ...testNode("B"), responderId: b.responderId };
