@@ -22,6 +22,12 @@ const configured = { mintConfigTx: config, mintConfig: config.prefix.configs[0]!
 const tx = ({ txHash: hash }: typeof cheap): ConsensusValue => ({ kind: "txHash", hash });
 const mint = { kind: "mintTx", tx: mintTx(1) } as const;
 const NO_MINTS = { configured: () => undefined, remainingLimit: () => 0n };
+const acceptingMints = {
+  ...NO_MINTS,
+  refusalOfMintConfigTx: () => undefined,
+  refusalOfMintTx: () => undefined,
+};
+const txsForPeer = () => Promise.reject(new Error("no peer should request transactions"));
 const allowing = (amount: bigint) => ({
   configured: (mintTx: typeof mint.tx) => ({ ...configured, mintTx }),
   remainingLimit: () => amount,
@@ -47,6 +53,30 @@ test("omits a mint that has no configuration or exceeds the total limit", () => 
   expect(combined(NO_MINTS)).toEqual([tx(cheap)]);
 });
 
+test("a cached transaction is valid only until a block spends its input", async () => {
+  const chain = sampleChain(3);
+  const spending = chain[2]!;
+  await using ledger = new TestStore(chain.slice(0, 2));
+  const spent = wellFormedContext(1, { keyImages: spending.contents.keyImages.slice(0, 1) });
+  const manager = new TxManager(
+    {
+      txsAreWellFormed: async (batch) =>
+        (await findAllWellFormed(batch)).map((outcome) => ({ ...outcome, context: spent })),
+      txsForPeer,
+    },
+    ledger.store,
+  );
+  const { isValid } = nodeValueRules(manager, acceptingMints);
+
+  expect(isValid(tx(spent))).toBe(false);
+  await manager.insert(txContext(1));
+  expect(isValid(tx(spent))).toBe(true);
+
+  ledger.store.appendBlock(spending);
+  expect(manager.has(spent.txHash)).toBe(true);
+  expect(isValid(tx(spent))).toBe(false);
+});
+
 test("limits the union of many proposals to a block that the enclave accepts", async () => {
   await using ledger = new TestStore(sampleChain(1));
   const { store } = ledger;
@@ -56,7 +86,7 @@ test("limits the union of many proposals to a block that the enclave accepts", a
     {
       txsAreWellFormed: async (batch) =>
         (await findAllWellFormed(batch)).map((outcome) => ({ ...outcome, wellFormedEncryptedTx })),
-      txsForPeer: () => Promise.reject(new Error("no peer should request transactions")),
+      txsForPeer,
     },
     store,
   );
@@ -66,12 +96,7 @@ test("limits the union of many proposals to a block that the enclave accepts", a
   const configValue: ConsensusValue = { kind: "mintConfigTx", tx: config };
   const nominated = [configValue, ...hashes.map((hash): ConsensusValue => ({ kind: "txHash", hash }))];
 
-  const mintManager = {
-    ...NO_MINTS,
-    refusalOfMintConfigTx: () => undefined,
-    refusalOfMintTx: () => undefined,
-  };
-  const combined = nodeValueRules(manager, mintManager).combine(nominated) ?? [];
+  const combined = nodeValueRules(manager, acceptingMints).combine(nominated) ?? [];
 
   const included = combined.flatMap((value) => (value.kind === "txHash" ? [value.hash] : []));
   const { input, maxInput } = consensusEnclave.calls.formBlock;
