@@ -60,6 +60,8 @@ export class Terminal {
     // An unset variable under `set -u` exits the shell without running the trap.
     this.#shell.on("exit", () => take("@@ failed: the shell exited\n"));
     this.#write(`trap 'echo "@@ failed: $BASH_COMMAND"' ERR`);
+    // An interrupted test never calls `close`, and Ctrl-C does not reach a detached shell. Its input closes, however.
+    this.#write("trap 'kill -KILL -- -$$' EXIT");
   }
 
   /** The output of the latest step. */
