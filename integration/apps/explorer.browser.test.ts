@@ -191,6 +191,20 @@ describe("the explorer in a browser", () => {
     await page.getByText("This network uses simulated enclaves").waitFor();
   });
 
+  test("does not move the latest blocks when the live connection opens", async () => {
+    await using visitor = await context.newPage();
+    const allowed = Promise.withResolvers<void>();
+    await visitor.route(/\/events\?/, (request) => allowed.promise.then(() => request.continue()));
+    await visitor.goto(`${url}#/blocks`);
+    const table = visitor.getByRole("table");
+    await Promise.all([table.waitFor(), visitor.locator(".chain-stats").waitFor()]);
+    const top = (await table.boundingBox())?.y;
+
+    allowed.resolve();
+    await visitor.getByText("Live", { exact: true }).waitFor();
+    expect((await table.boundingBox())?.y).toBe(top);
+  });
+
   describe("Back", () => {
     beforeAll(async () => {
       for (let i = 0; i < 60; i++) node.mint(1n);

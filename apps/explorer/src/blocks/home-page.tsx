@@ -118,11 +118,9 @@ function LiveBlocks({ page }: { readonly page: Api.BlockPage }) {
             {messages.newBlocks(waitingCount.value)}
           </Button>
         ) : (
-          isLive.value !== undefined && (
-            <span class="live" data-live={isLive.value}>
-              {isLive.value ? messages.live : messages.reconnecting}
-            </span>
-          )
+          <span class="live" data-live={isLive.value}>
+            {isLive.value !== undefined && (isLive.value ? messages.live : messages.reconnecting)}
+          </span>
         )
       }
     >
