@@ -150,6 +150,8 @@ describe("mobilecoin send", () => {
     const second = await pay("--json");
     expect(second.err).toMatch(/warning: earlier payments of 1 MOB for this request may still complete/);
     expect(JSON.parse(second.out)).toMatchObject({ outcome: "paid", alreadyPaid: false });
+    // The second command may have exited before it resubmitted the first payment in the background.
+    await ledger.propose(ledger.proposed[0]!);
     expect((await pay(...KEY)).err).toEqual(ONLY_RESUME_NOTE);
     removeWalletStores(dataDir);
     expect(await pay(...KEY)).toEqual({
@@ -160,6 +162,16 @@ describe("mobilecoin send", () => {
       out: expect.stringMatching(/^Paid 1 MOB/),
       err: expect.stringMatching(/^warning: .* already paid 2 MOB for this request, so it is paid in full/),
     });
+  });
+
+  test("warns a pending payment's retry of an equal payment, but not of the request's total", async () => {
+    const pay = (...flags: readonly string[]) => run("send", "--from", "devnet-0", "--to", invoice, ...flags);
+    await pay();
+    ledger.fate = "forgotten";
+    expect((await pay(...KEY, "--no-wait")).err).toMatch("for this request");
+    const { err } = await pay(...KEY, "--no-wait");
+    expect(err).toMatch(/^warning: this account already paid 1 MOB to this address recently/);
+    expect(err).not.toMatch("for this request");
   });
 
   test("asks before it repeats a request on a devnet, unless --yes or --json is set", async () => {
