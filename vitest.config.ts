@@ -32,7 +32,9 @@ function defineTier(
       hookTimeout: TIMEOUT_MS,
       // Time out before the test does, so that the error names the pending assertion.
       expect: { poll: { timeout: 0.8 * TIMEOUT_MS } },
-      pool: "threads",
+      // Tests that listen need separate processes. A child process holds its parent's sockets while it starts, so one
+      // thread's `spawn` would keep a port in use that another thread has just closed.
+      pool: OFFLINE_TIERS.includes(tier) ? "threads" : "forks",
       maxWorkers: "100%",
       // Reloading all packages for every file would take as much CPU time as the tests themselves.
       isolate: false,
