@@ -5,6 +5,8 @@ import { createGlobs, OFFLINE_TIERS } from "../test-run/tiers.ts";
 export async function openTestProject(): Promise<TestProject> {
   const vitest = await createVitest({ watch: false, project: "network", reporters: [{}], maxWorkers: 1 });
   const project = vitest.getProjectByName("network");
+  // Requests reach the worker through a `BroadcastChannel`, which connects only threads.
+  project.config.pool = "threads";
   project.config.include.push(...OFFLINE_TIERS.flatMap((tier) => createGlobs(tier)));
   return project;
 }
