@@ -51,7 +51,14 @@ export function go(path: string, { replace = false }: { readonly replace?: boole
   else if (location.hash === addressOf(path)) return;
   else if (entry.depth > 0 && isSettled()) {
     // Return to the page's own entry first, so that it is the one that gets replaced.
-    queued = [() => go(path, { replace })];
+    const leaving = visit;
+    queued = [
+      () => {
+        // If another navigation has overtaken the traversal, the traversal will still arrive at this page.
+        if (!isSettled()) leaving.replacement = path;
+        go(path, { replace });
+      },
+    ];
     history.go(-entry.depth);
   } else {
     isReplacing = true;
@@ -79,6 +86,8 @@ interface Visit {
   scrolled: number;
   /** The previous page's path, if it belongs to this app. */
   readonly before: string | undefined;
+  /** The route that should have replaced this page, if its history entries remain. */
+  replacement?: string;
 }
 
 /** The state of a browser history entry. A visit has its own entry, followed by one for each open overlay. */
@@ -147,6 +156,12 @@ function pushOverlayEntries(): void {
   while (entry.depth < overlays.length) pushEntry();
 }
 
+/** Leaves a page that has been replaced, or restores the entries of overlays that stayed open, such as busy ones. */
+function repairHistory(): void {
+  if (visit.replacement === undefined) pushOverlayEntries();
+  else if (queued === undefined && isSettled()) go(visit.replacement, { replace: true });
+}
+
 function pushEntry(): void {
   entry = { ...entry, depth: entry.depth + 1 };
   history.pushState(entry, "");
@@ -203,6 +218,6 @@ if (globalThis.document !== undefined) {
     queued = undefined;
     for (const navigate of navigations) navigate();
   });
-  // An overlay may stay open, for example while it is busy. Restore its entry once the page has rendered.
-  for (const type of ["hashchange", "popstate"]) addEventListener(type, () => setTimeout(pushOverlayEntries));
+  // The timer lets the page render first.
+  for (const type of ["hashchange", "popstate"]) addEventListener(type, () => setTimeout(repairHistory));
 }
