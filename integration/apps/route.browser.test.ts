@@ -1,8 +1,8 @@
 import { fileURLToPath } from "node:url";
-import { chromium } from "playwright-core";
 import { build } from "rolldown";
 import { expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
+import { launchChromium } from "../../testkit/browser/chromium.ts";
 
 /** The router's exports, in the page. */
 declare const router: typeof import("../../apps/ui/src/route.ts");
@@ -14,7 +14,7 @@ test("a page with an overlay is replaced even if another navigation starts at th
 }) => {
   const executablePath = findChromium() ?? skip("no Chromium found (set CHROMIUM_PATH)");
   const { output } = await build({ input: ROUTER, write: false, output: { format: "iife", name: "router" } });
-  await using browser = await chromium.launch({ executablePath, timeout: 0, args: ["--no-sandbox"] });
+  await using browser = await launchChromium(executablePath);
   const page = await browser.newPage();
   page.setDefaultTimeout(0);
   await page.route("**", (request) =>

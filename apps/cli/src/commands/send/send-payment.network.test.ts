@@ -164,7 +164,7 @@ describe("mobilecoin send", () => {
     });
   });
 
-  test("warns a pending payment's retry of an equal payment, but not of the request's total", async () => {
+  test("a retry of a pending payment warns of an equal payment, but not of the request's total", async () => {
     const pay = (...flags: readonly string[]) => run("send", "--from", "devnet-0", "--to", invoice, ...flags);
     await pay();
     ledger.fate = "forgotten";

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Terminal } from "./terminal.ts";
 
+/** A server that prints the line that `Terminal` waits for. */
 const SERVER = `require("net").createServer().listen("socket", () => console.log("Press Ctrl-C to stop."))`;
 
 test.skipIf(process.platform === "win32")("servers stop when their shell exits", async () => {
