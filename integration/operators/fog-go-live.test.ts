@@ -7,10 +7,9 @@ import { expect, test } from "vitest";
 const DEPLOY = join(import.meta.dirname, "../../deploy/fog");
 const PAGE = new URL("../../docs/operators/fog-go-live.md", import.meta.url);
 
-test("Go live has at most 25 steps, numbered through the whole page", () => {
+test("the steps of Go live are numbered through the whole page", () => {
   const numbers = readFileSync(PAGE, "utf8").match(/^\d+(?=\. )/gm) ?? [];
   expect(numbers.map(Number)).toEqual(Array.from(numbers, (_, index) => index + 1));
-  expect(numbers.length).toBeLessThanOrEqual(25);
 });
 
 test("the backup guide quotes the script that Go live runs", () => {

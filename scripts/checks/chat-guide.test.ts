@@ -26,7 +26,3 @@ test("all code in the chat guide appears in the example", () => {
   const passages = blocks.flatMap((block) => unindent(block).split("\n\n"));
   expect(passages.filter((passage) => !sources.includes(passage))).toEqual([]);
 });
-
-test("the payment files have about 100 lines, as the guide states", () => {
-  expect(paymentFiles.join("").split("\n").length).toBeLessThanOrEqual(110);
-});

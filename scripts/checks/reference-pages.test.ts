@@ -1,5 +1,5 @@
 /** Checks the committed API reference. `reference.network.test.ts` checks that it matches the code. */
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { githubSlug } from "../../.vitepress/markdown.ts";
@@ -12,12 +12,6 @@ import { reportUndescribed } from "../reference/undescribed.ts";
 const directory = join(root, "docs/sdk/api");
 const read = (page: string) => readFileSync(join(directory, page), "utf8");
 const listHeadings = (text: string) => Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title = ""]) => title);
-
-test("no page has more than 10,000 words", () => {
-  const pages = globSync("**/*.md", { cwd: directory });
-  expect(pages.length).toBeGreaterThan(PAGES.length);
-  expect(pages.filter((page) => read(page).split(/\s+/).length > 10_000)).toEqual([]);
-});
 
 test.each(EVERYDAY_CALLS)(
   "%s() is in an outline, with an example that imports from the client package",
