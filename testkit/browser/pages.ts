@@ -24,10 +24,13 @@ export class Pages implements AsyncDisposable {
     const profile = mkdtempSync(join(tmpdir(), "mobilecoin-browser-"));
     const server = createServer(({ url = "" }, response) => {
       const script = scripts[url];
+      const { pathname, searchParams } = new URL(url, "http://localhost");
       if (script !== undefined)
         response.setHeader("content-type", "text/javascript; charset=utf-8").end(script);
-      else if (url === "/")
-        response.setHeader("content-type", "text/html").end("<!doctype html><title>-</title>");
+      else if (pathname === "/")
+        response
+          .writeHead(200, { ...Object.fromEntries(searchParams), "content-type": "text/html" })
+          .end("<!doctype html><title>-</title>");
       else response.writeHead(404).end();
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -54,10 +57,11 @@ export class Pages implements AsyncDisposable {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  async newPage(): Promise<Page> {
-    const page = await this.#browser.newPage();
-    await page.goto(this.origin);
-    return page;
+  /** Opens a blank page, which is served with `headers`. */
+  async newPage(headers: Readonly<Record<string, string>> = {}): Promise<Page> {
+    const url = new URL(this.origin);
+    url.search = new URLSearchParams(headers).toString();
+    return this.visit(url.href);
   }
 
   /** Evaluates a script in a new page and returns its result. */

@@ -3,6 +3,7 @@
  * module at load time. The hash kernels are just a few loops over 64-bit words, so emitting their instructions takes
  * less code than shipping binaries and needs no build step.
  */
+import { compileWasm } from "@mobilecoin-ts/runtime/internal";
 
 const I32 = 0x7f;
 const I64 = 0x7e;
@@ -71,7 +72,7 @@ export function assemble({ parameters, locals, body, data }: FunctionSource): As
   const name = (text: string) => [text.length, ...new TextEncoder().encode(text)];
   const section = (id: number, content: readonly number[]) => [id, ...leb128(content.length), ...content];
   const code = [2, locals[0], I32, locals[1], I64, ...body, END];
-  const module = new WebAssembly.Module(
+  const module = compileWasm(
     Uint8Array.of(
       ...[0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
       ...section(1, [1, 0x60, parameters, ...new Array<number>(parameters).fill(I32), 0]),

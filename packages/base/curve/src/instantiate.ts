@@ -1,3 +1,5 @@
+import { compileWasm } from "@mobilecoin-ts/runtime/internal";
+
 /** The exports of every kernel variant. Numbers are addresses unless noted otherwise (see src/kernel/index.ts). */
 export interface KernelExports {
   readonly memory: Pick<WebAssembly.Memory, "buffer" | "grow">;
@@ -61,7 +63,7 @@ export interface KernelExports {
 
 /** Instantiates the kernel synchronously. @throws Error if the engine lacks WebAssembly or a required feature. */
 export function instantiate(code: Uint8Array<ArrayBuffer>): KernelExports {
-  const instance = new WebAssembly.Instance(new WebAssembly.Module(code), {
+  const instance = new WebAssembly.Instance(compileWasm(code), {
     env: {
       abort() {
         throw new Error("curve kernel aborted");

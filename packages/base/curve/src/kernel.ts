@@ -1,3 +1,4 @@
+import { ContentPolicyError } from "@mobilecoin-ts/runtime/internal";
 import { forms } from "./forms.ts";
 import type { KernelExports } from "./instantiate.ts";
 
@@ -25,6 +26,7 @@ function load(): KernelExports {
       const candidate = form();
       if (passesSelfTest(candidate)) return candidate;
     } catch (reason) {
+      if (reason instanceof ContentPolicyError) throw reason;
       reasons.push(reason);
     }
   }

@@ -2,6 +2,7 @@
  * A connection that has a proxy never connects directly. Each transport therefore sends its requests with the proxy's own
  * functions, and does not depend on globals that other code can replace.
  */
+import { explainBlockedRequest } from "./content-policy.ts";
 
 /** A SOCKS5 or HTTP proxy for a connection. Create one with `createProxy` from `mobilecoin-ts/sdk/proxy`. */
 export interface ConnectionProxy {
@@ -45,11 +46,16 @@ function isEnvProxyAgent(agent: unknown): agent is EnvProxyAgent {
   return agent?.constructor?.name === "EnvHttpProxyAgent";
 }
 
-/** Calls the global `fetch`. On Node.js, loopback requests skip `HTTP_PROXY`, which cannot reach this machine's servers. */
+/**
+ * Calls the global `fetch`. On Node.js, loopback requests skip `HTTP_PROXY`, which cannot reach this machine's servers.
+ *
+ * @throws ContentPolicyError if a page's Content Security Policy blocks the request.
+ */
 export const platformFetch: ConnectionProxy["fetch"] = (...request) => {
   const [url, init] = request;
   const agent: unknown = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.1"));
-  if (!isEnvProxyAgent(agent) || !LOOPBACK_URL.test(`${url}`)) return fetch(...request);
+  if (!isEnvProxyAgent(agent) || !LOOPBACK_URL.test(`${url}`))
+    return explainBlockedRequest(url, () => fetch(...request));
 
   // Each redirect is dispatched separately, so a redirect to another host uses the proxy.
   const dispatch: EnvProxyAgent["dispatch"] = (hop, handler) => {

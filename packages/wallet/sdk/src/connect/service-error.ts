@@ -3,6 +3,7 @@ import { AttestationError } from "@mobilecoin-ts/attestation";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { SdkError, type SdkErrorCode } from "../error.ts";
 import { CredentialsUnavailable } from "../network/http/credentials.ts";
+import { isBlockedByPolicy } from "../network/http/http-requests.ts";
 import { isBlocked } from "../network/http/http-response.ts";
 import { explainWrongClock } from "../network/wrong-clock.ts";
 import { mayNeedGrpc } from "./http-transport.ts";
@@ -44,6 +45,7 @@ export function remedyFor(error: unknown): Remedy {
   if (error instanceof AttestationError)
     return findIdentityMismatch(error) === undefined ? "again" : "elsewhere";
   if (!(error instanceof ConnectError)) return "none";
+  if (isBlockedByPolicy(error)) return "elsewhere";
   if (requestedRetryDelay(error) !== undefined) return "again";
   return REMEDIES.get(error.code) ?? "none";
 }
@@ -105,6 +107,8 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
       wrongClock.data,
     );
   const { code, rawMessage: reason } = error;
+  if (isBlockedByPolicy(error))
+    return failure("ServiceUnavailable", `is unreachable, because ${reason}`, false);
   if (isBlocked(error)) return failure("ServiceUnavailable", `denied access with ${reason}`, false);
   if (mayNeedGrpc(error))
     return failure("ServiceUnavailable", `is not responding over HTTP: ${reason}`, true);

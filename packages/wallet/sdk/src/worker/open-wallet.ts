@@ -130,10 +130,23 @@ async function startOwn(): Promise<Worker> {
   }
 }
 
-function notStarted(reason: string, cause?: unknown): SdkError {
-  return new SdkError(
-    "WorkerUnavailable",
-    `the wallet's worker failed to start (${reason}): allow \`worker-src blob:\` in the page's Content Security Policy, or pass your own worker`,
-    { cause },
-  );
+/** @param reason The browser's message. A worker whose script was not loaded fails without one. */
+function notStarted(reason: string | undefined, cause?: unknown): SdkError {
+  return new SdkError("WorkerUnavailable", `the wallet's worker failed to start${explainFailure(reason)}`, {
+    cause,
+  });
+}
+
+/** Returns the end of the error message, which advises a change to the policy only if that change can help. */
+function explainFailure(reason: string | undefined): string {
+  const allowWorker =
+    "allow `worker-src blob:` in the page's Content Security Policy, or pass your own worker";
+  if (!reason) return `: ${allowWorker}`;
+  if (/Trusted ?(Type|ScriptURL)|require-trusted-types-for/i.test(reason))
+    return ", because the Content Security Policy requires Trusted Types (`require-trusted-types-for`): pass your own worker, or create a default policy whose `createScriptURL` accepts the page's blob: URLs";
+  // Some browsers throw a `SecurityError` from the constructor instead of dispatching an event.
+  if (/^SecurityError|Failed to construct 'Worker'|operation is insecure/.test(reason))
+    return ` (${reason}): ${allowWorker}`;
+  // The worker's script threw. If WebAssembly is blocked, its error names the directive.
+  return `: ${reason.replace(/^(Uncaught )?\w*Error: /, "")}`;
 }

@@ -1,4 +1,11 @@
-import { type ConnectionProxy, getDefaultProxy, platformFetch } from "@mobilecoin-ts/runtime/internal";
+import { Code, ConnectError } from "@connectrpc/connect";
+import {
+  type ConnectionProxy,
+  ContentPolicyError,
+  explainBlockedRequest,
+  getDefaultProxy,
+  platformFetch,
+} from "@mobilecoin-ts/runtime/internal";
 import { CookieJar } from "@mobilecoin-ts/wire";
 
 /**
@@ -17,9 +24,10 @@ export class HttpRequests {
     this.#fetch = (url, init) => {
       // A session adopts a default proxy that is set later, and never returns to direct requests.
       current ??= getDefaultProxy()?.isolate();
+      if (request === undefined)
+        return current === undefined ? platformFetch(url, init) : current.fetch(url, init);
       // In browsers and workerd, `fetch` throws if it is called as a method of another object.
-      if (current === undefined) return (request ?? platformFetch)(url, init);
-      if (request === undefined) return current.fetch(url, init);
+      if (current === undefined) return explainBlockedRequest(url, () => request(url, init));
       // A custom function would otherwise use undici's global dispatcher, which other code can replace.
       const proxied = "dispatcher" in current ? { ...init, dispatcher: current.dispatcher } : init;
       return request(url, proxied);
@@ -32,13 +40,22 @@ export class HttpRequests {
     // Following a redirect could leak credentials. The "error" mode would also prevent that, but workerd does not support it.
     const request = { ...init, method: "POST", redirect: "manual" } as const;
     if (!this.isInBrowser(url)) return this.#postWithCookies(url, request);
+    try {
+      return await this.#postInBrowser(url, request);
+    } catch (error) {
+      if (!(error instanceof ContentPolicyError)) throw error;
+      throw new ConnectError(error.message, Code.Unavailable, undefined, undefined, error);
+    }
+  }
+
+  async #postInBrowser(url: string, request: RequestInit): Promise<Response> {
     if (this.#mode !== undefined) return this.#fetch(url, { ...request, credentials: this.#mode });
     try {
       const response = await this.#fetch(url, { ...request, credentials: "include" });
       this.#mode = "include";
       return response;
     } catch (error) {
-      if (init.signal?.aborted === true) throw error;
+      if (request.signal?.aborted === true || error instanceof ContentPolicyError) throw error;
       // Browsers refuse to send cookies to a server that allows all origins. The preflight fails before the request is
       // sent, and the error does not reveal why, so retry without cross-origin cookies. The first call of a session is
       // safe to repeat. A gateway on the page's origin still gets its cookies.
@@ -64,6 +81,11 @@ export class HttpRequests {
     this.#cookies.store(response.headers);
     return response;
   }
+}
+
+/** Returns whether a call failed because the page's Content Security Policy blocked its request. */
+export function isBlockedByPolicy({ cause }: ConnectError): boolean {
+  return cause instanceof ContentPolicyError;
 }
 
 /** Returns whether the platform manages cookies itself, in which case scripts cannot set the `cookie` header. */
