@@ -1,4 +1,3 @@
-import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import {
   AttestationError,
@@ -17,6 +16,7 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import type { FogOfAddresses } from "@mobilecoin-ts/sdk";
 import { CliError } from "../core/cli-error.ts";
 import { userPath } from "../core/user-path.ts";
+import { readAuthoritySpki } from "./fog-authority.ts";
 
 /** Reads an attestation root in PEM or DER format. Defaults to Intel's root. @throws CliError */
 export async function readRoot(file: string | undefined): Promise<AttestationRoot> {
@@ -123,16 +123,7 @@ export function toEnclaveIdentity(mrEnclave: Uint8Array): TrustedIdentity {
   };
 }
 
-/** Returns the Fog information of new addresses, from the file of the root certificate. @throws CliError */
+/** Returns the Fog information of new addresses, from a file with the root certificate. @throws CliError; DocumentError */
 export function describeFog(reportUrl: string, authority: string): FogOfAddresses {
-  const pem = readTextFile(userPath(authority));
-  try {
-    const key = new X509Certificate(pem).publicKey.export({ type: "spki", format: "der" });
-    return { reportUrl, reportId: "", authoritySpki: new Uint8Array(key) };
-  } catch (cause) {
-    throw new CliError(`${authority} is not a certificate`, {
-      cause,
-      advice: "pass the root certificate of the report server's chain, in PEM",
-    });
-  }
+  return { reportUrl, reportId: "", authoritySpki: readAuthoritySpki(userPath(authority)) };
 }

@@ -8,11 +8,10 @@ import {
   formatPubFile,
   type SampleKey,
 } from "@mobilecoin-ts/account";
-import { parseCertificate } from "@mobilecoin-ts/attestation";
-import { decodePem, equalBytes, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
-import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { equalBytes, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { type Command, InvalidArgumentError } from "commander";
 import { CliError } from "../core/cli-error.ts";
+import { readAuthoritySpki } from "../files/fog-authority.ts";
 import { writeOutput } from "../files/output-file.ts";
 import { withEnvironment } from "../options/environment.ts";
 
@@ -39,7 +38,7 @@ export function addKeyOptions(program: Command, name: string): Command {
     .option("--fog-report-id <id>", "Fog report id for the accounts", "")
     .option(
       "--fog-authority-root <file>",
-      "PEM certificate of the Fog authority; each address includes a signature over its key",
+      "self-signed certificate of the Fog authority, in PEM or DER; each address includes a signature over its key",
     )
     .option(
       "--fog-authority-spki <base64>",
@@ -66,13 +65,7 @@ export function fogOf({
 }: KeyOptions): FogInfo | undefined {
   const { fogAuthorityRoot: root, fogAuthoritySpki: spki } = options;
   if (reportUrl === undefined) return undefined;
-  if (root !== undefined) {
-    return {
-      reportUrl,
-      reportId,
-      authoritySpki: parseCertificate(decodePem("CERTIFICATE", readTextFile(root))).spki,
-    };
-  }
+  if (root !== undefined) return { reportUrl, reportId, authoritySpki: readAuthoritySpki(root) };
   if (spki !== undefined)
     return { reportUrl, reportId, authoritySpki: new Uint8Array(Buffer.from(spki, "base64")) };
   throw new CliError("Fog accounts require a Fog authority key", {

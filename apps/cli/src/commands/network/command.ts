@@ -38,7 +38,10 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
       "--fog-report <uri>",
       "report server for new addresses, such as fog://fog.example; iOS senders need port 443",
     )
-    .option("--fog-authority <file>", "root certificate of the report server, in PEM")
+    .option(
+      "--fog-authority <file>",
+      "self-signed root certificate of the report server, or a chain that includes it, in PEM or DER",
+    )
     .addOption(
       new Option("--token <id:symbol:decimals...>", "tokens with their display symbol and decimal places")
         .argParser(collectTokens)

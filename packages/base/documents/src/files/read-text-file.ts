@@ -15,6 +15,17 @@ export function readTextFile(path: string, options: TextOptions = {}): string {
   return decodeText(readBytes(path, name, maxBytes), { name, maxBytes });
 }
 
+/**
+ * Reads a file that may be binary, with the size limit of `readTextFile`.
+ *
+ * @throws DocumentError `NotFound`, `Unreadable`, `LimitExceeded`
+ */
+export function readFileBytes(path: string): Uint8Array {
+  const bytes = readBytes(path, path, MAX_TEXT_BYTES);
+  if (bytes.length > MAX_TEXT_BYTES) throw tooLong(MAX_TEXT_BYTES, path);
+  return bytes;
+}
+
 function readBytes(path: string, name: string, maxBytes: number): Uint8Array {
   let file: number | undefined;
   try {

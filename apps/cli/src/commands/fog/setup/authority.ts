@@ -1,16 +1,9 @@
 import { existsSync } from "node:fs";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../../core/cli-error.ts";
+import { readRootCertificate } from "../../../files/fog-authority.ts";
 import type { SiteFiles } from "../site/site-files.ts";
-import {
-  checkChain,
-  createKey,
-  formatKey,
-  issueReportChain,
-  issueRoot,
-  readKey,
-  readRootCertificate,
-} from "./certificates.ts";
+import { checkChain, createKey, formatKey, issueReportChain, issueRoot, readKey } from "./certificates.ts";
 import type { NewFile } from "./new-files.ts";
 
 export interface AuthorityOptions {

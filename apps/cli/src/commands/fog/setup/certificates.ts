@@ -50,16 +50,6 @@ export function readKey(file: string): KeyObject {
   }
 }
 
-/** Reads the last certificate in a file, which is a chain's root. @throws CliError; DocumentError */
-export function readRootCertificate(file: string): X509Certificate {
-  const pem = readTextFile(file);
-  try {
-    return new X509Certificate(pem.slice(pem.lastIndexOf("-----BEGIN CERTIFICATE")));
-  } catch {
-    throw new CliError(`${file} is not a certificate`, { advice: "pass a certificate in PEM format" });
-  }
-}
-
 export function issueRoot(key: KeyObject): X509Certificate {
   const root = { name: encodeName("Fog authority"), key };
   return new X509Certificate(issue(root, root, ROOT_DAYS));

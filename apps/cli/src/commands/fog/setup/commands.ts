@@ -39,7 +39,7 @@ export function addInitCommand(fog: Command, { terminal }: CommandContext): void
     .addOption(directoryOption());
   addHostOptions(init)
     .optionsGroup("Existing authority (default: create one):")
-    .option("--root-certificate <file>", "root certificate that your users' addresses endorse, in PEM")
+    .option("--root-certificate <file>", "root certificate that your users' addresses endorse, in PEM or DER")
     .option("--root-key <file>", "private key of --root-certificate; it signs once and is not copied")
     .option(
       "--report-chain <file>",

@@ -2,10 +2,11 @@ import { existsSync } from "node:fs";
 import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { findExpiry } from "@mobilecoin-ts/service";
 import { CliError } from "../../../core/cli-error.ts";
+import { readRootCertificate } from "../../../files/fog-authority.ts";
 import type { DirectoryOptions } from "../directory-option.ts";
 import { listSiteFiles } from "../site/site-files.ts";
 import { readRootKey } from "./authority.ts";
-import { createKey, formatKey, issueReportChain, readKey, readRootCertificate } from "./certificates.ts";
+import { createKey, formatKey, issueReportChain, readKey } from "./certificates.ts";
 import { createFiles } from "./new-files.ts";
 
 export interface RenewOptions extends DirectoryOptions {

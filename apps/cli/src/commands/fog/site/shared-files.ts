@@ -2,11 +2,12 @@ import { existsSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { DEVELOPMENT_CERTIFICATE_FILE, DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
-import { decodePem, equalBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { parseReportSigner, SigningFilesError } from "@mobilecoin-ts/fog-report";
 import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { findExpiry } from "@mobilecoin-ts/service";
+import { readAuthoritySpki } from "../../../files/fog-authority.ts";
 import type { SiteFiles } from "./site-files.ts";
 
 /** The contents of files, by the names that `nameFile` returns. */
@@ -60,10 +61,10 @@ export function exchangeFiles(files: SiteFiles, others: readonly SharedFiles[]):
 
 /** Returns when a chain expires, or 0 if this host cannot sign reports with it. */
 function readExpiry(files: SiteFiles, chainPem = "", keyPem = ""): number {
-  const root = parseCertificate(decodePem("CERTIFICATE", readTextFile(files.rootCertificate)));
+  const authoritySpki = readAuthoritySpki(files.rootCertificate);
   try {
     const { chain } = parseReportSigner(chainPem, keyPem, new Date());
-    return equalBytes(parseCertificate(chain.at(-1)!).spki, root.spki) ? findExpiry(chain) : 0;
+    return equalBytes(parseCertificate(chain.at(-1)!).spki, authoritySpki) ? findExpiry(chain) : 0;
   } catch (error) {
     if (error instanceof SigningFilesError) return 0;
     throw error;

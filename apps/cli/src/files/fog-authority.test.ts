@@ -1,0 +1,110 @@
+import { generateKeyPairSync } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { der, extension } from "@mobilecoin-ts/attestation/internal";
+import { encodePem } from "@mobilecoin-ts/crypto";
+import { afterAll, describe, expect, test } from "vitest";
+import {
+  AUTHORITY,
+  createParty,
+  issueCertificate,
+} from "../../../../packages/protocol/attestation/src/testing/x509-lab.ts";
+import { planAuthority } from "../commands/fog/setup/authority.ts";
+import { formatKey } from "../commands/fog/setup/certificates.ts";
+import { listSiteFiles } from "../commands/fog/site/site-files.ts";
+import { fogOf } from "../reference/key-generation.ts";
+import { readAuthoritySpki } from "./fog-authority.ts";
+import { describeFog } from "./trust-files.ts";
+
+const REPORT_URL = "fog://fog.example";
+
+const authority = createParty("Root");
+const issuer = createParty("Intermediate");
+const stranger = createParty("Other");
+const root = issueCertificate(authority, authority, AUTHORITY);
+const intermediate = issueCertificate(authority, issuer, AUTHORITY);
+const leaf = issueCertificate(issuer, createParty("Report", generateKeyPairSync("ed25519")));
+const namesake = issueCertificate(authority, createParty("Root"));
+const otherRoot = issueCertificate(stranger, stranger, AUTHORITY);
+
+const directory = mkdtempSync(join(tmpdir(), "fog-authority-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const formatPem = (...chain: Uint8Array[]) => chain.map((one) => encodePem("CERTIFICATE", one)).join("");
+
+function save(contents: string | Uint8Array, name = "authority"): string {
+  writeFileSync(join(directory, name), contents);
+  return join(directory, name);
+}
+
+describe.each([
+  ["network describe", (file: string) => describeFog(REPORT_URL, file).authoritySpki],
+  [
+    "keygen and sample-keys",
+    (fogAuthorityRoot: string) =>
+      fogOf({ fogReportUrl: REPORT_URL, fogReportId: "", fogAuthorityRoot, seed: new Uint8Array(32) })
+        ?.authoritySpki,
+  ],
+])("%s", (_, read) => {
+  test.each([
+    ["a single certificate", formatPem(root)],
+    ["a chain in TLS order", formatPem(leaf, intermediate, root)],
+    ["a reversed chain", formatPem(root, intermediate, leaf)],
+    ["the middle of a chain", formatPem(leaf, root, intermediate)],
+    ["a chain whose other certificates have the root's name", formatPem(namesake, root, namesake)],
+    ["a file that also has a reissued root", formatPem(root, issueCertificate(authority, authority))],
+    ["a file that also has a key", formatKey(authority.privateKey) + formatPem(root)],
+    ["UTF-16", Buffer.from(`\uFEFF${formatPem(leaf, root)}`, "utf16le")],
+    ["OpenSSL's trusted format", formatPem(root).replaceAll("CERTIFICATE", "TRUSTED CERTIFICATE")],
+    ["DER", root],
+    ["a chain in DER", Buffer.concat([leaf, root, intermediate])],
+  ])("finds the root in %s", (_, contents) => {
+    expect(read(save(contents))).toEqual(authority.spki);
+  });
+
+  test.each([
+    ["a leaf", formatPem(leaf), /self-signed root .* got only ".*CN=Report.*" issued by ".*CN=Intermediate/],
+    ["a leaf in DER", leaf, /self-signed root/],
+    ["a chain without its root", formatPem(leaf, intermediate), /self-signed root/],
+    ["a leaf with the root's name", formatPem(namesake), /self-signed root/],
+    ["two authorities", formatPem(root, otherRoot), /different keys: ".*CN=Root.*", ".*CN=Other/],
+    ["an empty file", "", /is not a certificate/],
+    ["a private key", formatKey(authority.privateKey), /is not a certificate/],
+    ["truncated DER", root.subarray(0, -1), /is not a certificate/],
+    ["a damaged certificate in a chain", formatPem(leaf.subarray(0, -1), root), /is not a certificate/],
+  ])("rejects %s", (_, contents, message) => {
+    expect(() => read(save(contents))).toThrow(message);
+  });
+});
+
+test("does not advise saving a binary file as UTF-8", () => {
+  const read = () => readAuthoritySpki(save(Uint8Array.of(0x30, 0x59, 0xc3, 0x28)));
+  expect(read).toThrow(expect.objectContaining({ advice: expect.stringContaining("PEM or DER") }));
+  expect(read).toThrow(expect.not.objectContaining({ cause: expect.anything() }));
+});
+
+test("reports a missing file", () => {
+  expect(() => readAuthoritySpki(join(directory, "missing"))).toThrow(/missing: .*does not exist/);
+});
+
+test("rejects a root that wallets cannot parse", () => {
+  const unusual = issueCertificate(authority, authority, extension("1.2.3.4", der.sequence(), true));
+  expect(() => readAuthoritySpki(save(unusual))).toThrow(/wallets would reject/);
+});
+
+describe("fog init", () => {
+  const files = listSiteFiles(join(directory, "fog"));
+  const created = new Map(planAuthority(files, {}, true).map(([path, contents]) => [path, `${contents}`]));
+  const rootPem = created.get(files.rootCertificate);
+  const rootKey = save(created.get(files.rootKey) ?? "", "root.key");
+  const plan = (pem: string) => planAuthority(files, { rootCertificate: save(pem), rootKey }, false);
+
+  test("stores only the root of a chain", () => {
+    expect(plan(`${rootPem}${formatPem(leaf)}`)).toContainEqual([files.rootCertificate, rootPem]);
+  });
+
+  test("rejects a certificate that is not a root", () => {
+    expect(() => plan(formatPem(intermediate))).toThrow(/self-signed root/);
+  });
+});

@@ -1,0 +1,1 @@
+export { readFileBytes } from "./read-text-file.ts";
