@@ -48,7 +48,10 @@ test("applies a quorum set with inner sets as specified", () => {
 });
 
 test.each([
-  ["{", "not valid JSON"],
+  ["", "not valid JSON: line 1, column 1"],
+  ["{", "not valid JSON: line 1, column "],
+  ['{"threshold":1,\n"members":[x]}', "not valid JSON: line 2, column 12"],
+  ["{threshold:1,members:[]}", "not valid JSON: line 1, column 2"],
   ["[]", "must be an object"],
   ['{"threshold":-1,"members":[]}', "threshold"],
   ['{"threshold":2,"members":[{"type":"Node","args":"a:1"}]}', "exceeds the number"],

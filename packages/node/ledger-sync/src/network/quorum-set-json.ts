@@ -1,3 +1,4 @@
+import { DocumentError, parseJson } from "@mobilecoin-ts/documents";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { isValidQuorumSet, type QuorumSet, type QuorumSetMember, usualThreshold } from "@mobilecoin-ts/scp";
 import { parseResponderId } from "@mobilecoin-ts/wire";
@@ -19,14 +20,15 @@ function invalidQuorumSet(text: string, cause?: unknown): LedgerSyncError<"sync"
  * `{"threshold":1,"members":[{"type":"Node","args":"host:port"},{"type":"InnerSet","args":{…}}]}`. The nodes have no
  * keys.
  *
- * @throws LedgerSyncError area `sync`: `InvalidQuorumSet`, with the path of the invalid value.
+ * @throws LedgerSyncError area `sync`: `InvalidQuorumSet`, with the path of the invalid value or the position of
+ * the syntax error.
  */
 export function parseQuorumSet(json: string): QuorumSet {
   let value: unknown;
   try {
     value = JSON.parse(json);
   } catch (cause) {
-    throw invalidQuorumSet("the quorum set is not valid JSON", cause);
+    throw invalidQuorumSet(`the quorum set is not valid JSON: ${describeSyntaxError(json, cause)}`);
   }
   const set = quorumSetAt(value, "quorum set", 1);
   if (!isValidQuorumSet(set)) throw invalidQuorumSet("a quorum set threshold exceeds the number of members");
@@ -66,6 +68,17 @@ export function networkOfPeers(
   if (unknownMember !== undefined)
     throw invalidQuorumSet(`quorum set member ${unknownMember} is not one of the peers`);
   return new NetworkStateTracker({ localNode: CLIENT, quorumSet: trusted });
+}
+
+/** Returns a syntax error with its line and column, which the errors of `JSON.parse` often omit. */
+function describeSyntaxError(json: string, nativeError: unknown): string {
+  try {
+    parseJson(json);
+  } catch (error) {
+    if (!(error instanceof DocumentError)) throw error;
+    return error.message;
+  }
+  return reasonOf(nativeError);
 }
 
 function requireDistinct(names: readonly string[], list: string): void {
