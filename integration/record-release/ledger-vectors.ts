@@ -19,7 +19,9 @@ import { ACCOUNTS, MOB, SCENARIOS, type Scenario } from "./ledger-scenarios.ts";
 export const VECTORS_FILE = "ledger-vectors.json";
 
 /** Blocks, with each output as a protobuf message. */
-const blocksSchema = z.array(z.object({ outputs: z.array(z.base64()), keyImages: z.array(z.base64()) }));
+export const blocksSchema = z.array(
+  z.object({ outputs: z.array(z.base64()), keyImages: z.array(z.base64()) }),
+);
 
 /** An output as its owner sees it. A recorded output omits the fields that depend on randomness. */
 const outputSchema = z.object({
@@ -65,7 +67,8 @@ export function createLedger(blocks: Blocks, { blockVersion }: Pick<Scenario, "b
   return ledger;
 }
 
-async function readBlocks(ledger: MemoryLedger, first: number): Promise<Blocks> {
+/** Returns a ledger's blocks from index `first` on, in their recorded form. */
+export async function readBlocks(ledger: MemoryLedger, first: number): Promise<Blocks> {
   const { blockCount } = await ledger.networkState();
   return Array.fromAsync(ledger.blocks(BigInt(first), blockCount), ({ outputs, keyImages }) => ({
     outputs: outputs.map((output) => toBase64(txOutCodec.encode(output))),

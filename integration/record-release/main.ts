@@ -3,11 +3,13 @@ import { execFileSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { zstdCompressSync } from "node:zlib";
 import { measureBundles, SIZES_FILE } from "../../testkit/package/bundle-sizes.ts";
 import { buildPackages } from "../../testkit/package/installed-package.ts";
 import { recordFogHost } from "./fog-host.ts";
 import { recordVectors, VECTORS_FILE } from "./ledger-vectors.ts";
 import { recordNetworkData } from "./network-data.ts";
+import { recordSpendChecks, SPEND_CHECKS_FILE } from "./spend-checks.ts";
 import { recordWalletData } from "./wallet-data.ts";
 
 const [release, ...selected] = process.argv.slice(2);
@@ -15,6 +17,7 @@ const PARTS = {
   vectors: writeVectors,
   network: writeNetworkData,
   wallets: writeWalletData,
+  checks: writeSpendChecks,
   fog: writeFogHost,
   sizes: writeSizes,
 };
@@ -58,6 +61,10 @@ async function writeWalletData(target: string): Promise<void> {
     ...service,
   ];
   writeArchive(join(target, "wallet-data.tar.zst"), names);
+}
+
+async function writeSpendChecks(target: string): Promise<void> {
+  writeFileSync(join(target, SPEND_CHECKS_FILE), zstdCompressSync(JSON.stringify(await recordSpendChecks())));
 }
 
 async function writeFogHost(target: string): Promise<void> {
