@@ -5,7 +5,7 @@ type Rules = readonly (readonly [page: PagePath, names: RegExp])[];
 
 /** An export belongs to the first page whose pattern matches its name. */
 const EXPORT_RULES: Rules = [
-  ["tasks/open-wallet.md", /^openWallet|^WalletAccount/i],
+  ["tasks/open-wallet.md", /^openWallet|^Wallet(Account|LogEntry)/i],
   [
     "tasks/balance.md",
     /Snapshot|^(Balance|Freshness|SyncOptions|EventOptions|WalletEvent|AccountOutput|WalletTxOut)$/,
@@ -52,7 +52,7 @@ const SERVICE_RULES: Rules = [
 /** The wallet's methods are on the pages of their tasks. */
 const WALLET_METHOD_RULES: Rules = [
   ["tasks/open-wallet.md", /^(close|save|store|warmUp|\[.*)$/],
-  ["tasks/balance.md", /^(sync|events|catchUp|watch)$/],
+  ["tasks/balance.md", /^(balance|sync|events|catchUp|watch)$/],
   ["tasks/offline-signing.md", /Sign|Unsigned|KeyImage|viewKeys/i],
   [
     "tasks/receive.md",
@@ -76,7 +76,7 @@ const PLATFORM_RULES: Rules = [
 
 /** The calls that precede all others, in order. Each must have an example. */
 export const EVERYDAY_CALLS = `
-  openWallet wallet.close generateMnemonic wallet.sync wallet.events snapshot.amounts snapshot.balance
+  openWallet wallet.close generateMnemonic wallet.balance wallet.sync wallet.events snapshot.amounts snapshot.balance
   wallet.paymentRequest wallet.addressAt snapshot.paidRequests requestTestFunds
   wallet.pay wallet.quote wallet.maxSpendable wallet.sweep wallet.prepare wallet.submit createIdempotencyKey
   payment.confirmed wallet.findPayment wallet.payments wallet.cancel wallet.history

@@ -1,6 +1,7 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
+import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
@@ -86,6 +87,7 @@ export class Snapshot {
   readonly #options: SnapshotOptions;
 
   constructor(options: SnapshotOptions) {
+    preventProxy(this, "Snapshot");
     const { blockCount, coverage, unspent, unverified, heights } = options;
     this.#options = options;
     this.blockCount = blockCount;

@@ -2,6 +2,7 @@ import { access, readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { syncDirectory, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { SdkError } from "../error.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { DirectoryLock } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
@@ -41,6 +42,7 @@ class FileStore implements Store {
   #isFormatChecked = false;
 
   constructor(directory: string) {
+    preventProxy(this, "FileStore");
     this.#directory = directory;
     this.#lock = new DirectoryLock(directory);
   }

@@ -3,9 +3,10 @@ import { ChainCheck } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
-import { type ConnectOptions, connectNetwork, type NetworkConnection } from "../connect/connect-network.ts";
+import { type ConnectOptions, NetworkConnection } from "../connect/connect-network.ts";
 import { MAX_RESPONSE_BYTES } from "../connect/http-transport.ts";
 import { NetworkServices } from "../connect/network-services.ts";
+import { RequestLog } from "../connect/request-log.ts";
 import { SdkError } from "../error.ts";
 import type {
   LedgerAccess,
@@ -15,6 +16,7 @@ import type {
   ProposeOutcome,
 } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { openComparedNodes } from "./compared-nodes.ts";
 import { StoreAccess } from "./store-access.ts";
@@ -63,9 +65,10 @@ export function connectLedger(
     compareNodes: true,
     ...options,
   };
-  const nodes = connectNetwork(network, settings);
+  const requests = new RequestLog();
+  const nodes = new NetworkConnection(network, settings, requests);
   // Header queries have separate connections, so that their failures do not affect the choice of a node for payments.
-  const headers = new NetworkServices(network, { ...settings, onEndpoint() {} });
+  const headers = new NetworkServices(network, { ...settings, onEndpoint() {} }, requests);
   const ownsStore = typeof ledger === "string";
   const store = ownsStore ? LedgerStore.open(ledger, { readOnly: true }) : ledger;
   return new LedgerConnection(store, nodes, headers, ownsStore, scanThreads, quorumBlockCount);
@@ -84,6 +87,8 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly revertibleBlockCount: NetworkConnection["revertibleBlockCount"];
   /** @internal */
   readonly findQuorumBlockCount: LedgerAccess["findQuorumBlockCount"];
+  /** @internal */
+  readonly watchRequests: LedgerAccess["watchRequests"];
   readonly #nodes: NetworkConnection;
   readonly #headers: NetworkServices;
   readonly #chain: ChainCheck;
@@ -100,9 +105,11 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     quorumBlockCount?: () => bigint,
   ) {
     super(scanThreads);
+    preventProxy(this, "LedgerConnection");
     this.store = store;
     this.#nodes = nodes;
     this.tokens = nodes.tokens;
+    this.watchRequests = nodes.watchRequests;
     this.revertibleBlockCount = nodes.revertibleBlockCount;
     this.#ownsStore = ownsStore;
     this.#quorumBlockCount = quorumBlockCount ?? (() => 0n);

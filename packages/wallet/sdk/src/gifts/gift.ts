@@ -10,6 +10,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
 
 /** A gift that the account created, as of the wallet's last sync. */
@@ -28,6 +29,7 @@ export class Gift implements Amount {
   readonly #output: WalletTxOut;
 
   constructor(account: AccountKeys, output: WalletTxOut, note: string, state: Gift["state"]) {
+    preventProxy(this, "Gift");
     this.value = output.amount.value;
     this.tokenId = output.amount.tokenId;
     this.note = note;

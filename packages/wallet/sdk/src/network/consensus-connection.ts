@@ -10,6 +10,7 @@ import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { type BlockIndex, membershipElementFromApi, type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI, ProposeTxResult } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { LedgerHeights } from "../scan/scanned-block.ts";
 import { nodeUnavailable } from "./call-failure.ts";
 import { isMethodRejected } from "./http/http-response.ts";
@@ -44,6 +45,7 @@ export class ConsensusConnection {
   readonly #blockchain;
 
   constructor(options: ConsensusConnectionOptions) {
+    preventProxy(this, "ConsensusConnection");
     this.responderId = options.responderId;
     this.#connection = new AttestedConnection(options);
     this.#api = createClient(ConsensusClientAPI, options.transport);

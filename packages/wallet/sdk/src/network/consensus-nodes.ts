@@ -1,6 +1,7 @@
 import { NodeChoice } from "@mobilecoin-ts/connection";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { ConsensusConnection, LastBlockInfo } from "./consensus-connection.ts";
 import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 
@@ -13,6 +14,7 @@ export class ConsensusNodes {
 
   /** @param preferred The index of the node to try first. That node remains preferred for as long as it responds. */
   constructor(nodes: readonly ConsensusConnection[], preferred = 0) {
+    preventProxy(this, "ConsensusNodes");
     this.#nodes = new NodeChoice(nodes, preferred);
   }
 

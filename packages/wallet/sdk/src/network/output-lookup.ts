@@ -1,5 +1,6 @@
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { ScannedBlock } from "../scan/scanned-block.ts";
 import type { BlockRange } from "./block-range.ts";
 import { missingBlock } from "./call-failure.ts";
@@ -18,6 +19,7 @@ export class OutputLookup {
   readonly #searches = new Map<string, { readonly next: BlockIndex; readonly isFound: boolean }>();
 
   constructor(network: PaymentAccess | LedgerAccess) {
+    preventProxy(this, "OutputLookup");
     this.#network = network;
   }
 

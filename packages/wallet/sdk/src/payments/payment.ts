@@ -3,6 +3,7 @@ import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import type { AttemptSummary } from "./journal/attempt.ts";
 import { findAttemptState } from "./journal/payment-keys-index.ts";
@@ -117,6 +118,7 @@ export class Payment implements PaymentTerms {
   readonly #owner: PaymentOwner;
 
   constructor(record: PaymentSummary, owner: PaymentOwner) {
+    preventProxy(this, "Payment");
     const { id, terms, createdAt } = record;
     this.id = id;
     this.purpose = terms.purpose;

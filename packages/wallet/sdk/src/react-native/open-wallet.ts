@@ -6,6 +6,7 @@ import type { NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
+import { guardLog } from "../wallet/log-entry.ts";
 import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
 import type { ReceivedState } from "../worker/served-wallet.ts";
 import { walletBehind } from "../worker/wallet-behind.ts";
@@ -150,7 +151,11 @@ export async function openWalletOn(
   clock: Clock = systemClock,
 ): Promise<NativeWallet> {
   // Without a copy, a restart would open a different, public account if the caller had erased its keys.
-  const wanted = copyData({ ...options, subaddresses: [...(options.subaddresses ?? [])] });
+  const wanted = copyData({
+    ...options,
+    log: guardLog(options.log),
+    subaddresses: [...(options.subaddresses ?? [])],
+  });
   const store = typeof given === "string" ? namedStore(given) : given;
   const engine = await chooseEngine(platform, kind);
   let publish: ((state: ReceivedState) => void) | undefined;

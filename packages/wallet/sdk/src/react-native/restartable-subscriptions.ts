@@ -6,7 +6,7 @@ import type { ReceivedWatcher, ServedWallet } from "../worker/served-wallet.ts";
 import { isInterruption, unlessInterrupted } from "./session.ts";
 import type { Instance, Supervisor } from "./supervisor.ts";
 
-type Methods = Pick<ServedWallet["methods"], "events" | "onPayment" | "watch">;
+type Methods = Pick<ServedWallet["methods"], "balance" | "events" | "onPayment" | "watch">;
 type Unsubscribe = () => Promise<void>;
 
 /** The pause after a subscription has failed to start an engine or to sync. */
@@ -14,6 +14,8 @@ const RETRY_PAUSE_MS = 5_000;
 
 export function restartableSubscriptions(supervisor: Supervisor): Methods {
   return {
+    // The engine knows whether one of its streams is keeping the wallet current.
+    balance: (tokenId) => supervisor.run(({ methods }) => methods.balance(tokenId)),
     events: async (options) => events(supervisor, options),
     onPayment: (listener) => onPayment(supervisor, listener),
     watch: (watcher) => watch(supervisor, watcher),

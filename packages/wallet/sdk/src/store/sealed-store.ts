@@ -1,5 +1,6 @@
 import { blake2b256, bytesToHex, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { ContentPiece } from "./content-pieces.ts";
 import { RecordCipher } from "./record-cipher.ts";
 import { type Content, hasParts, isLong, isReservation, RESERVATION, RecordParts } from "./record-parts.ts";
@@ -62,6 +63,7 @@ export class SealedStore {
 
   /** @throws RangeError if the secret is not 32 bytes long. */
   constructor({ store, secret, onDamage = () => {} }: SealedStoreOptions) {
+    preventProxy(this, "SealedStore");
     this.#store = store;
     this.#cipher = new RecordCipher(secret);
     this.#parts = new RecordParts(store, this.#cipher);

@@ -1,8 +1,8 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import type { BlockCount } from "@mobilecoin-ts/transaction";
+import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import type { RecoverOptions, SyncOptions } from "../account/account-source.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
-import type { Snapshot } from "../account/snapshot.ts";
+import type { Balance, Snapshot } from "../account/snapshot.ts";
 import { type Coverage, limitCoverage } from "../account/state/coverage.ts";
 import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
 import { findSubaddresses, type SubaddressSearchOptions } from "../account/subaddresses/subaddress-search.ts";
@@ -20,11 +20,13 @@ import {
   requestPayment,
 } from "../payments/payment-request.ts";
 import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { ScannedBlock } from "../scan/scanned-block.ts";
 import { viewKeyOf } from "../signing/account-keys.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
 import { type EventOptions, eventStream } from "./event-stream.ts";
 import type { WalletWatcher } from "./payment-feed.ts";
+import { readSyncedAmounts } from "./synced-amounts.ts";
 import type { WalletCore } from "./wallet-core.ts";
 import type { WalletEvent } from "./wallet-events.ts";
 
@@ -37,6 +39,7 @@ export abstract class AccountMethods {
   readonly #requests: RequestChecker;
 
   constructor(core: WalletCore) {
+    preventProxy(this, "OpenWallet");
     this.#core = core;
     this.#inbox = new ReceiptInbox(core.context, core.options.records, core.options.rescan === true);
     this.#requests = new RequestChecker(core.context, core.earmarks.log, () => this.receivedOutputs());
@@ -207,6 +210,34 @@ export abstract class AccountMethods {
   }
 
   /**
+   * Returns the account's current balance of one token.
+   *
+   * It syncs first, unless `events` or a React hook is keeping the wallet current. In that case it sends no request, so
+   * calling it after a payment arrives does not show Fog who was paid. It then waits for the first sync if necessary, and
+   * throws the latest sync's error if that sync failed.
+   *
+   * @param tokenId The token. Defaults to 0 (MOB).
+   * @returns The `total`, `spendable` and `unverified` amounts, as from `snapshot.amounts`.
+   * @throws `ServiceUnavailable` if the wallet's ledger or Fog service has no blocks yet.
+   * @throws Any error from `sync`. `wallet.snapshot` still has the last known balance.
+   * @example
+   * ```ts
+   * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
+   *
+   * declare const wallet: OpenWallet;
+   *
+   * const { total } = await wallet.balance();
+   * console.log(formatAmount(total));
+   * ```
+   */
+  async balance(tokenId?: bigint): Promise<Readonly<Record<keyof Balance, Amount>>> {
+    // This rejects an invalid id before any request is sent.
+    this.snapshot.balance(tokenId);
+    if (!(await this.#core.background.confirmCurrent())) await this.sync();
+    return readSyncedAmounts(this.snapshot, tokenId);
+  }
+
+  /**
    * Scans blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
    * phrase.
    *
@@ -333,6 +364,7 @@ export abstract class AccountMethods {
       {
         events,
         clock,
+        background: this.#core.background,
         closing: this.#core.pipeline.tracker.closing,
         blocks: this.#core.blocks,
         readSyncedCount: () => this.#core.syncedCount,

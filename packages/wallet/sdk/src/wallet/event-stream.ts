@@ -2,6 +2,7 @@ import { pause } from "@mobilecoin-ts/runtime";
 import type { SyncOptions } from "../account/account-source.ts";
 import { type AppActivity, followVisibility, pageVisibility } from "../sync/schedule/app-activity.ts";
 import { type ScheduledWallet, SyncScheduler } from "../sync/schedule/sync-scheduler.ts";
+import type { BackgroundSync } from "./background-sync.ts";
 import type { EventHub, WalletEvent } from "./wallet-events.ts";
 
 export interface EventOptions {
@@ -23,6 +24,7 @@ export interface EventOptions {
 
 export interface EventSource extends Pick<ScheduledWallet, "clock" | "blocks" | "readSyncedCount"> {
   readonly events: EventHub;
+  readonly background: BackgroundSync;
   /** Does the work of a poll that does not involve Fog. */
   readonly refresh: () => Promise<void>;
   /** Makes height checks less frequent until the returned function is called. */
@@ -63,6 +65,7 @@ export async function* eventStream(
 async function keepSynced(source: EventSource, options: EventOptions, stop: AbortSignal): Promise<void> {
   const { pollInterval } = options;
   if (pollInterval === Number.POSITIVE_INFINITY) return;
+  source.background.addStream(stop);
   const report = (error: unknown) => {
     if (!stop.aborted) source.events.emit({ type: "unreachable", error });
   };

@@ -14,9 +14,11 @@ import { isMemoryStore, memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
 import { accountKeysOf, type WalletAccount } from "./account.ts";
+import { guardLog, type WalletLogEntry } from "./log-entry.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
 import { restoreWallet } from "./restore-wallet.ts";
 import { EventHub } from "./wallet-events.ts";
+import { logRequests } from "./wallet-log.ts";
 
 export interface OpenWalletOptions {
   /**
@@ -34,6 +36,12 @@ export interface OpenWalletOptions {
   readonly store?: Store;
   /** The credentials and transport options. They apply only if `network` is a description. */
   readonly connect?: ConnectOptions;
+  /**
+   * Receives a debug log of each request and each change of a payment's state, for example `console.log`. Entries never
+   * contain an amount, an address, a key or a credential. The function's errors are ignored. If wallets share a
+   * connection, each one logs all of its requests.
+   */
+  readonly log?: ((entry: WalletLogEntry) => void) | undefined;
   /**
    * The subaddresses to track in addition to the default one, as indexes or as ranges `{ from, to }` that exclude `to`.
    * Over Fog, a range can have at most 1,000 indexes. Otherwise, a range of 100,000 costs about two seconds of CPU
@@ -162,6 +170,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
   if (history !== "full" && history !== "paged") {
     throw new RangeError(`expected history to be "full" or "paged", got "${history}"`);
   }
+  const log = guardLog(options.log);
   const isData = "consensus" in network;
   if (!isData && options.connect?.proxy !== undefined)
     throw new TypeError(
@@ -181,6 +190,8 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
   const connection = isData ? connectNetwork(network, watched(options.connect, events)) : undefined;
   const { random = systemRandom, clock = systemClock } = options;
   const own = account instanceof AccountKey ? localSigner(account, random) : undefined;
+  const access = connection ?? (network as FogAccess | LedgerAccess);
+  const stopLogging = log && logRequests(log, access);
   return restoreWallet({
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
     firstBlock: options.firstBlock ?? firstBlockOf(options.account),
@@ -189,7 +200,7 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     scansInBackground: options.scansInBackground,
     logRecords: isMemoryStore(store) ? undefined : records,
     rescan: options.rescan ?? options.readsAnew,
-    access: connection ?? (network as FogAccess | LedgerAccess),
+    access,
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,
     knownBlockCount: options.knownBlockCount,
@@ -198,7 +209,14 @@ export async function openWalletWith(options: OpenWalletOptions, events: EventHu
     spendsUnverified: options.spendsUnverified,
     paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,
     damaged,
-    disconnect: async () => connection?.[Symbol.asyncDispose](),
+    log,
+    disconnect: async () => {
+      stopLogging?.();
+      await connection?.[Symbol.asyncDispose]();
+    },
+  }).catch((error: unknown) => {
+    stopLogging?.();
+    throw error;
   });
 }
 

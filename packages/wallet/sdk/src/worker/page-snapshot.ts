@@ -2,6 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { attachToken, NO_BALANCE } from "../account/no-balance.ts";
 import type { Balance, Freshness, Snapshot } from "../account/snapshot.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
 
 /**
@@ -29,6 +30,7 @@ export class PageSnapshot {
   readonly #remote: ReceivedSnapshot;
 
   constructor(received: ReceivedSnapshot) {
+    preventProxy(this, "PageSnapshot");
     this.blockCount = received.blockCount;
     this.freshness = received.freshness;
     this.coverage = received.coverage;

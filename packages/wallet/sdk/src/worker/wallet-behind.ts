@@ -37,6 +37,11 @@ export async function walletBehind(
       await methods.sync(...callOptions);
       return state.snapshot;
     },
+    balance: async (tokenId) => {
+      const amounts = await methods.balance(tokenId);
+      // A restarted engine can be behind the snapshot that the app already has.
+      return state.snapshot.amounts(amounts.total.tokenId);
+    },
     recover: async (...callOptions: Parameters<PageWallet["recover"]>) => {
       await methods.recover(...callOptions);
       return state.snapshot;

@@ -3,6 +3,7 @@ import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, decryptMemo, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../../error.ts";
+import { preventProxy } from "../../prevent-proxy.ts";
 import {
   type CheckedOutputs,
   checkOutputs,
@@ -122,6 +123,7 @@ export class WalletState extends OwnedOutputs {
         ? { ...EMPTY_STATE, blockCount: start, firstBlock: start, subaddresses: decoded?.subaddresses ?? [] }
         : decoded;
     super(view, known);
+    preventProxy(this, "WalletState");
     this.#account = account instanceof AccountKey ? account : undefined;
     this.#view = view;
     this.#encoder = new StateEncoder(view, known);

@@ -1,0 +1,59 @@
+import type { ServiceName } from "../connect/service-error.ts";
+import { callListener } from "../payments/call-listener.ts";
+import type { PaymentPurpose } from "../payments/model/terms.ts";
+import type { PaymentStatus } from "../payments/status.ts";
+
+/**
+ * An entry of a wallet's debug log. It can be serialized as JSON, and never contains an amount, an address, a key, a URL
+ * or an error message.
+ */
+export type WalletLogEntry =
+  /** A request to a server has finished. Each retry is a separate request. */
+  | {
+      /** The kind of entry. */
+      readonly type: "request";
+      /** The service that received the request. */
+      readonly service: ServiceName | "fogReport";
+      /** The name of the gRPC method, such as `Query`. */
+      readonly method: string;
+      /** The time until the response or the failure, in whole milliseconds. */
+      readonly durationMs: number;
+      /** `ok` if the server responded, or else the name of a gRPC status, such as `Unavailable`. */
+      readonly result: string;
+    }
+  /** A payment's state has changed. */
+  | {
+      /** The kind of entry. */
+      readonly type: "payment";
+      /** A label that is the same in all of the payment's entries, even after a restart. It does not reveal the id. */
+      readonly payment: string;
+      /** The payment's purpose. */
+      readonly purpose: PaymentPurpose;
+      /** The new value of `payment.status.state`. */
+      readonly state: PaymentStatus["state"];
+      /** The `result` of a `refused` payment, or the `reason` of a `void` one. */
+      readonly reason?: string;
+    }
+  /** The log cannot report something. */
+  | {
+      /** The kind of entry. */
+      readonly type: "notice";
+      /** The explanation, in English. */
+      readonly message: string;
+    };
+
+export type Log = (entry: WalletLogEntry) => void;
+
+/**
+ * Returns the `log` option as a function that never throws and returns nothing, or undefined if it is not set. Some
+ * loggers return themselves, which must not be sent to a worker.
+ *
+ * @throws TypeError if the option is not a function.
+ */
+export function guardLog(log: Log | undefined): Log | undefined {
+  // `isDebug && console.log` must also work in production.
+  if (!log) return undefined;
+  if (typeof log !== "function")
+    throw new TypeError(`expected \`log\` to be a function such as console.log, got ${typeof log}`);
+  return (entry) => callListener(() => log(entry));
+}
