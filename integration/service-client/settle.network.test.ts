@@ -196,11 +196,31 @@ test("a malformed field other than the payee's address leaves the withdrawal ope
   expect(await settle(request, POLL)).toMatchObject({ status: "paid" });
 });
 
+test("an amount that a bug produced leaves the key usable, unless a cancellation is requested", async () => {
+  const [{ settle }, request] = [connect().withdrawals, order()];
+  const amounts = ["undefined MOB", "NaN MOB", "1e-7 MOB", "2 undefined", undefined, null, Number.NaN];
+  const faults: object[] = [...amounts, { value: Number.NaN, tokenId: 0n }].map((amount) => ({ amount }));
+  for (const fault of faults) await expect(settle({ ...request, ...fault }, POLL)).rejects.toThrow(TypeError);
+  const noToken: object = { amount: { value: 1n, tokenId: undefined } };
+  await expect(settle({ ...request, ...noToken }, POLL)).rejects.toMatchObject({ code: "InvalidRequest" });
+  expect(await settle(request, POLL)).toMatchObject({ status: "paid" });
+  for (const fault of faults)
+    expect(await settle({ ...request, ...fault }, CANCEL)).toMatchObject({ status: "conflict" });
+
+  const abandoned = order("NaN MOB");
+  expect(await settle(abandoned, CANCEL)).toMatchObject({ status: "cancelled" });
+  expect(await settle({ ...abandoned, amount: "2 MOB" }, POLL)).toMatchObject({ status: "cancelled" });
+  for (const fault of faults)
+    expect(await settle({ ...abandoned, ...fault }, CANCEL)).toMatchObject({ status: "cancelled" });
+  await expect(settle(order("1.5"), CANCEL)).rejects.toThrow(TypeError);
+});
+
 test("a programming error neither pays nor cancels", async () => {
   const { settle } = connect({ fetch: () => expect.unreachable(), maxRetries: 0 }).withdrawals;
   const faults: object[] = [
     { idempotency_key: "" },
     { amount: 2 },
+    { amount: undefined },
     { amount: "1.5" },
     { recipient_public_address: null },
     { tombstone_block: 9 },

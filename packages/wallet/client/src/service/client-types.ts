@@ -316,7 +316,8 @@ export interface ServiceClient {
      * @throws `LimitExceeded` if the payment would exceed the API key's daily limit.
      * @throws `PayeeNotAllowed` if the API key may not pay this address.
      * @throws `TypeError` if the request is incomplete, if `amount` has no token, as in `"1"`, or if a field could
-     * restrict the payment.
+     * restrict the payment. It is also thrown if a bug produced the amount, as in `"NaN MOB"` or `"1e-7 MOB"`, unless
+     * `cancel` is set.
      * @throws `Forbidden` if the API key lacks the scope.
      * @throws The signal's reason if `signal` aborts. The withdrawal can still be paid.
      * @example

@@ -5,6 +5,7 @@
  */
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { isKeyError, isUnset, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
+import { isAmountBug } from "./amount-bug.ts";
 import type { TransactionLog } from "./api-types.ts";
 import { requireKey, toAmountJson } from "./arguments.ts";
 import { findCancelRestriction } from "./cancel.ts";
@@ -118,6 +119,7 @@ class Withdrawal {
       );
     if (is_cancelled) return { status: "cancelled", reason };
     if (outcome !== "paid") return undefined;
+    if (isAmountBug(this.#request.amount)) return PAID_OTHER_TERMS;
     try {
       return await this.#pay();
     } catch (error) {
@@ -161,8 +163,7 @@ function requireSettleable(request: WithdrawalRequest, options: SettleOptions): 
   for (const name of ["account_id", "recipient_public_address"] as const)
     if (typeof request[name] !== "string")
       throw new TypeError(`expected ${name} to be a string: pass the withdrawal's whole stored request`);
-  if (!namesToken(request.amount))
-    throw new TypeError('expected amount to be a string such as "12.5 MOB", or a value with its token');
+  requireAmount(request.amount, options);
   rejectOptions(request, /^(cancel|signal|onRetry|pollInterval)$/, "pass it in the second argument");
   if (!options.cancel)
     rejectOptions(
@@ -194,9 +195,18 @@ function requireValueInRange({ amount }: WithdrawalRequest): void {
     throw new ServiceClientError("InvalidPayment", "the amount is negative or does not fit in 64 bits");
 }
 
+/** Rejects an amount without a token, and one that a bug produced unless the withdrawal is being cancelled. */
+function requireAmount(amount: unknown, { cancel }: SettleOptions): void {
+  if (isAmountBug(amount) ? cancel : namesToken(amount)) return;
+  const found = typeof amount === "string" ? `, got ${JSON.stringify(amount.slice(0, 50))}` : "";
+  throw new TypeError(
+    `expected amount to be a string such as "12.5 MOB", or an integer value with its token${found}: correct it, and call settle again with the same key`,
+  );
+}
+
 function namesToken(amount: unknown): boolean {
   if (typeof amount === "string") return /[a-z]/i.test(amount);
-  return typeof amount === "object" && amount !== null;
+  return typeof amount === "object";
 }
 
 function findToken({ amount }: WithdrawalRequest): string {
