@@ -21,14 +21,17 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
  * Opens the source that finds an account's outputs. It either scans the ledger or queries Fog.
  *
  * @throws The same RangeError as `AccountSource.lookAt`.
+ * @throws TypeError or RangeError if `gapLimit` is invalid.
  * @throws SdkError `StoredState`. With Fog, this can also be a FogError.
  * @throws SdkError `SpendKeyNeeded` if the account is view-only and the network does not serve blocks.
  */
 export function openSource(network: LedgerAccess | FogAccess, options: SourceOptions): AccountSource {
-  const { account, subaddresses, gapLimit, stored, firstBlock, issued, external } = options;
+  const { account, subaddresses, stored, firstBlock, issued, external } = options;
+  // JavaScript callers may omit an option with `null`.
+  const gapLimit = options.gapLimit ?? undefined;
   requireCompleteWrapper(network);
   const isFog = "openAccount" in network;
-  if (isFog && account instanceof AccountKey) return network.openAccount({ ...options, account });
+  if (isFog && account instanceof AccountKey) return network.openAccount({ ...options, account, gapLimit });
   const outputs = new WalletState(
     account,
     subaddresses,

@@ -54,8 +54,15 @@ export class SubaddressBook {
   #underived: IndexRange[] = [];
   #derivedRanges = 0;
 
-  /** @param known The value of `ranges` from an earlier session. */
+  /**
+   * @param known The value of `ranges` from an earlier session.
+   * @throws TypeError if `gapLimit` is not a bigint, or RangeError if it is negative.
+   */
   constructor(account: ViewAccountKey, gapLimit = GAP_LIMIT, known: readonly IndexRange[] = []) {
+    if (typeof gapLimit !== "bigint")
+      throw new TypeError(`expected gapLimit to be a bigint such as 100n, got ${typeof gapLimit}`);
+    if (gapLimit < 0n)
+      throw new RangeError(`expected gapLimit to be at least 0, got ${gapLimit}; pass 0n to disable it`);
     this.#account = account;
     this.#gapLimit = gapLimit;
     this.#table = SubaddressTable.ofAccount(account);
