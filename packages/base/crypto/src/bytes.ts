@@ -1,7 +1,26 @@
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { bytesToHex as nobleBytesToHex, hexToBytes as nobleHexToBytes } from "@noble/hashes/utils.js";
 import { CryptoError } from "./error.ts";
 
-export { concatBytes as concat } from "@noble/hashes/utils.js";
+/**
+ * Joins byte strings into a new array. Unlike noble's function, it accepts a Node.js `Buffer` from another realm.
+ *
+ * @throws TypeError if an argument is not a `Uint8Array`.
+ */
+export function concat(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
+  let length = 0;
+  for (let i = 0; i < parts.length; i++) {
+    const part = parts[i];
+    if (!isBytes(part)) throw new TypeError(`expected a Uint8Array, got ${typeof part}`);
+    length += part.length;
+  }
+  const joined = new Uint8Array(length);
+  for (let i = 0, offset = 0; i < parts.length; i++) {
+    joined.set(parts[i]!, offset);
+    offset += parts[i]!.length;
+  }
+  return joined;
+}
 
 const encoder = new TextEncoder();
 

@@ -1,3 +1,4 @@
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { stringify } from "smol-toml";
 import { type Document, refuseValue, UNREADABLE } from "./document.ts";
 
@@ -14,7 +15,7 @@ function plain(document: Document): unknown {
       [...(document as ReadonlyMap<string, Document>)].map(([name, value]) => [name, plain(value)]),
     );
   }
-  if (document instanceof Uint8Array) return [...document];
+  if (isBytes(document)) return [...document];
   if (Array.isArray(document)) return document.map(plain);
   return document;
 }

@@ -1,3 +1,4 @@
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { at, type Document, refuseValue } from "./document.ts";
 import { DocumentError } from "./error.ts";
 import { nearestNames } from "./nearest.ts";
@@ -22,7 +23,7 @@ function wrongType(wanted: string, value: Document | undefined): DocumentError {
 
 function describeActualType(value: Document): string {
   if (value === null) return ", not null";
-  if (value instanceof Uint8Array) return ", not a byte string";
+  if (isBytes(value)) return ", not a byte string";
   if (Array.isArray(value)) return ", not an array";
   if (value instanceof Map) return ", not a map";
   switch (typeof value) {
@@ -117,7 +118,7 @@ export function hexBytes(length: number): Shape<Uint8Array> {
 
 function fixedBytes(value: Document | undefined, length: number): Uint8Array {
   if (Array.isArray(value)) return bytesOf(value, length);
-  if (!(value instanceof Uint8Array)) throw refuseValue("must be a byte string or an array of bytes");
+  if (!isBytes(value)) throw refuseValue("must be a byte string or an array of bytes");
   if (value.length !== length) throw refuseValue(`must be ${length} bytes long, got ${value.length}`);
   return value;
 }

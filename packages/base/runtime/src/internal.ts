@@ -1,3 +1,4 @@
+export { isBytes, toPlainBytes } from "./bytes.ts";
 export { ContentPolicyError, compileWasm, explainBlockedRequest } from "./content-policy.ts";
 export { describeProgress, type Progress, ProgressMeter, toProgressJson } from "./progress-meter.ts";
 export {

@@ -1,4 +1,5 @@
 import { bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
+import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
 import { hmac } from "@noble/hashes/hmac.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { base64 } from "@scure/base";
@@ -25,7 +26,7 @@ export function authToken(secret: Uint8Array, username: string, unixSeconds: big
   }
   rejectColon(username);
   const signed = `${username}:${unixSeconds}`;
-  const mac = hmac(sha256, secret, utf8(signed)).subarray(0, MAC_LENGTH);
+  const mac = hmac(sha256, toPlainBytes(secret), utf8(signed)).subarray(0, MAC_LENGTH);
   return `${signed}:${bytesToHex(mac)}`;
 }
 

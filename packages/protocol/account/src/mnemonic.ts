@@ -1,4 +1,5 @@
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
+import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
 import { entropyToMnemonic, mnemonicToSeedSync, mnemonicToSeedWebcrypto } from "@scure/bip39";
 import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { AccountError } from "./error.ts";
@@ -37,7 +38,7 @@ export function mnemonicFromEntropy(entropy: Uint8Array): string {
       },
     );
   }
-  return entropyToMnemonic(entropy, wordlist);
+  return entropyToMnemonic(toPlainBytes(entropy), wordlist);
 }
 
 /** Returns the words in the 2,048-word BIP-39 list that start with `prefix`. Use it for autocompletion. */

@@ -1,3 +1,4 @@
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { type Document, refuseValue, UNREADABLE } from "../document.ts";
 
 /** The longest array of numbers to print on one line. Longer arrays get one element per line. */
@@ -13,7 +14,7 @@ export function formatJson(document: Document): string {
 
 function write(document: Document, indent: string): string {
   if (typeof document === "bigint") return document.toString();
-  if (document instanceof Uint8Array) return write([...document], indent);
+  if (isBytes(document)) return write([...document], indent);
   const inner = `${indent}  `;
   if (Array.isArray(document)) return writeArray(document, indent, inner);
   if (document instanceof Map) {

@@ -2,7 +2,9 @@ import { resolve } from "node:path";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import type { Environment } from "@mobilecoin-ts/ledger-store";
 import { CodedError } from "@mobilecoin-ts/runtime";
+import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { DirectoryLock } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
@@ -61,6 +63,7 @@ class LmdbStore implements Store {
   #opened: Promise<Opened> | undefined;
 
   constructor(directory: string) {
+    preventProxy(this, "LmdbStore");
     this.#directory = directory;
     this.#lock = new DirectoryLock(directory);
   }
@@ -170,5 +173,5 @@ class LmdbStore implements Store {
 
 /** Returns a plain `Uint8Array` view of a Node.js `Buffer`. */
 function plain(bytes: Uint8Array | undefined): Uint8Array | undefined {
-  return bytes && new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  return bytes && toPlainBytes(bytes);
 }

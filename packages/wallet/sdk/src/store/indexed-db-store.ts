@@ -1,5 +1,7 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "./store.ts";
 
 /** The version of the database schema: a single table keyed by record name. Records are versioned separately. */
@@ -42,6 +44,7 @@ class IndexedDbStore implements Store {
   readonly #pending = new Map<IDBTransaction, (error: unknown) => void>();
 
   constructor(name: string) {
+    preventProxy(this, "IndexedDbStore");
     this.#name = name;
   }
 
@@ -242,7 +245,7 @@ function readRecord(
   request.onsuccess = () => {
     const { result } = request;
     try {
-      use(result === undefined || result instanceof Uint8Array ? result : new Uint8Array(0));
+      use(result === undefined || isBytes(result) ? result : new Uint8Array(0));
     } catch (error) {
       giveUp(error);
     }

@@ -1,5 +1,6 @@
 import { bytesToHex, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { sha256 } from "@noble/hashes/sha2.js";
 import type { ContentPiece } from "./content-pieces.ts";
 import type { RecordCipher } from "./record-cipher.ts";
@@ -38,7 +39,7 @@ type Part = Uint8Array;
 export type Content = Uint8Array | readonly ContentPiece[];
 
 export function isLong(content: Content | undefined): boolean {
-  return content !== undefined && (!(content instanceof Uint8Array) || content.length > PART_LENGTH);
+  return content !== undefined && (!isBytes(content) || content.length > PART_LENGTH);
 }
 
 /** Returns whether a decrypted record may have parts in the store. */
@@ -86,10 +87,10 @@ export class RecordParts {
    * @param earlier The decrypted record that is being replaced.
    */
   async write(name: string, content: Content, earlier: Uint8Array | undefined): Promise<Uint8Array> {
-    if (content instanceof Uint8Array && !isLong(content)) return concat(Uint8Array.of(WHOLE), content);
+    if (isBytes(content) && !isLong(content)) return concat(Uint8Array.of(WHOLE), content);
     const known = new Map(partsOf(earlier).map((part) => [bytesToHex(part.subarray(ID_LENGTH)), part]));
     const parts: Part[] = [];
-    for (const piece of content instanceof Uint8Array ? cut(content) : content) {
+    for (const piece of isBytes(content) ? cut(content) : content) {
       const stored = piece.digest ?? this.#digests.get(piece);
       const same = stored && known.get(bytesToHex(stored));
       parts.push(same ?? (await this.#addNew(name, piece, known)));
