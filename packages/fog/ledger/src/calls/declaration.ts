@@ -44,7 +44,7 @@ export const outputCalls = {
 export const ledgerEnclave = defineEnclave({
   name: "fog-ledger",
   productId: 2,
-  securityVersion: 12,
+  securityVersion: 13,
   calls: {
     ...shardCalls,
     /** Store: allocates the key image map. Can be called only once. */

@@ -52,7 +52,7 @@ const lostRecordsCodec: Codec<LostRecords> = message<LostRecords>("LostRecords",
 export const viewEnclave = defineEnclave({
   name: "fog view",
   productId: 3,
-  securityVersion: 12,
+  securityVersion: 13,
   calls: {
     ...shardCalls,
     /** Store: allocates the record map. Can be called only once. */
