@@ -1,15 +1,10 @@
-import { generateKeyPairSync } from "node:crypto";
+import { generateKeyPairSync, sign } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { der, extension } from "@mobilecoin-ts/attestation/internal";
 import { encodePem } from "@mobilecoin-ts/crypto";
 import { afterAll, describe, expect, test } from "vitest";
-import {
-  AUTHORITY,
-  createParty,
-  issueCertificate,
-} from "../../../../packages/protocol/attestation/src/testing/x509-lab.ts";
 import { planAuthority } from "../commands/fog/setup/authority.ts";
 import { formatKey } from "../commands/fog/setup/certificates.ts";
 import { listSiteFiles } from "../commands/fog/site/site-files.ts";
@@ -18,13 +13,40 @@ import { readAuthoritySpki } from "./fog-authority.ts";
 import { describeFog } from "./trust-files.ts";
 
 const REPORT_URL = "fog://fog.example";
+const ED25519 = der.sequence(der.oid("1.3.101.112"));
+const AUTHORITY = extension("2.5.29.19", der.sequence(der.boolean(true)));
+
+type Party = ReturnType<typeof createParty>;
+
+function createParty(commonName: string) {
+  const { publicKey, privateKey } = generateKeyPairSync("ed25519");
+  return {
+    name: der.sequence(der.set(der.sequence(der.oid("2.5.4.3"), der.text(commonName)))),
+    spki: new Uint8Array(publicKey.export({ type: "spki", format: "der" })),
+    privateKey,
+  };
+}
+
+function issueCertificate(signer: Party, subject: Party, ...extensions: Uint8Array[]): Uint8Array {
+  const contents = der.sequence(
+    der.explicit(0, der.integer(2)),
+    der.integer(1),
+    ED25519,
+    signer.name,
+    der.sequence(der.time(new Date("2026-01-01")), der.time(new Date("2046-01-01"))),
+    subject.name,
+    subject.spki,
+    ...(extensions.length === 0 ? [] : [der.explicit(3, der.sequence(...extensions))]),
+  );
+  return der.sequence(contents, ED25519, der.bits(sign(null, contents, signer.privateKey)));
+}
 
 const authority = createParty("Root");
 const issuer = createParty("Intermediate");
 const stranger = createParty("Other");
 const root = issueCertificate(authority, authority, AUTHORITY);
 const intermediate = issueCertificate(authority, issuer, AUTHORITY);
-const leaf = issueCertificate(issuer, createParty("Report", generateKeyPairSync("ed25519")));
+const leaf = issueCertificate(issuer, createParty("Report"));
 const namesake = issueCertificate(authority, createParty("Root"));
 const otherRoot = issueCertificate(stranger, stranger, AUTHORITY);
 
