@@ -18,7 +18,17 @@ test.each([
 });
 
 test.each([
-  ...["two MOB", "0 MOB", "-1 MOB", "1,500 MOB", "12 BTC", "12 MOB please", "99999999 MOB", "1.5"],
+  ...[
+    "two MOB",
+    "0 MOB",
+    "-1 MOB",
+    "1,500 MOB",
+    "12 BTC",
+    "12 MOB please",
+    "12 MOB MOBILE",
+    "99999999 MOB",
+    "1.5",
+  ],
   { value: "-12", token_id: "0" },
   ...["0.0000000000001 MOB", "12.1234567890123 MOB", "0.00001234567890123 MOB", "1.0000000000000000001 MOB"],
 ])("a person may have mistyped %s", (amount) => {
