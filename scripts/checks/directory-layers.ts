@@ -39,7 +39,8 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["main.tsx", "worker.ts", "service-worker.ts"],
   ],
   "packages/wallet/sdk/src": [
-    ["error.ts", "package-copy.ts", "service-restrictions.ts"],
+    ["error.ts", "package-copy.ts", "prevent-proxy.ts", "service-restrictions.ts"],
+    ["token-id.ts"],
     ["store/", "signing/", "scan/"],
     ["account/subaddresses/"],
     ["account/outputs/"],

@@ -104,7 +104,7 @@ test.each([
   "5",
   { value: 5n },
   { value: "5" },
-  { value: 5n, tokenId: 1 },
+  { value: 5n, tokenId: "eUSD" },
   { value: 1.5, tokenId: 1n },
   { value: "", token_id: "1" },
   { value: "1.5", token_id: "1" },
@@ -200,4 +200,11 @@ describe("formatAmountParts", () => {
     vi.stubGlobal("Intl", undefined);
     expect(formatAmountParts(parseAmount("1040.5 MOB"), { locale: "de" }).number).toBe("1 040.5");
   });
+});
+
+test.each([1, "1"])("the amount functions read the token id %o", (tokenId) => {
+  expect(Reflect.apply(formatAmount, undefined, [{ value: 5n, tokenId }])).toBe("0.000005 eUSD");
+  expect(Reflect.apply(formatTokenAmount, undefined, [5n, tokenId])).toBe("0.000005 eUSD");
+  expect(Reflect.apply(parseAmount, undefined, ["2", tokenId])).toEqual({ value: 2_000_000n, tokenId: 1n });
+  expect(Reflect.apply(parseTokenAmount, undefined, ["2", tokenId])).toBe(2_000_000n);
 });

@@ -10,6 +10,7 @@ export { isDevnet } from "./network/is-devnet.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
 export { findNamedToken, parseAmount } from "./parse-amount.ts";
 export { decideOutcome, readStoredOutcome, type UnknownReason } from "./payments/key-outcome.ts";
+export { checkAction, checkCall } from "./payments/model/check-call.ts";
 export { isKeyError, readKeyRejection } from "./payments/model/key-errors.ts";
 export { createIdempotencyKey } from "./payments/model/random-key.ts";
 export { RunningCalls } from "./payments/submit/running-calls.ts";

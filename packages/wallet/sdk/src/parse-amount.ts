@@ -2,6 +2,7 @@ import { parseDecimal } from "@mobilecoin-ts/documents/internal";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "./error.ts";
 import type { Token } from "./network/network.ts";
+import { readTokenId } from "./token-id.ts";
 import {
   findToken,
   findUnit,
@@ -48,7 +49,7 @@ export function parseAmount(
 ): Amount {
   const [expected, network] =
     typeof tokenOrNetwork === "object" ? [undefined, tokenOrNetwork] : [tokenOrNetwork, undefined];
-  const tokenId = expected ?? findNamedToken(text, network);
+  const tokenId = expected === undefined ? findNamedToken(text, network) : readTokenId(expected);
   if (tokenId !== undefined) return { value: parseTokenAmount(text, tokenId, network), tokenId };
   throw new SdkError(
     "AmountFormat",
@@ -101,15 +102,16 @@ export function parseTokenAmount(
   },
 ): bigint {
   const formatError = (reason: string) => new SdkError("AmountFormat", `"${text.slice(0, 50)}" ${reason}`);
+  const id = readTokenId(tokenId);
   const { number, name } = splitAmount(text);
-  const unit = name === "" ? getDefaultUnit(tokenId) : findUnit(name, network);
+  const unit = name === "" ? getDefaultUnit(id) : findUnit(name, network);
   const match = NUMBER.exec(number.trimEnd());
   // A unit needs two letters or a space before it, so that `1e3` and `0x10` are not read as numbers with a unit.
   const hasUnit = /^$|^\p{L}{2}/u.test(name) || number.endsWith(" ");
   if (match === null || !hasUnit)
     throw formatError(explainNumber(hasUnit ? number.trimEnd() : number + name));
-  const { symbol } = findToken(tokenId, network) ?? getDefaultUnit(tokenId);
-  if (unit?.id !== tokenId) throw formatError(`is not in ${symbol}; enter the amount in ${symbol}`);
+  const { symbol } = findToken(id, network) ?? getDefaultUnit(id);
+  if (unit?.id !== id) throw formatError(`is not in ${symbol}; enter the amount in ${symbol}`);
   const [, whole = "", fraction = ""] = match;
   const value = parseDecimal({ whole: whole.replaceAll(" ", ""), fraction }, unit);
   if (value === undefined) {

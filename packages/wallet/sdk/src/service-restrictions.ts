@@ -171,7 +171,8 @@ function resemblesDryRun(name: string): boolean {
   return hasWord(name, CONDITION_WORDS) || isTypo(normalize(name), "dryrun");
 }
 
-function resemblesFeeLimit(name: string): boolean {
+/** Returns whether a name may have been meant as a limit on the fee. */
+export function resemblesFeeLimit(name: string): boolean {
   if (RESTRICTIONS.get("maxfee")?.some((synonym) => isTypo(normalize(name), synonym))) return true;
   return hasWord(name, "max|maximum|limits?|cap") && hasWord(name, "fees?|cost|total");
 }
@@ -197,7 +198,7 @@ export function findIntended(name: string, known: ReadonlyMap<string, string>): 
 }
 
 /** Returns whether two names differ in one place, by one character, by a swap or, if they are long, by two characters. */
-function isTypo(a: string, b: string): boolean {
+export function isTypo(a: string, b: string): boolean {
   const [shorter, longer] = [Math.min(a.length, b.length), Math.max(a.length, b.length)];
   let shared = 0;
   while (shared < shorter && a[shared] === b[shared]) shared++;

@@ -461,3 +461,80 @@ test("a stored key is loading until the store shows whether it has a payment", a
   expect(mount(() => usePayment(undefined, { idempotencyKey: "sent" })).now.isLoading).toBe(true);
   expect(mount(() => usePayment(wallet)).now.isLoading).toBe(false);
 });
+
+test("pay uses its caller's key, so a repeated order is paid once", async () => {
+  const app = await mountApp();
+  for (const idempotencyKey of ["order-1", "order-2", "order-1"]) {
+    app.now.send.pay(invoice, { idempotencyKey });
+    await poll(() => [app.now.send.status, app.now.send.payment?.id]).toEqual(["paid", idempotencyKey]);
+  }
+  expect(await countPayments()).toBe(2n);
+});
+
+test("pay and review refuse a key that differs from the hook's own", async () => {
+  const app = await mountApp("order-1");
+  for (const name of ["pay", "review"] as const) {
+    app.now.send[name](invoice, { idempotencyKey: "order-2" });
+    await poll(() => app.now.send.error?.message).toContain("differs from the hook's own");
+    app.now.send.dismiss();
+    await poll(() => app.now.send.error).toBeUndefined();
+  }
+  expect(ledger.proposed).toEqual([]);
+  const row = { ...invoice, idempotencyKey: "order-1" };
+  app.now.send.pay(row);
+  await poll(() => app.now.send.status).toBe("paid");
+});
+
+test("pay and confirm refuse another key while a payment can still land", async () => {
+  const app = await mountApp();
+  const other = mount(() => usePayment(app.now.wallet));
+  other.now.review(invoice, { idempotencyKey: "order-3" });
+  await poll(() => other.now.quote).toBeDefined();
+  ledger.fate = "forgotten";
+  app.now.send.pay(invoice, { idempotencyKey: "order-1" });
+  app.now.send.pay(invoice, { idempotencyKey: "order-2" });
+  other.now.confirm();
+  await poll(() => app.now.send.error?.message).toContain("can still land");
+  await poll(() => other.now.error?.message).toContain("can still land");
+  await poll(() => app.now.wallet?.openPayments.map(({ id }) => id)).toEqual(["order-1"]);
+});
+
+test("a key that another device used for other terms is never unpaid, and does not block the next key", async () => {
+  await using first = await open(mnemonic);
+  await (await first.pay(invoice, { idempotencyKey: "order-1" })).confirmed();
+  switchDevice();
+  const app = await mountApp();
+  app.now.send.pay({ ...invoice, amount: "2 MOB" }, { idempotencyKey: "order-1" });
+  await poll(() => app.now.send).toMatchObject({
+    status: "unknown",
+    error: { code: "IdempotencyKeyReused" },
+  });
+  app.now.send.pay(invoice, { idempotencyKey: "order-2" });
+  await poll(() => app.now.send).toMatchObject({ status: "paid", error: undefined });
+});
+
+test("the hook reports misplaced arguments, and starts no payment", async () => {
+  await using wallet = await open(mnemonic);
+  const callHook = (hookOptions: unknown) =>
+    mount((): ReturnType<typeof usePayment> => Reflect.apply(usePayment, undefined, [wallet, hookOptions]));
+  const mistakes = [
+    ["pay", {}, [invoice, "order-1"]],
+    ["pay", {}, [{ ...invoice, idempotencyKey: "order-1" }]],
+    ["pay", "order-1", [invoice]],
+    ["review", { idempotency_key: "order-1" }, [invoice]],
+    ["review", {}, [invoice, { max_fee: 1n }]],
+    ["retry", {}, [{ maxFee: 1n }]],
+  ] as const;
+  for (const [name, hookOptions, args] of mistakes) {
+    const hook = callHook(hookOptions);
+    Reflect.apply(hook.now[name], undefined, args);
+    await poll(() => hook.now).toMatchObject({ status: "idle", error: { data: { outcome: "unknown" } } });
+  }
+  const hook = callHook(null);
+  hook.now.review(invoice);
+  await poll(() => hook.now.quote).toBeDefined();
+  Reflect.apply(hook.now.confirm, undefined, [{ idempotencyKey: "order-1" }]);
+  await poll(() => hook.now.error?.message).toContain("confirm()");
+  await expect(Reflect.apply(hook.now.cancel, undefined, [{ maxFee: 1n }])).rejects.toThrow("cancel()");
+  expect(ledger.proposed).toEqual([]);
+});

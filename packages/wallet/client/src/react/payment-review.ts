@@ -1,4 +1,5 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+import { checkAction, checkCall } from "@mobilecoin-ts/sdk/internal/values";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
@@ -7,7 +8,7 @@ import type { CallArguments, PaymentCheck } from "./payment-call.ts";
 import { addShortfallAdvice } from "./shortfall-advice.ts";
 import { getFeed } from "./wallet-feed.ts";
 
-type Pay = (to: Payee | readonly Payee[], options?: Omit<PayOptions, "idempotencyKey">) => void;
+type Pay = (to: Payee | readonly Payee[], options?: PayOptions) => void;
 
 /** Starts a payment. If its funds are spread over too many outputs, it sends up to `merges` merges and retries. */
 export type PayReviewed = (
@@ -23,6 +24,8 @@ interface Sender {
   readonly pay: PayReviewed;
   /** The key that `pay` would use, unless it would create one. */
   readonly nextKey: string | undefined;
+  /** Returns an error if a call cannot use the key that its caller passed. */
+  findKeyConflict(key: string | undefined): Error | undefined;
   /** Returns the arguments of the current key's saved call, and a function that pays under that key. */
   readSaved(): Promise<CallArguments & { readonly pay: PayReviewed }>;
 }
@@ -30,6 +33,15 @@ interface Sender {
 /** Returns whether a payment may merge. A merge spends any output, pays the change subaddress and skips `authorize`. */
 function allowsMerges({ from, changeTo, inputs, maxInputValue, authorize }: PayOptions = {}): boolean {
   return [from, changeTo, inputs, maxInputValue, authorize].every((option) => option === undefined);
+}
+
+function copyPayee({ to, amount, tokenId, paymentRequestId }: Payee): Payee {
+  return {
+    to,
+    ...(amount !== undefined && { amount }),
+    ...(tokenId !== undefined && { tokenId }),
+    ...(paymentRequestId !== undefined && { paymentRequestId }),
+  };
 }
 
 function isHeld(error: Error): boolean {
@@ -69,6 +81,8 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   /** Repeats a quote that needs the change of a pending payment. */
   #requote: (() => void) | undefined;
   #watch: Watch | undefined;
+  /** The component's latest argument to `usePayment`, which is checked together with each call. */
+  hookOptions: unknown;
 
   constructor(wallet: PageWallet, sender: Sender, check: PaymentCheck) {
     super(NO_REVIEW);
@@ -77,15 +91,48 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     this.#sender = sender;
   }
 
-  readonly review = (to?: Parameters<Pay>[0], { ...options }: Parameters<Pay>[1] = {}): void => {
+  readonly review = (...[to, ...rest]: Partial<Parameters<Pay>>): void => {
     this.dismiss();
     this.#isForSaved = to === undefined;
+    const call = this.#checkCall([to === undefined ? [] : to, ...rest]);
+    if (call === undefined) return;
     this.update({ isReviewing: true });
-    if (to === undefined) return void this.#reviewSaved(options);
-    // The copies keep later edits of a form's objects from changing what `confirm` pays.
-    const payees = [to].flat().map((payee) => ({ ...payee }));
-    this.#quote(this.#sender.pay, payees, options);
+    if (to === undefined) void this.#reviewSaved(call.options);
+    else this.#quote(this.#sender.pay, call.payees, call.options);
   };
+
+  /** Returns a copy of a call's arguments. If they are misplaced, it reports the error and returns undefined. */
+  #checkCall(args: Parameters<Pay>): { readonly payees: Payee[]; readonly options: PayOptions } | undefined {
+    return this.#reportError(() => {
+      const [to, options = {}] = checkCall("pay", args, { hookOptions: this.hookOptions });
+      this.#requireUsableKey(options);
+      // The copies keep later edits of a form's objects from changing what `confirm` pays.
+      return { payees: [to].flat().map(copyPayee), options };
+    });
+  }
+
+  #requireUsableKey({ idempotencyKey }: PayOptions): void {
+    const conflict = this.#sender.findKeyConflict(idempotencyKey);
+    if (conflict !== undefined) throw conflict;
+  }
+
+  /** Runs an action that takes no arguments. If it was given a key or a limit, this reports an error instead. */
+  runAction(name: string, args: readonly unknown[], action: () => void): void {
+    this.#reportError(() => {
+      checkAction(name, args);
+      action();
+    });
+  }
+
+  #reportError<Result>(task: () => Result): Result | undefined {
+    try {
+      return task();
+    } catch (error) {
+      this.dismiss();
+      this.update({ error: toError(error) });
+      return undefined;
+    }
+  }
 
   async #reviewSaved(overrides: Parameters<Pay>[1]): Promise<void> {
     const generation = this.#generation;
@@ -135,7 +182,11 @@ export class PaymentReview extends ExternalStore<ReviewState> {
         const merges = allowsMerges(options) ? quoted.merges : 0;
         const total = allowsMerges(options) ? quoted.total : amount + fee;
         const inToken = (value: bigint) => ({ value, tokenId });
-        this.#reviewed = () => pay(payees, { ...options, maxFee: inToken(fee) }, merges, this.#check);
+        this.#reviewed = () => {
+          // Another component may have started a payment since the review.
+          this.#requireUsableKey(options ?? {});
+          pay(payees, { ...options, maxFee: inToken(fee) }, merges, this.#check);
+        };
         const quote = { amount: inToken(amount), fee: inToken(total - amount), total: inToken(total) };
         this.update({ ...NO_REVIEW, quote, quotedCall: { read: async () => call, warning } });
       },
@@ -150,16 +201,17 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     );
   }
 
-  readonly confirm = (): void => {
+  readonly confirm = (...args: readonly unknown[]): void => {
     const reviewed = this.#reviewed;
     if (reviewed === undefined) return;
     this.dismiss();
-    reviewed();
+    this.runAction("confirm", args, reviewed);
   };
 
-  readonly pay: Pay = (to, options) => {
+  readonly pay: Pay = (...args) => {
     this.dismiss();
-    this.#sender.pay(to, options, 0, this.#check);
+    const call = this.#checkCall(args);
+    if (call !== undefined) this.#sender.pay(call.payees, call.options, 0, this.#check);
   };
 
   readonly dismiss = (): void => {

@@ -103,10 +103,15 @@ export function useRequest(wallet: PageWallet | undefined, options: RequestMessa
     pay: _pay,
     reset: _reset,
     ...flow
-  } = useCheckedPayment(idempotencyKey === undefined ? undefined : wallet, idempotencyKey, requireUnpaid, {
-    code: message.request,
-    state: classifyRequest(result),
-  });
+  } = useCheckedPayment(
+    idempotencyKey === undefined ? undefined : wallet,
+    { idempotencyKey },
+    requireUnpaid,
+    {
+      code: message.request,
+      state: classifyRequest(result),
+    },
+  );
   if (result === undefined) return { status: "checking", error };
   if (result.state === "invalid") return { status: "invalid", why: result.why, error };
   const { state: status, amount, paid, note } = result;

@@ -3,6 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
+import { readTokenId } from "../token-id.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { type ActivityEntry, activityOf } from "./activity.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
@@ -137,7 +138,7 @@ export class Snapshot {
    * ```
    */
   balance(tokenId = 0n): Balance {
-    return this.balances.get(tokenId) ?? NO_BALANCE;
+    return this.balances.get(readTokenId(tokenId)) ?? NO_BALANCE;
   }
 
   /**
@@ -156,7 +157,7 @@ export class Snapshot {
    * ```
    */
   amounts(tokenId = 0n): Readonly<Record<keyof Balance, Amount>> {
-    return attachToken(this.balance(tokenId), tokenId);
+    return attachToken(this.balance(tokenId), readTokenId(tokenId));
   }
 
   /**

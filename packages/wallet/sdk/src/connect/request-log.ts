@@ -1,21 +1,20 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { systemClock } from "@mobilecoin-ts/runtime";
-import type { Log } from "../wallet/log-entry.ts";
-import type { ServiceName } from "./service-error.ts";
+import type { RequestEntry, RequestListener } from "../network/request-entry.ts";
 import type { ServiceTransport } from "./service-transport.ts";
 
 /** Reports a connection's requests to the logs of the wallets that use it. */
 export class RequestLog {
-  readonly #logs = new Set<Log>();
+  readonly #logs = new Set<RequestListener>();
 
   /** Calls `log`, which must not throw, after each request. Returns an unsubscribe function. */
-  readonly watch = (log: Log): (() => void) => {
+  readonly watch = (log: RequestListener): (() => void) => {
     this.#logs.add(log);
     return () => this.#logs.delete(log);
   };
 
   /** Returns a transport that reports each of its calls. */
-  wrap(service: ServiceName | "fogReport", transport: ServiceTransport): ServiceTransport {
+  wrap(service: RequestEntry["service"], transport: ServiceTransport): ServiceTransport {
     return {
       ...transport,
       unary: async (method, ...call) => {

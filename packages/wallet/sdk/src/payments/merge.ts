@@ -152,7 +152,7 @@ interface MergeOptions {
  * merge fee exceeds the value that merging adds.
  */
 export function planMerge(core: PaymentContext, goal: MergeGoal, options: MergeOptions) {
-  const { outputs = 1 } = goal;
+  const outputs = goal.outputs ?? 1;
   if (!(outputs >= 1))
     throw new SdkError("InvalidPayment", `expected outputs to be at least 1, got ${outputs}`);
   const { value: amount, tokenId } = amountWithToken(core.network, goal.amount, goal.tokenId);
@@ -169,7 +169,9 @@ export function planMerge(core: PaymentContext, goal: MergeGoal, options: MergeO
     const unused = new Set(planner.listUnused(tokenId));
     const listValues = (group: readonly WalletTxOut[]) => group.map(({ amount: { value } }) => value);
     const plans = [largest.filter((output) => unused.has(output)), largest].flatMap((group) => {
-      const plan = planMerges(listValues(group), amount + fee, conditions, { maxInputs: goal.outputs });
+      const plan = planMerges(listValues(group), amount + fee, conditions, {
+        maxInputs: goal.outputs ?? undefined,
+      });
       return plan === undefined ? [] : [{ stepsLeft: plan.merges, inputs: group.slice(0, plan.inputs) }];
     });
     const fewest = Math.min(...plans.map(({ stepsLeft }) => stepsLeft));

@@ -21,6 +21,7 @@ import {
   requireSameTerms,
   requireSendable,
 } from "./journal/state.ts";
+import { readValue } from "./model/arguments.ts";
 import {
   beingCancelled,
   keyCancelled,
@@ -428,9 +429,10 @@ export class Pipeline {
   /**
    * Returns the record of a payment that is paid or can be submitted.
    *
-   * @throws SdkError `UnknownPayment`, `InvalidPayment`, `OutputReserved` or `OutcomeUnknown`.
+   * @throws SdkError `UnknownPayment`, `InvalidPayment`, `OutputReserved`, `FeeTooHigh` or `OutcomeUnknown`.
    */
-  async #readSendable(id: string, { attempt: attemptId, signal }: SubmitOptions): Promise<PaymentRecord> {
+  async #readSendable(id: string, options: SubmitOptions): Promise<PaymentRecord> {
+    const { attempt: attemptId, signal } = options;
     // A running submission reads the record itself, so that a rejection in another process does not end it.
     const tracked = attemptId === undefined && this.tracker.find(id) ? this.journal.open.get(id) : undefined;
     let stored = tracked ?? (await this.journal.read(id));
@@ -445,6 +447,9 @@ export class Pipeline {
       if (await this.planner.spendsReserved(stored, attemptId)) throw outputReserved();
     }
     if (attemptId !== undefined) requireSendable(stored, attemptId);
+    const attempt = stored.attempts.findLast((other) => other.id === (attemptId ?? other.id));
+    const maxFee = readValue(this.#options.network, options.maxFee, stored.terms.tokenId, "maxFee");
+    requireAcceptableFee(attempt?.built.fee ?? 0n, { maxFee });
     return stored;
   }
 

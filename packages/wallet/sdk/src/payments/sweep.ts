@@ -56,9 +56,6 @@ export interface SweepContext extends PaymentContext {
   readonly requireVerified: (tokenId: bigint) => void;
 }
 
-/** The options of `pay` that would restrict or change a sweep's funds. Ignoring one could move more than intended. */
-const UNSUPPORTED = ["amount", "from", "inputs", "maxInputValue", "changeTo", "fee", "authorize"];
-
 /** Implements `OpenWallet.sweep`. Sweeps run one at a time, so that two of them never count the same funds. */
 export class Sweeps {
   readonly #core: SweepContext;
@@ -108,11 +105,6 @@ class Sweep {
 
   /** @throws SdkError `InvalidPayment`; AccountError if a code cannot be decoded. */
   constructor(core: SweepContext, to: PublicAddress | string, options: SweepOptions) {
-    const unsupported = UNSUPPORTED.find((name) => Reflect.get(options, name) !== undefined);
-    if (unsupported !== undefined) {
-      const problem = `a sweep spends from the whole account at the network's fee, so it does not accept \`${unsupported}\``;
-      throw new SdkError("InvalidPayment", `${problem}; use \`pay\` instead`);
-    }
     if (typeof to === "string" && readTarget(to).value !== undefined)
       throw new SdkError(
         "InvalidPayment",

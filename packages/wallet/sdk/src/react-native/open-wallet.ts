@@ -6,6 +6,7 @@ import type { NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
+import { checkOpenOptions } from "../wallet/check-open-options.ts";
 import { guardLog } from "../wallet/log-entry.ts";
 import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
 import type { ReceivedState } from "../worker/served-wallet.ts";
@@ -147,9 +148,15 @@ export async function updateNetworkOn(
 
 export async function openWalletOn(
   platform: Platform,
-  { store: given = memoryStore(), engine: kind, onRestart, ...options }: NativeWalletOptions,
+  unchecked: NativeWalletOptions,
   clock: Clock = systemClock,
 ): Promise<NativeWallet> {
+  const {
+    store: given = memoryStore(),
+    engine: kind,
+    onRestart,
+    ...options
+  } = checkOpenOptions(unchecked, "native");
   // Without a copy, a restart would open a different, public account if the caller had erased its keys.
   const wanted = copyData({
     ...options,

@@ -42,14 +42,16 @@ export async function signOffer(
   const account = requireSpendKey(keys);
   const state = await stateForRings(network, source.outputs.blockCount);
   pipeline.planner.consensusHeight = state.blockCount;
+  const fee = minimumFeeOf(state, give.tokenId);
+  // This throws for a token that the network lacks. No taker could accept the offer, which would only reserve funds.
+  minimumFeeOf(state, want.tokenId);
   const output = free
     .filter(({ amount }) => amount.value >= give.value)
     .reduce<WalletTxOut | undefined>(
       (least, one) => (least === undefined || one.amount.value < least.amount.value ? one : least),
       undefined,
     );
-  if (output === undefined)
-    throw noSingleOutput(free, give, minimumFeeOf(state, give.tokenId), state.txOutCount);
+  if (output === undefined) throw noSingleOutput(free, give, fee, state.txOutCount);
   const reserved = reservedSubaddresses(account);
   const tombstoneBlock = state.blockCount + tombstoneDistance;
   const recipients = [payTo, account.defaultSubaddress];

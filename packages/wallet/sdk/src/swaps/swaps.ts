@@ -13,11 +13,13 @@ import {
   readValue,
   requireFitsOutput,
 } from "../payments/model/arguments.ts";
+import { checkCall } from "../payments/model/check-call.ts";
 import type { FeeOptions, WaitOptions } from "../payments/model/prepared-payment.ts";
 import { idOfSpending } from "../payments/model/terms.ts";
 import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import { historyMemos, sweepIntent } from "../payments/plan/intent.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { deriveLegacySwapId } from "./legacy-swaps.ts";
@@ -79,6 +81,7 @@ export class Swaps {
   constructor(core: PaymentContext, earmarks: GiftsAndOffers) {
     this.#core = core;
     this.#earmarks = earmarks;
+    preventProxy(this, "Swaps");
   }
 
   /**
@@ -120,14 +123,14 @@ export class Swaps {
    * The wallet does not publish the offer: the caller delivers its bytes to the counterparty. They include the
    * membership proofs that the Android and iOS SDKs need.
    *
-   * An offer reserves a whole output, which can be worth more than `offerAmount`. The wallet does not check that the
-   * network supports the requested token.
+   * An offer reserves a whole output, which can be worth more than `offerAmount`.
    *
    * @param offerAmount The amount that the account gives.
    * @param requestAmount The amount that the account receives, in a different token.
    * @param options The expiry, the receiving address, and whether partial fills are allowed.
    * @returns The offer. Anyone who has its bytes can accept it.
    * @throws `InvalidPayment` if an amount or `minFill` is invalid, or both amounts are in the same token.
+   * @throws `UnknownToken` if the network does not support one of the tokens.
    * @throws `InsufficientFunds` if the spendable balance does not cover the offered amount.
    * @throws `WouldNeedDefragmentation` if no single output covers the offered amount. Call `wallet.merge` with
    * `outputs: 1`.
@@ -142,11 +145,9 @@ export class Swaps {
    * const { bytes } = await wallet.swaps.offer("100 MOB", "25 eUSD");
    * ```
    */
-  async offer(
-    offerAmount: AmountLike,
-    requestAmount: AmountLike,
-    options: OfferOptions = {},
-  ): Promise<SwapOffer> {
+  offer(offerAmount: AmountLike, requestAmount: AmountLike, options?: OfferOptions): Promise<SwapOffer>;
+  async offer(...args: Parameters<Swaps["offer"]>): Promise<SwapOffer> {
+    const [offerAmount, requestAmount, options = {}] = checkCall("swaps.offer", args);
     const [give, want] = [
       positiveAmount(this.#core.network, offerAmount),
       positiveAmount(this.#core.network, requestAmount),
@@ -208,7 +209,9 @@ export class Swaps {
    * await wallet.swaps.reserve(offerBytes);
    * ```
    */
-  async reserve(offer: SwapOffer | Uint8Array): Promise<void> {
+  reserve(offer: SwapOffer | Uint8Array): Promise<void>;
+  async reserve(...args: Parameters<Swaps["reserve"]>): Promise<void> {
+    const [offer] = checkCall("swaps.reserve", args);
     const restored = readOffer(bytesOf(offer));
     const { source, sync, pipeline } = this.#core;
     await sync();
@@ -292,14 +295,16 @@ export class Swaps {
    * await swap.confirmed();
    * ```
    */
-  async accept(
+  accept(
     offer: SwapOffer | Uint8Array,
-    options: FeeOptions &
+    options?: FeeOptions &
       WaitOptions & {
         /** The amount to take from an offer that allows partial fills. Defaults to the full amount. */
         readonly fill?: AmountLike;
-      } = {},
-  ): Promise<Payment> {
+      },
+  ): Promise<Payment>;
+  async accept(...args: Parameters<Swaps["accept"]>): Promise<Payment> {
+    const [offer, options = {}] = checkCall("swaps.accept", args);
     const id = () => this.paymentId(offer, "swap", options);
     return this.#core.spend({ id, signal: options.signal }, () => this.#accept(offer, options));
   }
@@ -313,6 +318,7 @@ export class Swaps {
     const terms = termsOf(taken, fill);
     const feeLimit = readValue(this.#core.network, maxFee, terms.gives.tokenId, "maxFee");
     const { sync, pay, pipeline } = this.#core;
+    pipeline.requireSigner("accept an offer");
     await sync();
     const intent = { ...acceptanceIntent(taken, terms, fill), maxFee: feeLimit };
     const stored = (await pipeline.journal.find(intent.id))?.state.kind;
@@ -355,7 +361,9 @@ export class Swaps {
    * for (const offer of await wallet.swaps.list()) await wallet.swaps.cancel(offer);
    * ```
    */
-  async cancel(offer: SwapOffer | Uint8Array, options: FeeOptions & WaitOptions = {}): Promise<Payment> {
+  cancel(offer: SwapOffer | Uint8Array, options?: FeeOptions & WaitOptions): Promise<Payment>;
+  async cancel(...args: Parameters<Swaps["cancel"]>): Promise<Payment> {
+    const [offer, options = {}] = checkCall("swaps.cancel", args);
     const id = () => this.paymentId(offer, "cancelSwap");
     return this.#core.spend({ id, signal: options.signal }, () => this.#cancel(offer, options));
   }

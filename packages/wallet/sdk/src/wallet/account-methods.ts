@@ -24,6 +24,7 @@ import { preventProxy } from "../prevent-proxy.ts";
 import type { ScannedBlock } from "../scan/scanned-block.ts";
 import { viewKeyOf } from "../signing/account-keys.ts";
 import { proveReserve } from "../swaps/reserve-proof.ts";
+import { readTokenId } from "../token-id.ts";
 import { type EventOptions, eventStream } from "./event-stream.ts";
 import type { WalletWatcher } from "./payment-feed.ts";
 import { readSyncedAmounts } from "./synced-amounts.ts";
@@ -218,6 +219,7 @@ export abstract class AccountMethods {
    *
    * @param tokenId The token. Defaults to 0 (MOB).
    * @returns The `total`, `spendable` and `unverified` amounts, as from `snapshot.amounts`.
+   * @throws `InvalidPayment` if `tokenId` is not a token id.
    * @throws `ServiceUnavailable` if the wallet's ledger or Fog service has no blocks yet.
    * @throws Any error from `sync`. `wallet.snapshot` still has the last known balance.
    * @example
@@ -231,10 +233,9 @@ export abstract class AccountMethods {
    * ```
    */
   async balance(tokenId?: bigint): Promise<Readonly<Record<keyof Balance, Amount>>> {
-    // This rejects an invalid id before any request is sent.
-    this.snapshot.balance(tokenId);
+    const id = readTokenId(tokenId);
     if (!(await this.#core.background.confirmCurrent())) await this.sync();
-    return readSyncedAmounts(this.snapshot, tokenId);
+    return readSyncedAmounts(this.snapshot, id);
   }
 
   /**

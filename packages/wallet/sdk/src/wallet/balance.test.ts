@@ -146,6 +146,6 @@ test("does not report zero for a ledger that has no blocks yet", async () => {
 
 test.each(KINDS)("a $kind wallet rejects an invalid token id before it syncs", async ({ open }) => {
   await using wallet = await open();
-  await expect(wallet.balance(-1n)).rejects.toThrow();
+  await expect(wallet.balance(-1n)).rejects.toMatchObject({ code: "InvalidPayment" });
   expect(wallet.blockCount).toBe(0n);
 });

@@ -1,4 +1,4 @@
-import type { ServiceName } from "../connect/service-error.ts";
+import type { RequestEntry } from "../network/request-entry.ts";
 import { callListener } from "../payments/call-listener.ts";
 import type { PaymentPurpose } from "../payments/model/terms.ts";
 import type { PaymentStatus } from "../payments/status.ts";
@@ -8,19 +8,7 @@ import type { PaymentStatus } from "../payments/status.ts";
  * or an error message.
  */
 export type WalletLogEntry =
-  /** A request to a server has finished. Each retry is a separate request. */
-  | {
-      /** The kind of entry. */
-      readonly type: "request";
-      /** The service that received the request. */
-      readonly service: ServiceName | "fogReport";
-      /** The name of the gRPC method, such as `Query`. */
-      readonly method: string;
-      /** The time until the response or the failure, in whole milliseconds. */
-      readonly durationMs: number;
-      /** `ok` if the server responded, or else the name of a gRPC status, such as `Unavailable`. */
-      readonly result: string;
-    }
+  | RequestEntry
   /** A payment's state has changed. */
   | {
       /** The kind of entry. */

@@ -6,6 +6,7 @@ import {
   viewKeysFileOf,
 } from "../offline/offline-signer.ts";
 import { acceptSigned, prepareUnsigned, requestKeyImages } from "../offline/offline-signing.ts";
+import { checkCall } from "../payments/model/check-call.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { Intent } from "../payments/plan/intent.ts";
@@ -52,7 +53,9 @@ export abstract class OfflineMethods extends JournalMethods {
    * const request = await payment.signingRequest(); // Take this JSON file to the signer.
    * ```
    */
-  async prepareUnsigned(to: Payee | readonly Payee[], options: UnsignedOptions = {}): Promise<Payment> {
+  prepareUnsigned(to: Payee | readonly Payee[], options?: UnsignedOptions): Promise<Payment>;
+  async prepareUnsigned(...args: Parameters<OfflineMethods["prepareUnsigned"]>): Promise<Payment> {
+    const [to, options = {}] = checkCall("prepareUnsigned", args);
     const {
       context,
       options: { spendsUnverified },

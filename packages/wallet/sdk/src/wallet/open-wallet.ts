@@ -14,6 +14,7 @@ import { isMemoryStore, memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
 import { accountKeysOf, type WalletAccount } from "./account.ts";
+import { checkOpenOptions, requireAppliedIndex } from "./check-open-options.ts";
 import { guardLog, type WalletLogEntry } from "./log-entry.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
 import { restoreWallet } from "./restore-wallet.ts";
@@ -140,7 +141,8 @@ export interface OpenWalletOptions {
  * @throws `StoreUnavailable` if the store cannot be opened or read.
  * @throws `StoreDamaged` if the store has a corrupt record that cannot be rebuilt from the network.
  * @throws `StoreTooNew` if a newer version of the SDK wrote the store.
- * @throws `TypeError` if a key, connection or signer comes from another copy of the SDK.
+ * @throws `TypeError` if an option has the wrong type, `accountIndex` is outside `account`, or a key, connection or
+ * signer comes from another copy of the SDK.
  * @throws Any error from connecting to `network` with the options in `connect`.
  * @example
  * ```ts
@@ -155,7 +157,7 @@ export interface OpenWalletOptions {
  * ```
  */
 export async function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
-  const { account, network, signer } = options;
+  const { account, network, signer } = checkOpenOptions(options, "direct");
   requireSameCopy({ account, network, signer });
   return openWalletWith(options, new EventHub());
 }
@@ -164,7 +166,9 @@ export async function openWallet(options: OpenWalletOptions): Promise<OpenWallet
  * Opens a wallet like `openWallet`, and publishes its events to `events`, so that the caller can observe changes
  * without polling.
  */
-export async function openWalletWith(options: OpenWalletOptions, events: EventHub): Promise<OpenWallet> {
+export async function openWalletWith(given: OpenWalletOptions, events: EventHub): Promise<OpenWallet> {
+  const options = checkOpenOptions(given, "direct");
+  requireAppliedIndex(options);
   const { network, store = memoryStore(), subaddresses = [], gapLimit } = options;
   const { history = "full" } = options;
   if (history !== "full" && history !== "paged") {

@@ -6,11 +6,13 @@ import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import type { AccountSource, SyncOptions } from "../account/account-source.ts";
 import { type ActivityEntry, activityOf } from "../account/activity.ts";
 import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { type Snapshot, takeSnapshot } from "../account/snapshot.ts";
 import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { requireSameCopy } from "../package-copy.ts";
 import { findOutcome } from "../payments/journal/state.ts";
 import { amountWithToken, readValue } from "../payments/model/arguments.ts";
+import { checkCall } from "../payments/model/check-call.ts";
 import { attachOutcome } from "../payments/model/outcome.ts";
 import type {
   PaymentOptions,
@@ -22,9 +24,12 @@ import { Pipeline } from "../payments/pipeline.ts";
 import { historyMemos, type Intent } from "../payments/plan/intent.ts";
 import { blockIndexOf, requireAccepted } from "../payments/submit/result.ts";
 import type { Submission } from "../payments/submit/submission.ts";
+import { preventProxy } from "../prevent-proxy.ts";
 import { localSigner } from "../signing/transaction-signer.ts";
 import { AccountSync } from "../sync/account-sync.ts";
 import { openSource } from "../sync/open-source.ts";
+import { readTokenId } from "../token-id.ts";
+import { readSyncedAmounts } from "./synced-amounts.ts";
 
 export interface WalletOptions {
   readonly account: AccountKey;
@@ -70,6 +75,7 @@ export class Wallet {
   constructor(options: WalletOptions) {
     const { account, ledger, subaddresses = [], gapLimit, stored } = options;
     requireSameCopy({ account, ledger });
+    preventProxy(this, "Wallet");
     this.#account = account;
     this.#network = ledger;
     this.#source = openSource(ledger, { account, subaddresses, gapLimit, stored });
@@ -134,6 +140,21 @@ export class Wallet {
     return this.#source.store();
   }
 
+  /**
+   * Syncs, and returns the `total`, `spendable` and `unverified` amounts of a token, which defaults to 0 (MOB).
+   *
+   * @throws SdkError `InvalidPayment` if `tokenId` is malformed, and any error from `sync`.
+   */
+  async balance(tokenId?: bigint): Promise<ReturnType<Snapshot["amounts"]>> {
+    const id = readTokenId(tokenId);
+    await this.sync();
+    const { planner } = this.#pipeline;
+    return readSyncedAmounts(
+      takeSnapshot(this.#account, this.#source, (output) => planner.isReserved(output)),
+      id,
+    );
+  }
+
   /** Returns the balances at block `blockCount - 1`, by token id, in smallest units. */
   balances(): ReadonlyMap<bigint, bigint> {
     return this.#source.outputs.balances();
@@ -159,7 +180,9 @@ export class Wallet {
    * @throws SdkError `InvalidPayment`, `UnknownToken`, `InsufficientFunds`, `WouldNeedDefragmentation`,
    * `NotEnoughMixins`, `FogKeyUnavailable`, `FogUnavailable`.
    */
-  async prepare(payment: PaymentOptions): Promise<PreparedPayment> {
+  prepare(payment: PaymentOptions): Promise<PreparedPayment>;
+  async prepare(...args: Parameters<Wallet["prepare"]>): Promise<PreparedPayment> {
+    const [payment] = checkCall("Wallet.prepare", args);
     return this.#pipeline.drafter.buildDetached(this.#intentOf(payment));
   }
 
@@ -170,7 +193,9 @@ export class Wallet {
    * @throws SdkError `Rejected` with the node's `result` in `data`, `NodeUnavailable` if no node was reached, and the
    * same errors as `SubmittedPayment.confirmed`.
    */
-  async submit(payment: PreparedPayment, options: WaitOptions = {}): Promise<SubmittedPayment> {
+  submit(payment: PreparedPayment, options?: WaitOptions): Promise<SubmittedPayment>;
+  async submit(...args: Parameters<Wallet["submit"]>): Promise<SubmittedPayment> {
+    const [payment, options = {}] = checkCall("Wallet.submit", args);
     let submission = this.#submitted.get(payment.tx);
     // A transaction from `send` may have been replaced by a rebuild, so only the original submission knows the
     // payment's outcome.
@@ -190,7 +215,9 @@ export class Wallet {
    * Concurrent calls use different inputs or wait for change. Each call is a new payment. Throws the same errors as
    * `prepare` and `submit`.
    */
-  async send(payment: PaymentOptions, options: WaitOptions = {}): Promise<SubmittedPayment> {
+  send(payment: PaymentOptions, options?: WaitOptions): Promise<SubmittedPayment>;
+  async send(...args: Parameters<Wallet["send"]>): Promise<SubmittedPayment> {
+    const [payment, options = {}] = checkCall("Wallet.send", args);
     const intent = this.#intentOf(payment);
     return this.#accepted(this.#pipeline.tracker.submission(intent.id, { intent }), options);
   }

@@ -4,6 +4,8 @@ import { SdkError } from "../error.ts";
 import type { Network } from "../network/network.ts";
 import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";
+import { checkOpenOptions } from "../wallet/check-open-options.ts";
+import { guardLog } from "../wallet/log-entry.ts";
 import { Link } from "./link.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
 import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
@@ -28,11 +30,12 @@ import { closed, walletBehind } from "./wallet-behind.ts";
  * document.title = formatAmount(snapshot.amounts().total);
  * ```
  */
-export async function openWallet({
-  worker: providedWorker,
-  ...options
-}: PageWalletOptions): Promise<PageWallet> {
-  const { connect = {} } = options;
+export async function openWallet(options: PageWalletOptions): Promise<PageWallet> {
+  // The application's own worker may supply the account and the network, so only that worker can check them.
+  const { worker: providedWorker, ...checked } = options?.worker
+    ? options
+    : checkOpenOptions(options, "worker");
+  const { connect = {} } = checked;
   // A dedicated worker inherits neither kind of proxy. The application sets up the proxy in a worker that it provides.
   if (
     ("proxy" in connect && connect.proxy !== undefined) ||
@@ -40,7 +43,7 @@ export async function openWallet({
   ) {
     throw proxyBypassed();
   }
-  const wanted = { ...options, subaddresses: [...(options.subaddresses ?? [])] };
+  const wanted = { ...checked, log: guardLog(checked.log), subaddresses: [...(checked.subaddresses ?? [])] };
   // `begin` calls `serveWallet` in the worker, and resolves with its return value.
   return connectWorker(providedWorker, WALLET_WANTED, (link, end) =>
     walletBehind((onState) => link.begin(wanted, onState) as Promise<ServedWallet>, end),

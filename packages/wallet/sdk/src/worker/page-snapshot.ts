@@ -3,6 +3,7 @@ import type { Amount } from "@mobilecoin-ts/transaction";
 import { attachToken, NO_BALANCE } from "../account/no-balance.ts";
 import type { Balance, Freshness, Snapshot } from "../account/snapshot.ts";
 import { preventProxy } from "../prevent-proxy.ts";
+import { readTokenId } from "../token-id.ts";
 import type { PageTxOut, ReceivedSnapshot } from "./sent-snapshot.ts";
 
 /**
@@ -59,7 +60,7 @@ export class PageSnapshot {
    * ```
    */
   balance(tokenId = 0n): Balance {
-    return this.balances.get(tokenId) ?? NO_BALANCE;
+    return this.balances.get(readTokenId(tokenId)) ?? NO_BALANCE;
   }
 
   /**
@@ -77,7 +78,7 @@ export class PageSnapshot {
    * ```
    */
   amounts(tokenId = 0n): Readonly<Record<keyof Balance, Amount>> {
-    return attachToken(this.balance(tokenId), tokenId);
+    return attachToken(this.balance(tokenId), readTokenId(tokenId));
   }
 
   /** The account's unspent outputs. See `Snapshot.unspent`. */

@@ -1,6 +1,7 @@
 import { SdkError } from "../error.ts";
 import { followVisibility, pageVisibility, type Visibility } from "../sync/schedule/app-activity.ts";
 import type { EventOptions } from "../wallet/event-stream.ts";
+import { checkMethods } from "./checked-methods.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet } from "./page-wallet.ts";
 import type { ReceivedEvent, ReceivedState, ServedWallet } from "./served-wallet.ts";
@@ -17,10 +18,11 @@ export async function walletBehind(
   visibility: Visibility = pageVisibility,
 ): Promise<PageWallet> {
   let state: ReturnType<typeof stateOf>;
-  const { methods, state: first } = await open((received) => {
+  const served = await open((received) => {
     state = stateOf(received);
   });
-  state = stateOf(first);
+  state = stateOf(served.state);
+  const methods = checkMethods(served.methods);
 
   const ended = closed();
   let closing: Promise<void> | undefined;

@@ -7,7 +7,9 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import { parseAmount } from "../../parse-amount.ts";
+import { findTokenId, readTokenId } from "../../token-id.ts";
 import type { TokenSource } from "../../tokens.ts";
+import { findResembled, isObject, readField } from "./field-matching.ts";
 
 /**
  * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of
@@ -32,8 +34,8 @@ export function amountWithToken(
 ): Amount {
   const amount = toAmount(input, network) ?? { value: input, tokenId };
   const value = nonNegative(amount.value, "the amount", 'a string such as "12.5 MOB" or ');
-  const token = u64(amount.tokenId ?? tokenId ?? defaultTokenId, "tokenId");
-  if (token === (tokenId ?? token)) return { value, tokenId: token };
+  const token = readTokenId(amount.tokenId ?? tokenId ?? defaultTokenId);
+  if (token === readTokenId(tokenId ?? token)) return { value, tokenId: token };
   throw new SdkError(
     "InvalidPayment",
     `the amount is in token ${token}, but tokenId is ${tokenId}; specify only one`,
@@ -60,7 +62,7 @@ export function readValue(
 ): bigint | undefined {
   const amount = toAmount(input, network);
   if (!amount) return optionalU64(input, name);
-  if (u64(amount.tokenId, `${name}.tokenId`) === tokenId) return u64(amount.value, name);
+  if (findTokenId(amount.tokenId) === tokenId) return u64(amount.value, name);
   throw new SdkError(
     "InvalidPayment",
     `expected ${name} to be in token ${tokenId}, got token ${amount.tokenId}`,
@@ -69,6 +71,13 @@ export function readValue(
 
 /** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
 function toAmount(input: AmountLike | undefined, network: TokenSource): Amount | undefined {
+  if (isObject(input) && (input.tokenId ?? undefined) === undefined) {
+    const other = Object.keys(input).find(
+      (name) => findResembled(name, ["tokenId"]) && findTokenId(readField(input, name) ?? 0n) !== 0n,
+    );
+    if (other !== undefined)
+      throw new SdkError("InvalidPayment", `expected the amount's token in \`tokenId\`, got \`${other}\``);
+  }
   if (typeof input !== "string") return typeof input === "object" ? input : undefined;
   try {
     return parseAmount(input, network);

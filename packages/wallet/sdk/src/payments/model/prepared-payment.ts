@@ -53,6 +53,8 @@ export interface SubmittedPayment extends PreparedPayment {
 }
 
 export interface SubmitOptions extends WaitOptions {
+  /** The maximum acceptable fee. If the transaction has a higher one, the call throws `FeeTooHigh` and does not send it. */
+  readonly maxFee?: AmountLike;
   /** The id of the attempt to send, from `Payment.attempts`. Defaults to the payment's newest transaction. */
   readonly attempt?: string;
 }

@@ -1,0 +1,270 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { Gifts } from "../gifts/gifts.ts";
+import { mainnet } from "../network/mainnet.ts";
+import { readOutcome } from "../payments/model/outcome.ts";
+import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";
+import { parseViewKeys } from "../signing/view-keys.ts";
+import { memoryStore } from "../store/memory-store.ts";
+import { Swaps } from "../swaps/swaps.ts";
+import type { MemoryLedger } from "../testing/memory-ledger.ts";
+import { FEE, ledgerOfStrangers, listTransactions, MOB } from "../testing/people.ts";
+import { openWallet as openInWorker } from "../worker/open-wallet.ts";
+import { serveWallets } from "../worker/serve-wallets.ts";
+import { openWallet } from "./open-wallet.ts";
+import { OpenWallet } from "./opened-wallet.ts";
+import { Wallet } from "./wallet.ts";
+
+const account = { rootEntropy: new Uint8Array(32).fill(1) };
+const keys = AccountKey.fromRootEntropy(account.rootEntropy);
+const shop = AccountKey.random().defaultSubaddress;
+const order = { to: String(shop), amount: "1 MOB" };
+const bytes = new Uint8Array(8);
+
+/** The arguments before the options, for each public call that spends, reserves, cancels or previews a payment. */
+const CHECKED: Readonly<Record<string, readonly unknown[]>> = {
+  adopt: ["key", {}],
+  cancel: ["key"],
+  checkPayment: [order],
+  discard: ["key"],
+  merge: [{ amount: "1 MOB" }],
+  pay: [order],
+  prepare: [order],
+  prepareUnsigned: [order],
+  quote: [order],
+  submit: ["key"],
+  sweep: [order.to],
+  "gifts.cancel": ["code"],
+  "gifts.claim": ["code"],
+  "gifts.create": ["1 MOB"],
+  "swaps.accept": [bytes],
+  "swaps.cancel": [bytes],
+  "swaps.offer": ["1 MOB", "1 eUSD"],
+  "swaps.reserve": [bytes],
+};
+
+const LOW_LEVEL: Readonly<Record<string, readonly unknown[]>> = {
+  prepare: [{ to: shop, amount: MOB }],
+  send: [{ to: shop, amount: MOB }],
+  submit: [{}],
+};
+
+/** The methods that move no funds, or whose arguments are only a file or come only from this repository's packages. */
+const UNCHECKED = `
+  acceptKeyImages acceptReceipt acceptSigned addressAt answerSignerRequest applyBlock balance cancelKey catchUp
+  checkRequest close countDiscards countRequestOutputs events findNextStep findPayment findReplacement findUnfundedLock
+  fulfillSignerRequest hasSyncedLock history keyImageRequest listCancellations listChangedPayments lookAt maxSpendable
+  minimumFee moveOutputs onPayment owned payment paymentRequest payments proveReserve readKey readRequestTotal
+  readSavedCall readSignerRequest readStop readSyncedKey receivedOutputs reconcile recover resume save searchSubaddresses
+  stop store sync trackSubaddresses transaction verifyReceipt viewKeysFile warmUp watch
+  gifts.inspect gifts.list gifts.paymentId swaps.inspect swaps.list swaps.paymentId`;
+
+const UNCHECKED_LOW_LEVEL = "activity addressAt balance balances balancesBySubaddress store sync";
+
+let ledger: MemoryLedger;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(keys.defaultSubaddress, Array<bigint>(4).fill(3n * MOB));
+  vi.spyOn(console, "warn").mockImplementation(() => {});
+});
+
+afterEach(() => vi.restoreAllMocks());
+
+function listMethods(prototype: object | null, prefix = ""): string[] {
+  if (prototype === null || prototype === Object.prototype) return [];
+  const own = Object.entries(Object.getOwnPropertyDescriptors(prototype))
+    .filter(([name, { value }]) => name !== "constructor" && typeof value === "function")
+    .map(([name]) => prefix + name);
+  return [...own, ...listMethods(Object.getPrototypeOf(prototype), prefix)];
+}
+
+/** Calls a method as plain JavaScript would, and takes the first step of a generator. */
+async function call(wallet: object, path: string, ...args: readonly unknown[]): Promise<unknown> {
+  const [name = "", group] = path.split(".").reverse();
+  const owner = group === undefined ? wallet : Reflect.get(wallet, group);
+  const result = await Reflect.apply(Reflect.get(owner, name), owner, args);
+  return path === "merge" ? Object(result).next() : result;
+}
+
+async function expectRefusal(result: Promise<unknown>, message: RegExp): Promise<void> {
+  const error = await result.then(
+    () => expect.unreachable("the call was accepted"),
+    (thrown: unknown) => thrown,
+  );
+  expect(error).toMatchObject({ code: "InvalidPayment", message: expect.stringMatching(message) });
+  expect(readOutcome(error)).toEqual({ outcome: "unknown", idempotencyKey: undefined });
+}
+
+function openWorker() {
+  const { port1, port2 } = new MessageChannel();
+  serveWallets({ network: ledger }, port2);
+  port2.start();
+  onTestFinished(() => port1.close());
+  return openInWorker({ account, network: mainnet, worker: port1 });
+}
+
+test("every public method is in one of the tables", () => {
+  const methods = [
+    ...listMethods(OpenWallet.prototype),
+    ...listMethods(Gifts.prototype, "gifts."),
+    ...listMethods(Swaps.prototype, "swaps."),
+  ];
+  expect(methods.sort()).toEqual([...Object.keys(CHECKED), ...UNCHECKED.trim().split(/\s+/)].sort());
+  expect(listMethods(Wallet.prototype).sort()).toEqual(
+    [...Object.keys(LOW_LEVEL), ...UNCHECKED_LOW_LEVEL.split(" ")].sort(),
+  );
+});
+
+describe.each([
+  { kind: "direct", open: () => openWallet({ account, network: ledger }) },
+  { kind: "worker", open: openWorker },
+  { kind: "React Native", open: () => new SimulatedPhone(ledger).open({ account }) },
+])("a $kind wallet", ({ open }) => {
+  test("rejects misplaced arguments to every call, before it stores or sends anything", async () => {
+    await using wallet = await open();
+    const reads = vi.spyOn(ledger, "networkState");
+    for (const [name, args] of Object.entries(CHECKED)) {
+      const usage = new RegExp(`^${name}\\(`);
+      await expectRefusal(call(wallet, name, ...args, "order-1"), usage);
+      await expectRefusal(call(wallet, name, ...args, { spend_subaddress: 7n }), usage);
+      await expectRefusal(call(wallet, name, ...args, {}, { token_id: 1n }), usage);
+    }
+    // A worker's copy of these headers would be an ordinary object.
+    await expectRefusal(
+      call(wallet, "pay", order, new Headers({ "Idempotency-Key": "1" })),
+      /a list or a map/,
+    );
+    await expectRefusal(call(wallet, "pay", { ...order, idempotencyKey: "1" }), /in the options/);
+    expect(reads).not.toHaveBeenCalled();
+    expect((await wallet.payments()).payments).toEqual([]);
+  });
+
+  test("pays a database row once, with one warning about its other columns", async () => {
+    await using wallet = await open();
+    const column = `column ${Math.random()}`;
+    const row = { ...order, idempotencyKey: "order-1", memo: "Rent", from: null, token_id: 0, [column]: 1 };
+    await call(wallet, "pay", row, row);
+    await call(wallet, "pay", row, row);
+    expect(await wallet.payment("order-1")).toMatchObject({ amount: MOB });
+    expect(listTransactions(ledger)).toHaveLength(1);
+    expect(vi.mocked(console.warn).mock.calls).toEqual([[expect.stringContaining(column)]]);
+  });
+
+  test("reads a token id from a number or a string, and rejects a symbol", async () => {
+    ledger.fund(keys.defaultSubaddress, [5_000_000n], 1n);
+    await using wallet = await open();
+    const snapshot = await wallet.sync();
+    for (const id of [1, "1"]) {
+      expect(await call(snapshot, "balance", id)).toMatchObject({ total: 5_000_000n });
+      expect(await call(snapshot, "amounts", id)).toEqual(snapshot.amounts(1n));
+      expect(await call(wallet, "minimumFee", id)).toBe(await wallet.minimumFee(1n));
+      expect(await call(wallet, "maxSpendable", id)).toEqual(await wallet.maxSpendable(1n));
+      expect(await call(wallet, "quote", { to: shop, amount: 5n, tokenId: id })).toMatchObject({
+        tokenId: 1n,
+      });
+    }
+    for (const id of ["eUSD", -1, 0.5, "", 2n ** 64n])
+      await expect(call(snapshot, "balance", id)).rejects.toThrow("expected tokenId");
+  });
+});
+
+test("the low-level wallet rejects a key, which it cannot apply", async () => {
+  const wallet = new Wallet({ account: keys, ledger });
+  for (const [name, args] of Object.entries(LOW_LEVEL))
+    await expectRefusal(call(wallet, name, ...args, { idempotencyKey: "1" }), /does not accept/);
+  await expectRefusal(call(wallet, "send", { to: shop, amount: MOB, idempotencyKey: "1" }), /openWallet/);
+  expect((await wallet.balance()).total.value).toBe(12n * MOB);
+});
+
+test("the SDK's results are valid payees, goals and amounts", async () => {
+  await using wallet = await openWallet({ account, network: ledger });
+  const quote = await wallet.quote(order);
+  const payment = await wallet.pay({ to: shop, ...quote }, quote);
+  await payment.confirmed();
+  const [entry] = (await wallet.history()).entries;
+  for (const result of [payment, entry]) {
+    expect(await call(wallet, "quote", { ...result, to: shop })).toEqual(quote);
+  }
+  expect(await call(wallet, "merge", quote)).toMatchObject({ done: true });
+  expect(await wallet.submit(payment)).toMatchObject({ outcome: "paid" });
+  expect(await wallet.cancel(payment)).toMatchObject({ outcome: "paid" });
+  const gift = await wallet.gifts.create("1 MOB", { note: "Thanks" });
+  expect(await wallet.gifts.create(gift)).toMatchObject({ value: MOB });
+});
+
+test("submit applies a fee limit, and accepts the options that prepared the payment", async () => {
+  await using wallet = await openWallet({ account, network: ledger });
+  const options = { idempotencyKey: "order-1", from: 0n, maxFee: FEE };
+  const payment = await wallet.prepare(order, options);
+  await expect(wallet.submit(payment, { maxFee: FEE - 1n })).rejects.toMatchObject({ code: "FeeTooHigh" });
+  expect(ledger.proposed).toEqual([]);
+  await (await wallet.submit(payment, options)).confirmed();
+});
+
+test("an amount's token is not ignored under another name", async () => {
+  await using wallet = await openWallet({ account, network: ledger });
+  const quote = (amount: object) => call(wallet, "quote", { to: shop, amount });
+  await expect(quote({ value: 5n, token_id: "1" })).rejects.toThrow("got `token_id`");
+  expect(await quote({ value: 5n, token_id: "0" })).toMatchObject({ amount: 5n, tokenId: 0n });
+});
+
+test("an offer for a token that the network lacks reserves nothing", async () => {
+  await using wallet = await openWallet({ account, network: ledger });
+  await expect(wallet.swaps.offer("1 MOB", { value: 1n, tokenId: 9n })).rejects.toMatchObject({
+    code: "UnknownToken",
+    data: { tokenId: 9n },
+  });
+  expect((await wallet.balance()).spendable.value).toBe(12n * MOB);
+});
+
+test("a view-only wallet that accepts an offer is told to use a signer", async () => {
+  await using maker = await openWallet({ account, network: ledger });
+  const offer = await maker.swaps.offer("1 MOB", "1 eUSD");
+  await using wallet = await openWallet({ account: parseViewKeys(maker.viewKeysFile()), network: ledger });
+  await expect(wallet.swaps.accept(offer)).rejects.toThrow(/with a signer to accept an offer$/);
+});
+
+describe("openWallet", () => {
+  const entropy = new Uint8Array(32);
+  const open = (options: object) =>
+    call({ openWallet }, "openWallet", { account, network: ledger, ...options });
+
+  test.each([
+    [{ account: { entropy }, accountIndex: 1 }, /account: \{ mnemonic, accountIndex \}/],
+    [{ account: { entropy, account_index: 1 } }, /ignore `account_index`/],
+    [{ account: { entropy, accountIndex: 1 }, index: 0 }, /ignore `index`/],
+    [{ account: { ...account, accountIndex: 1 } }, /ignore `accountIndex`/],
+    [{ account: undefined }, /account to be a recovery phrase.* got undefined/],
+    [{ account: Promise.resolve("phrase") }, /needs `await`/],
+    [{ network: "testnet" }, /the imported `mainnet` or `testnet`/],
+    [{ network: Promise.resolve(mainnet) }, /network .* needs `await`/],
+    [{ store: "./wallet" }, /fileStore\(directory\).* got a string/],
+    [{ store: memoryStore }, /got a function/],
+    [{ signer: Promise.resolve({}) }, /signer .* needs `await`/],
+    [{ subaddresses: 7n }, /a list such as/],
+  ])("rejects %o", async (options, message) => {
+    await expect(open(options)).rejects.toThrow(message);
+  });
+
+  test("accepts a repeated account index, and treats null as omitted", async () => {
+    await using wallet = await openWallet({ account: { entropy, accountIndex: 2 }, network: ledger });
+    const other = await open({
+      account: { entropy, accountIndex: 2 },
+      accountIndex: 2,
+      store: null,
+      connect: null,
+    });
+    expect(other).toMatchObject({ address: wallet.address });
+  });
+
+  test("checks the options of a worker's and a phone's wallet in the page", async () => {
+    const inWorker = (options: unknown) => call({ openInWorker }, "openInWorker", options);
+    await expect(inWorker("phrase")).rejects.toThrow("{ network, account, store }");
+    await expect(inWorker({ account, network: "testnet" })).rejects.toThrow("a devnet's URL");
+    await expect(inWorker({ account, network: mainnet, store: memoryStore() })).rejects.toThrow("IndexedDB");
+    const phone = new SimulatedPhone(ledger);
+    await expect(call(phone, "open", { account: Promise.resolve("") })).rejects.toThrow("needs `await`");
+    await expect(call(phone, "open", { account, accountIndex: 1 })).rejects.toThrow("ignore `accountIndex`");
+  });
+});
