@@ -6,8 +6,10 @@
  * An enclave cannot cancel its work, so each repeated query adds to a slow server's load. A handshake that has just succeeded
  * proves that the link is alive, so the query after it has the full timeout too.
  */
+
 import { Code, ConnectError, createContextValues } from "@connectrpc/connect";
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { AuthMessageSchema, MessageSchema } from "@mobilecoin-ts/wire/gen/attest_pb";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { ON_PROGRESS, TIMEOUT_MS } from "./http-transport.ts";
@@ -142,5 +144,5 @@ export class StallDetector {
 
 /** Returns a number that is equal for encrypted messages of similar size, which take a similar time. */
 function findSizeClass(input: object): number {
-  return "data" in input && input.data instanceof Uint8Array ? Math.clz32(input.data.length) : 0;
+  return "data" in input && isBytes(input.data) ? Math.clz32(input.data.length) : 0;
 }

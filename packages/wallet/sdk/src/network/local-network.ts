@@ -1,5 +1,5 @@
 import { reasonOf, streamChunks, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
-import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { ContentPolicyError, defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
 import { LOCAL_NETWORK } from "./local-network-url.ts";
 import type { Network } from "./network.ts";
@@ -106,7 +106,8 @@ async function readText(response: Response): Promise<string> {
 }
 
 function unavailable(url: string, cause: unknown): SdkError {
-  const message = `cannot reach a devnet at ${url} (${reasonOf(cause)}); start one with: mobilecoin devnet`;
+  const advice = cause instanceof ContentPolicyError ? "" : "; start one with: mobilecoin devnet";
+  const message = `cannot reach a devnet at ${url} (${reasonOf(cause)})${advice}`;
   const data = { code: "unavailable", taken: "no" };
   return new SdkError("NodeUnavailable", message, { cause, data, retryable: true });
 }

@@ -19,6 +19,7 @@ import {
   u32,
 } from "@mobilecoin-ts/documents";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
 import { readServiceUri, type ServiceKind } from "@mobilecoin-ts/wire";
 import { base64 } from "@scure/base";
 import { SdkError } from "../error.ts";
@@ -88,7 +89,7 @@ const der: Shape<Uint8Array> = mapped(
       throw refuseValue("is not valid base64", cause);
     }
   },
-  (value) => base64.encode(value),
+  (value) => base64.encode(toPlainBytes(value)),
 );
 
 const certificate = checked(der, (value) => {

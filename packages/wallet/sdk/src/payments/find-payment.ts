@@ -1,4 +1,5 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { type Tx, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { Journal } from "./journal/journal.ts";
@@ -48,7 +49,7 @@ function readKeys(query: PaymentQuery | { readonly receipt: string }): readonly 
 }
 
 function readKey(key: unknown, name: string): Uint8Array {
-  if (key instanceof Uint8Array && key.length === 32) return key;
+  if (isBytes(key) && key.length === 32) return key;
   if (typeof key === "string" && /^[0-9a-f]{64}$/i.test(key)) return hexToBytes(key.toLowerCase());
   throw new SdkError("InvalidPayment", `expected ${name} to be 32 bytes or 64 hex digits`);
 }

@@ -1,6 +1,7 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
@@ -296,7 +297,7 @@ function omitSecret({ role, publicKey, amount, recipient }: PaymentOutput): Paym
 function jsonOf(value: unknown): unknown {
   if (typeof value === "bigint") return String(value);
   if (typeof value !== "object" || value === null) return value;
-  if (value instanceof Uint8Array) return bytesToHex(value);
+  if (isBytes(value)) return bytesToHex(value);
   if (value instanceof Date) return value.toISOString();
   if (Array.isArray(value)) return value.map(jsonOf);
   if (isAddress(value)) return encodePrintable({ kind: "publicAddress", address: value });

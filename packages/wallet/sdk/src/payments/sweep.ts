@@ -13,7 +13,7 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import type { PaymentContext } from "./context.ts";
 import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
 import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
-import { type AmountLike, amountWithToken } from "./model/arguments.ts";
+import { type AmountLike, amountWithToken, requireApproval } from "./model/arguments.ts";
 import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./model/errors.ts";
 import { isReusedInLedger } from "./model/key-errors.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
@@ -38,7 +38,7 @@ export interface SweepOptions
   /** The spendable balance that remains after all fees. Defaults to 0. Only the call that fixes the amount uses it. */
   readonly reserve?: AmountLike;
   /**
-   * A callback that receives the amount and all remaining fees before anything is stored or sent. Throw to stop the
+   * A callback that receives the amount and all remaining fees before anything is stored or sent. Throw or return false to stop the
    * sweep. The call never exceeds the quote's fee or number of merges. The callback runs again for each retry of an
    * unpaid sweep, and if the fee changes before the amount is stored. It must not wait for another sweep.
    */
@@ -226,7 +226,7 @@ class Sweep {
   async #approve(quote: Quote): Promise<Quote> {
     const { approve, signal } = this.#options;
     requireAcceptableFee(quote.fee, this.#probe);
-    await abortable(Promise.resolve(approve?.({ ...quote })), signal);
+    requireApproval(await abortable(Promise.resolve(approve?.({ ...quote })), signal));
     return quote;
   }
 

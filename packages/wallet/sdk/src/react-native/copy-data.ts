@@ -1,3 +1,4 @@
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { fieldsOf } from "../worker/fields-of.ts";
 
 /**
@@ -10,7 +11,7 @@ export function copyData<T>(value: T): T;
 export function copyData(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (value instanceof AbortSignal || value instanceof Error) return value;
-  if (value instanceof Uint8Array) return new Uint8Array(value);
+  if (isBytes(value)) return new Uint8Array(value);
   if (ArrayBuffer.isView(value) || value instanceof Date) return value;
   if (Array.isArray(value)) return value.map(copyData);
   if (value instanceof Map) return new Map(copyData([...value]));

@@ -3,6 +3,8 @@
  * headers, a secure page cannot reach an HTTP devnet, and third-party cookies are blocked.
  */
 
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
+
 interface RelayedRequest extends Pick<RequestInit, "method" | "redirect" | "credentials" | "signal"> {
   readonly headers: [string, string][];
   readonly body: Uint8Array<ArrayBuffer> | undefined;
@@ -34,7 +36,7 @@ export function relayedFetch(send: Relay): typeof fetch {
     const reply = await send(String(input), {
       ...init,
       headers: entriesOf(new Headers(headers)),
-      body: body instanceof Uint8Array ? new Uint8Array(body) : undefined,
+      body: isBytes(body) ? new Uint8Array(body) : undefined,
     });
     const received = new Headers();
     for (const [name, value] of reply.headers) {

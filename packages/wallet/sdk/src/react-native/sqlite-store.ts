@@ -1,4 +1,5 @@
 import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
@@ -45,7 +46,7 @@ export function sqliteStore(name: string, library?: SqliteLibrary): Store {
       const [row] = await opened.getAllAsync("SELECT value FROM records WHERE name = ?", [record]);
       if (row === undefined) return undefined;
       const value = columnOf(row, "value");
-      if (value instanceof Uint8Array) return value.slice(1);
+      if (isBytes(value)) return value.slice(1);
       throw new Error("a record is malformed");
     });
   const update = swappingUpdate({

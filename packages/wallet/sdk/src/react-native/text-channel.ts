@@ -1,3 +1,4 @@
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import type { ChannelEnd } from "../worker/link.ts";
 
 /** The maximum length of a frame's payload. The receiver decodes each frame in a separate task. */
@@ -176,7 +177,7 @@ function encode(value: unknown, arrays: Uint8Array[]): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => encode(item, arrays));
   if (value instanceof Date) return `d${value.getTime()}`;
-  if (value instanceof Uint8Array)
+  if (isBytes(value))
     return value.length > MIN_FRAME_COST ? `l${arrays.push(value) - 1}` : `b${toBase64(value)}`;
   return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, encode(part, arrays)]));
 }

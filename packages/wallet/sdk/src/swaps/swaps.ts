@@ -1,4 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import {
   type SignedContingentInput,
   sciKeyImage,
@@ -466,7 +467,7 @@ function offerOf(offer: SignedContingentInput): SwapOffer {
 }
 
 function bytesOf(offer: SwapOffer | Uint8Array): Uint8Array {
-  return offer instanceof Uint8Array ? offer : offer.bytes;
+  return isBytes(offer) ? offer : offer.bytes;
 }
 
 function unavailable(state: "taken" | "cancelled" | "expired"): SdkError {

@@ -49,13 +49,19 @@ export function checkOpenOptions(options: unknown, runtime: Runtime): object {
     : { ...options, ...Object.fromEntries(nulls.map(([name]) => [name, undefined])) };
 }
 
-/** @throws TypeError if the options have an account index that the wallet would ignore, and so open another account. */
+/** @throws TypeError if the options have an account index or a passphrase that the wallet would ignore, and so open another account. */
 export function requireAppliedIndex(options: { readonly account: unknown }): void {
   const { account } = options;
+  if (readField(account, "passphrase"))
+    throw new TypeError(
+      "MobileCoin's recovery phrases have no passphrase, so `passphrase` would protect nothing; remove it",
+    );
   const isDerived = ["mnemonic", "entropy"].some((name) => readField(account, name) !== undefined);
   const applied = String((isDerived && readField(account, "accountIndex")) || 0);
   for (const owner of [options, account].filter(isObject)) {
-    for (const name of Object.keys(owner).filter((key) => /^(account[_-]?)?(index|idx)$/i.test(key))) {
+    const pattern =
+      owner === account ? /^(account|address)?_?(index|idx|number)$/i : /^account_?(index|idx|number)$/i;
+    for (const name of Object.keys(owner).filter((key) => pattern.test(key))) {
       if (String(readField(owner, name) ?? applied) === applied) continue;
       throw new TypeError(
         `openWallet would ignore \`${name}\` and open another account; pass \`account: { mnemonic, accountIndex }\``,

@@ -143,7 +143,15 @@ describe.each([
   test("pays a database row once, with one warning about its other columns", async () => {
     await using wallet = await open();
     const column = `column ${Math.random()}`;
-    const row = { ...order, idempotencyKey: "order-1", memo: "Rent", from: null, token_id: 0, [column]: 1 };
+    const row = {
+      ...order,
+      idempotencyKey: "order-1",
+      memo: "Rent",
+      from: "alice",
+      maxFee: null,
+      token_id: 0,
+      [column]: 1,
+    };
     await call(wallet, "pay", row, row);
     await call(wallet, "pay", row, row);
     expect(await wallet.payment("order-1")).toMatchObject({ amount: MOB });
@@ -202,6 +210,13 @@ test("submit applies a fee limit, and accepts the options that prepared the paym
   await (await wallet.submit(payment, options)).confirmed();
 });
 
+test("a callback that returns false stops the payment", async () => {
+  await using wallet = await openWallet({ account, network: ledger });
+  await expect(call(wallet, "pay", order, { authorize: () => false })).rejects.toThrow("not approved");
+  await expect(call(wallet, "sweep", shop, { approve: async () => false })).rejects.toThrow("not approved");
+  expect(ledger.proposed).toEqual([]);
+});
+
 test("an amount's token is not ignored under another name", async () => {
   await using wallet = await openWallet({ account, network: ledger });
   const quote = (amount: object) => call(wallet, "quote", { to: shop, amount });
@@ -233,7 +248,9 @@ describe("openWallet", () => {
   test.each([
     [{ account: { entropy }, accountIndex: 1 }, /account: \{ mnemonic, accountIndex \}/],
     [{ account: { entropy, account_index: 1 } }, /ignore `account_index`/],
-    [{ account: { entropy, accountIndex: 1 }, index: 0 }, /ignore `index`/],
+    [{ account: { entropy, accountIndex: 1 }, accountNumber: 0 }, /ignore `accountNumber`/],
+    [{ account: { entropy, addressIndex: 1 } }, /ignore `addressIndex`/],
+    [{ account: { entropy, passphrase: "25th word" } }, /no passphrase/],
     [{ account: { ...account, accountIndex: 1 } }, /ignore `accountIndex`/],
     [{ account: undefined }, /account to be a recovery phrase.* got undefined/],
     [{ account: Promise.resolve("phrase") }, /needs `await`/],

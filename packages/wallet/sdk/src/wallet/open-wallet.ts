@@ -60,7 +60,7 @@ export interface OpenWalletOptions {
   readonly scansInBackground?: boolean | undefined;
   /**
    * The number of consecutive subaddresses to track automatically, from index 0 and after each subaddress that has
-   * received a payment. Defaults to 100, or to 0 over Fog.
+   * received a payment. Defaults to 100. Over Fog, it defaults to 0 and can be at most 1,000.
    */
   readonly gapLimit?: bigint;
   /**

@@ -61,7 +61,10 @@ export function readValue(
   name: string,
 ): bigint | undefined {
   const amount = toAmount(input, network);
-  if (!amount) return optionalU64(input, name);
+  if (!amount)
+    return input === undefined || input === null
+      ? undefined
+      : u64(input, name, 'a string such as "0.01 MOB" or ');
   if (findTokenId(amount.tokenId) === tokenId) return u64(amount.value, name);
   throw new SdkError(
     "InvalidPayment",
@@ -96,8 +99,8 @@ export function optionalU64(value: unknown, name: string): bigint | undefined {
   return value === undefined || value === null ? undefined : u64(value, name);
 }
 
-function u64(value: unknown, name: string): bigint {
-  const number = nonNegative(value, name, "");
+function u64(value: unknown, name: string, hint = ""): bigint {
+  const number = nonNegative(value, name, hint);
   if (number < U64_LIMIT) return number;
   throw new SdkError("InvalidPayment", `expected ${name} to be less than 2^64`);
 }
@@ -116,6 +119,16 @@ function nonNegative(value: unknown, name: string, hint: string): bigint {
 export function requireFitsOutput(value: bigint): void {
   if (value >= U64_LIMIT)
     throw new SdkError("AmountTooLarge", "the amount exceeds 2^64 - 1 smallest units; split it");
+}
+
+/**
+ * Checks the result of `approve` or `authorize`. They stop a payment by throwing, but a caller may return `confirm(…)`.
+ *
+ * @throws SdkError `InvalidPayment` if the result is false.
+ */
+export function requireApproval(result: unknown): void {
+  if (result === false)
+    throw new SdkError("InvalidPayment", "the payment was not approved: its callback returned false");
 }
 
 /**

@@ -24,7 +24,7 @@ export interface Field {
   readonly synonyms?: string;
 }
 
-const restricting = (kind: ValueKind, synonyms = ""): Field => ({ kind, restricts: true, synonyms });
+const restricting = (kind: ValueKind, synonyms: string): Field => ({ kind, restricts: true, synonyms });
 
 export const FIELDS = {
   to: restricting("address", "recipient destination address payee toAddress recipientAddress"),
@@ -39,7 +39,7 @@ export const FIELDS = {
   maxFee: restricting("amount", "gas gasLimit"),
   from: restricting(
     "index",
-    "form source sender account accountIndex subaddress subaddressIndex fromSubaddress fromAddress fromIndex " +
+    "form source sender subaddress subaddressIndex fromSubaddress fromAddress fromIndex " +
       "spendSubaddress sourceSubaddress",
   ),
   changeTo: restricting("index", "change changeAddress changeSubaddress changeIndex"),
@@ -49,11 +49,16 @@ export const FIELDS = {
   tombstoneDistance: restricting("index", "tombstone tombstoneBlock expiry expiresAt expiresIn validUntil"),
   authorize: restricting("callback", "approve confirm"),
   approve: restricting("callback", "authorize confirm"),
-  reserve: restricting("amount", "keep leave retain remain remaining minBalance minimumBalance reserveValue"),
+  reserve: restricting(
+    "amount",
+    "keep keepAmount leave buffer float cushion retain remain remaining minBalance minimumBalance reserveValue",
+  ),
   fill: restricting("amount", "amount value fillAmount partialFill"),
   partial: restricting("partial", "minFill"),
   payTo: restricting("address", "to recipient destination address"),
   subaddress: restricting("index", "to changeTo subaddressIndex toSubaddress"),
+  // No call has this option, because a wallet has one account.
+  account: restricting("index", "accountIndex wallet"),
   memos: { kind: "memos" },
   note: { kind: "text" },
   outputs: { kind: "number" },

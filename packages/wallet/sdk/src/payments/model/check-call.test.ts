@@ -80,7 +80,7 @@ const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
   ["pay", [order, { changeAddress: to }], "pass `changeTo`"],
   ["pay", [order, { expiresAt: new Date() }], "pass `tombstoneBlock`"],
   ["pay", [order, { approve() {} }], "pass `authorize`"],
-  ["pay", [order, { memo: "Rent" }], "pass `memos`"],
+  ["pay", [order, { memo: "none" }], "pass `memos`"],
   ["pay", [order, { memos: "Rent" }], "payments cannot carry text"],
   ["pay", [order, { amount: "2 MOB" }], "pass `amount` in the payee"],
   ["pay", [order, { currency: "eUSD" }], "pass `tokenId` in the payee"],
@@ -91,6 +91,30 @@ const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
   ["pay", [order, { broadcast: false }], "use `quote` or `prepare`"],
   ["pay", twice({ ...order, idempotencyId: "1" }), "pass `idempotencyKey`"],
   ["pay", twice({ ...order, feeLimit: "0.01 MOB" }), "pass `maxFee`"],
+  ["pay", [{ ...order, memos: "history" }, { memos: "none" }], "`memos`"],
+  ["pay", [{ ...order, authorize() {} }, { authorize() {} }], "`authorize`"],
+  ["pay", [{ ...order, signal }, { signal: new AbortController().signal }], "`signal`"],
+  ["pay", [{ ...order, inputs: [Uint8Array.of(1, 2)] }, { inputs: [Uint8Array.of(1, 3)] }], "`inputs`"],
+  ["pay", [{ ...bare, tokenId: 1n, token_id: 0 }], "pass `tokenId` in the payee"],
+  ["pay", [order, { subaddress: 7 }], "pass `from`"],
+  ["pay", [order, { recipient: AccountKey.random().defaultSubaddress }], "pass `to` in the payee"],
+  ["pay", twice({ to, currency: "eUSD" }), "pass `tokenId` in the payee"],
+  ["sweep", [{ ...address, from: 7n }], "does not accept `from`"],
+  ["submit", ["order-1", { ...key, max_fee: 1n }], "pass `maxFee`"],
+  ["gifts.create", [{ value: 5n, token_id: 1n }, { tokenId: 0n }], "`token_id`"],
+  ["pay", [{ ...bare, currency: "eUSD" }], "pass `tokenId` in the payee"],
+  ["pay", [{ ...order, idempotencyId: "1" }], "pass `idempotencyKey` in the options"],
+  ["pay", [{ ...order, dryRun: true }], "use `quote` or `prepare`"],
+  ["pay", [{ destination: to, amount: "1 MOB" }], "has no `to`"],
+  ["pay", [{ ...order, idempotency_key: "1" }, key], "differs from `idempotencyKey`"],
+  ["pay", [order, { idempotencyKey: 42 }], "String(id)"],
+  ["pay", twice({ ...order, from: 7 }), "a bigint, such as 7n"],
+  ["pay", [order, { account: { address } }], "does not accept `account`"],
+  ["sweep", [to, { minimum: 50n }], "pass `reserve`"],
+  ["submit", [Promise.resolve()], "needs `await`"],
+  ["cancel", [undefined], "got undefined"],
+  ["gifts.claim", [{ code: "code" }], "expected the code"],
+  ["swaps.accept", [new Uint8Array(), { partial: { fill: 1n } }], "does not accept `partial`"],
   ["checkPayment", [order, { key: "order-1" }], "pass `idempotencyKey`"],
   ["sweep", [to, { keep: 50 }], "pass `reserve`"],
   ["sweep", [to, { float: "50 MOB" }], "pass `reserve`"],
@@ -105,7 +129,7 @@ const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
   ["submit", ["order-1", { from: 7n }], "pass it to `prepare`"],
   ["cancel", [{ id: "17", ...key }], "as the first argument"],
   ["cancel", [{ id: "order-1", maxFee: 1n }], "pass `maxFee` in the options"],
-  ["cancel", [{ key: "order-1" }], "without an `id`"],
+  ["cancel", [{ key: "order-1" }], "got an object without its id"],
   ["adopt", ["order-1", {}, { sent: true }], "pass `isSent`"],
   ["gifts.create", [{ value: 5n, tokenId: 0n, note: "Hi" }], "pass `note` in the options"],
   ["gifts.create", [{ value: 5n, tokenId: 0n, from: 7n }], "does not accept `from`"],
@@ -168,6 +192,25 @@ const ACCEPTED: readonly (readonly [CallName, readonly unknown[]])[] = [
   ],
   ["pay", [order, { metadata: key, customerId: 5n, memos: {} }]],
   ["quote", [order, { ...key, signal, tombstoneDistance: undefined, dryRun: true }]],
+  ["pay", [{ ...order, inputs: ["a"], pollInterval: "daily" }, { memos: "none" }]],
+  ["pay", [{ ...order, maxFee: { value: 1n, tokenId: 0n } }, { maxFee: 1n }]],
+  [
+    "pay",
+    [
+      { to, amount: "5 MEOW" },
+      { amount: "5 MEOW", token: 5.5, source: "v2", account: "2nd" },
+    ],
+  ],
+  ["swaps.offer", ["1 MOB", "1 eUSD", { partial: { minFill: 1n } }]],
+  [
+    "pay",
+    [
+      { ...order, currency: "eUSD", idempotencyId: "1" },
+      { ...key, memo: "Rent", key: "1", limit: 10 },
+    ],
+  ],
+  ["pay", [{ ...bare, currency: "MOB", label: "eUSD" }]],
+  ["sweep", [to, { id: 5n, userId: 5n, created_at: 5n }]],
   ["quote", [order, { tombstoneDistance: 100n }]],
   ["sweep", [address, { to, from: null, retries: 3, label: "50", startedAt: "2027-01-04T10:00:00Z" }]],
   ["merge", twice({ ...order, ...key })],
@@ -211,6 +254,18 @@ test("a hook's options may have only its key, or values that the call repeats", 
   expect(check([order], { idempotency_key: "1" })).toThrow("no effect in the options of `usePayment`");
   expect(check([order], { maxFee: 1n })).toThrow("pass `maxFee` in the options");
   expect(check([{ ...order, ...key }], { ...order, ...key })).not.toThrow();
+});
+
+test("submit accepts the object with which the payment was prepared, but not a copy", () => {
+  const options = { from: 7n };
+  checkCall("prepare", [order, options]);
+  expect(checkCall("submit", ["generated", options])).toEqual(["generated", {}]);
+  expect(() => checkCall("submit", ["generated", { ...options }])).toThrow("pass it to `prepare`");
+});
+
+test("a payee's limit in a form that the option rejects causes a warning", () => {
+  checkCall("pay", [{ ...order, Max_Fee: 0.1 }]);
+  expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("`Max_Fee`"));
 });
 
 test("an action rejects a limit, but not an event", () => {

@@ -6,7 +6,7 @@
  * must not import cryptography.
  */
 import { SdkError } from "../../error.ts";
-import { normalize, PARAMETER_GROUP } from "../../service-restrictions.ts";
+import { normalize, PARAMETER_GROUP, resemblesIdempotencyKey } from "../../service-restrictions.ts";
 import { findTokenId } from "../../token-id.ts";
 import {
   CALLS,
@@ -16,6 +16,7 @@ import {
   type Field,
   type FieldName,
   PAY_OPTIONS,
+  type ValueKind,
 } from "./call-table.ts";
 import {
   canTake,
@@ -32,9 +33,13 @@ import {
 
 const RESTRICTING = Object.keys(FIELDS).filter(isRestricting);
 
-function isRestricting(name: string): name is FieldName {
+function findField(name: string): Field | undefined {
   const fields: Readonly<Record<string, Field>> = FIELDS;
-  return fields[name]?.restricts === true;
+  return fields[name];
+}
+
+function isRestricting(name: string): name is FieldName {
+  return findField(name)?.restricts === true;
 }
 
 /** The names that identify a result of the SDK: a quote, an entry, a payment, a gift, a merge step or a shortfall. */
@@ -51,11 +56,30 @@ const RESULT_MARKERS = [
 /** The fields that such a result reports, although they have the name of an option. */
 const RESULT_FIELDS: readonly string[] = ["fee", "tombstoneBlock", "note"];
 
+const EXPECTED: Partial<Record<ValueKind, { readonly text: string; accepts(value: unknown): boolean }>> = {
+  index: { text: "a bigint, such as 7n", accepts: (value) => typeof value === "bigint" },
+  key: { text: "a string; pass String(id) for a number", accepts: (value) => typeof value === "string" },
+  memos: {
+    text: '"history", "none" or an object; payments cannot carry text',
+    accepts: (value) => isObject(value) || canTake("memos", value, undefined),
+  },
+  partial: {
+    text: "an object with a `minFill`",
+    accepts: (value) => !value || canTake("partial", value, undefined),
+  },
+};
+
 /** The values with which a normalized name asks a call to send nothing. */
 const DRY_RUNS = new Map([
   ...["dryrun", "isdryrun", "simulate", "validateonly"].map((name) => [name, true] as const),
   ...["submit", "broadcast"].map((name) => [name, false] as const),
 ]);
+
+/** The names of a sweep's unknown options whose bigints are not amounts. */
+const NOT_AN_AMOUNT = /([a-z]|^)(Id|Index|At|Time|Count|Block)$|(^|_)(id|index|at|time|count|block)$/;
+
+/** The options objects that a call has built a payment with. A program may pass the same one to `submit` or `cancel`. */
+const applied = new WeakSet<object>();
 
 /** The warnings that were logged. The limit bounds the memory if field names come from outside. */
 const warned = new Set<string>();
@@ -130,17 +154,28 @@ class CallCheck {
     this.#checkOptions(this.#hookOptions, ["idempotencyKey"], "the options of `usePayment`");
     for (const extra of this.#args.slice(parameters.length)) this.#checkExtraArgument(extra);
     this.#warn();
+    if (this.#call.fields && isObject(this.#options)) applied.add(this.#options);
 
-    const defined = own.map((name) => [name, readField(this.#options, name)] as const);
+    const defined = own.map((name) => [name, this.#readOption(name)] as const);
     const copy = this.#options && Object.fromEntries(defined.filter(([, value]) => value !== undefined));
     return parameters.map((parameter, index) => (parameter === "options" ? copy : this.#args[index]));
+  }
+
+  /** Returns a known option, unless it is a row's column that only has the same name, such as `from: "alice"`. */
+  #readOption(name: string): unknown {
+    const value = readField(this.#options, name);
+    const { kind = "amount" } = findField(name) ?? {};
+    return kind !== "amount" && !couldMean(kind, value, undefined) && this.#isColumn(name, value)
+      ? undefined
+      : value;
   }
 
   #requireRecord(value: unknown, label: string): void {
     if (value === undefined) return;
     const type = describeNonRecord(value);
     if (type === undefined) return;
-    const example = this.#call.options?.[0];
+    const { options = [] } = this.#call;
+    const example = options.includes("idempotencyKey") ? "idempotencyKey" : options[0];
     throw this.#reject(`expected ${label} to be an object such as { ${example} }, got ${type}`);
   }
 
@@ -151,6 +186,9 @@ class CallCheck {
       throw this.#reject(
         `expected the ${parameters[0]} to be an object such as { ${fields.slice(0, 2).join(", ")} }, got ${type}`,
       );
+    const needsString = parameters[0] === "code" || (first === "idempotencyKey" && !readField(subject, "id"));
+    if (readField(subject, "then") !== undefined || (needsString && typeof subject !== "string"))
+      throw this.#reject(`expected the ${parameters[0]}, got ${type ?? "an object without its id or text"}`);
     if (!isObject(subject) || type !== undefined) return;
 
     // An object that only identifies a payment, a gift or an offer may record how it was built.
@@ -159,8 +197,32 @@ class CallCheck {
     this.checkColumns(subject, [...this.#supported, ...unsupported], fields ?? ["tokenId"]);
     if (fields && readField(subject, "amount") === undefined && readField(subject, "value") !== undefined)
       throw this.#rejectField("value", `the ${parameters[0]}`, "amount");
-    if (first === "idempotencyKey" && typeof readField(subject, "id") !== "string")
-      throw this.#reject("expected a payment or its idempotency key, got an object without an `id`");
+    if (fields?.includes("to")) this.#checkPayee(subject);
+  }
+
+  /** Rejects the few columns without an option's name that no correct payment has, and warns about doubtful ones. */
+  #checkPayee(payee: object): void {
+    if (readField(payee, "to") === undefined)
+      throw this.#reject("the payee has no `to`; pass the recipient's address there");
+    const isBare =
+      typeof readField(payee, "amount") === "bigint" && readField(payee, "tokenId") === undefined;
+    for (const name of Object.keys(payee)) {
+      const value = readField(payee, name);
+      this.#rejectDryRun(name, value);
+      if (resemblesIdempotencyKey(name) && canTake("key", value, undefined) && this.#readKey() === undefined)
+        throw this.#rejectField(name, "the first argument", "idempotencyKey");
+      const isOtherToken = typeof value === "string" && (findAmountToken(value) ?? 0n) !== 0n;
+      if (isBare && isOtherToken && findResembled(name, ["tokenId"]))
+        throw this.#rejectField(name, "the first argument", "tokenId");
+      const limit = findSpelled(name, ["maxFee", "maxInputValue"]);
+      if (limit && value !== undefined && readField(this.#options, limit) === undefined)
+        this.#ignored.push(name);
+    }
+  }
+
+  #rejectDryRun(name: string, value: unknown): void {
+    if (!this.#call.isPreview && value !== undefined && DRY_RUNS.get(normalize(name)) === value)
+      throw this.#reject(`${quote(name)} is not supported; use \`quote\` or \`prepare\` to send nothing`);
   }
 
   /** Rejects a row's column only if it has the name of one of `fields`, and a value that the call would otherwise lose. */
@@ -181,16 +243,14 @@ class CallCheck {
     }
   }
 
-  /** Rejects the values that the call would otherwise treat as omitted. It reports other invalid values itself. */
+  /** Rejects the values that the call would treat as omitted or report obscurely. It reports other invalid values itself. */
   #checkValues(): void {
-    const { options = [] } = this.#call;
-    const memos = options.includes("memos") ? readField(this.#options, "memos") : undefined;
-    const isMemos = memos === undefined || isObject(memos) || canTake("memos", memos, undefined);
-    if (!isMemos && !this.#isColumn("memos", memos))
-      throw this.#reject('expected `memos` to be "history", "none" or an object; payments cannot carry text');
-    const partial = options.includes("partial") ? readField(this.#options, "partial") : undefined;
-    if (partial && !canTake("partial", partial, undefined))
-      throw this.#reject("expected `partial` to be an object with a `minFill`");
+    for (const name of this.#call.options ?? []) {
+      const value = this.#readOption(name);
+      const expected = EXPECTED[FIELDS[name].kind];
+      if (value !== undefined && expected !== undefined && !expected.accepts(value))
+        throw this.#reject(`expected \`${name}\` to be ${expected.text}`);
+    }
   }
 
   #checkOptions(record: unknown, own: readonly string[], label: string, depth = 0): void {
@@ -206,22 +266,24 @@ class CallCheck {
 
   /** Rejects an unknown option that could restrict the call. Returns whether the caller needs no warning about it. */
   #checkUnknown(name: string, value: unknown, label: string): boolean {
-    const { rejected = [], harmless = [], isPreview, spendsAll } = this.#call;
+    const { rejected = [], harmless = [], spendsAll } = this.#call;
     if (findSpelled(name, harmless) !== undefined) return true;
     const refused = rejected.find((field) => field === name);
     if (refused !== undefined) throw this.#rejectField(name, label, refused);
     const isColumn = this.#isColumn(name, value);
-    if (!isPreview && DRY_RUNS.get(normalize(name)) === value)
-      throw this.#reject(`${quote(name)} is not supported; use \`quote\` or \`prepare\` to send nothing`);
+    this.#rejectDryRun(name, value);
 
     const tokenId = this.#findToken(this.#subjects[0]);
     const supported = findResembled(name, this.#supported);
     const match = supported ?? findResembled(name, this.#listUnsupported(RESTRICTING));
     if (
       match === undefined ||
-      (!supported?.isCertain && !couldMean(FIELDS[match.field].kind, value, tokenId))
+      (!(supported?.isCertain && isRestricting(match.field)) &&
+        !couldMean(FIELDS[match.field].kind, value, tokenId))
     ) {
-      if (spendsAll && canTake("amount", value, tokenId)) throw this.#rejectField(name, label, "reserve");
+      const isAmount =
+        canTake("amount", value, tokenId) && !(typeof value === "bigint" && NOT_AN_AMOUNT.test(name));
+      if (spendsAll && isAmount) throw this.#rejectField(name, label, "reserve");
       return false;
     }
 
@@ -229,10 +291,12 @@ class CallCheck {
     const held = this.#readHeld(field, this.#subjects);
     if (this.#holds(field, value, held)) return true;
     if (supported === undefined && this.#describesStoredPayment()) return true;
-    if (isColumn) {
-      const isSet = field === "tokenId" ? tokenId !== undefined : !held.includes(undefined);
-      if (isSet || !canTake(FIELDS[field].kind, value, tokenId)) return false;
-    }
+    const isSet = field === "tokenId" ? tokenId !== undefined : !held.includes(undefined);
+    const isValid = canTake(FIELDS[field].kind, value, tokenId);
+    if (isColumn && (isSet || !isValid)) return false;
+    // Next to the field itself, a synonym such as `key` or `limit` is the caller's own data.
+    if (!match.isCertain && !held.includes(undefined) && (field === "idempotencyKey" || !isValid))
+      return false;
     throw this.#rejectField(name, label, field);
   }
 
@@ -258,9 +322,9 @@ class CallCheck {
 
   /** Returns whether the options are those that created the payment that the call submits or cancels. */
   #describesStoredPayment(): boolean {
-    return (
-      this.#call.first === "idempotencyKey" && readField(this.#options, "idempotencyKey") === this.#readKey()
-    );
+    if (this.#call.first !== "idempotencyKey" || !isObject(this.#options)) return false;
+    const key = readField(this.#options, "idempotencyKey");
+    return key === undefined ? applied.has(this.#options) : key === this.#readKey();
   }
 
   #readKey(): unknown {
@@ -307,7 +371,8 @@ class CallCheck {
       first,
       advice = "remove it if that is acceptable",
     } = this.#call;
-    const problem = `${quote(name)} has no effect in ${place}`;
+    const isSet = field !== first && !this.#readHeld(field, this.#subjects).includes(undefined);
+    const problem = `${quote(name)} has no effect in ${place}${isSet ? `, and differs from \`${field}\`` : ""}`;
     if (options.includes(field)) return this.#reject(`${problem}; pass \`${field}\` in the options`);
     if (fields.includes(field)) return this.#reject(`${problem}; pass \`${field}\` in the ${parameters[0]}`);
     if (field === first) return this.#reject(`${problem}; pass its value as the first argument`);

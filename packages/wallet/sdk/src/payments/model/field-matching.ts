@@ -54,8 +54,8 @@ export function findResembled(name: string, fields: readonly FieldName[]): Resem
   );
   if (form !== undefined) return { field: form, isCertain: true };
   const similar = fields.find((field) => {
-    const { synonyms = "" }: Field = FIELDS[field];
-    if (synonyms !== "" && synonyms.split(" ").map(normalize).includes(plain)) return true;
+    const { synonyms }: Field = FIELDS[field];
+    if (synonyms?.split(" ").map(normalize).includes(plain)) return true;
     return isTypo(plain, normalize(field)) || (field === "maxFee" && resemblesFeeLimit(name));
   });
   return similar && { field: similar, isCertain: false };
@@ -126,8 +126,12 @@ export function canTake(kind: ValueKind, value: unknown, tokenId: bigint | undef
 /** Works like `canTake`, but also accepts a quantity in a form that the field would reject, such as a plain number. */
 export function couldMean(kind: ValueKind, value: unknown, tokenId: bigint | undefined): boolean {
   if (canTake(kind, value, tokenId)) return true;
-  if (kind === "partial") return couldMean("amount", value, tokenId);
-  if (kind === "index" && (value instanceof Date || canTake("address", value, tokenId))) return true;
+  if (kind === "partial") return isObject(value) || couldMean("amount", value, tokenId);
+  if (
+    kind === "index" &&
+    (value instanceof Date || canTake("address", readField(value, "address") ?? value, tokenId))
+  )
+    return true;
   const isNumeric = typeof value === "number" || (typeof value === "string" && /^[\d.]+$/.test(value));
   return isNumeric && (kind === "amount" || kind === "index");
 }
