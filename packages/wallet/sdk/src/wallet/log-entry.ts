@@ -35,13 +35,12 @@ export type Log = (entry: WalletLogEntry) => void;
 /**
  * Returns the `log` option as a function that never throws and returns nothing, or undefined if it is not set. Some
  * loggers return themselves, which must not be sent to a worker.
- *
- * @throws TypeError if the option is not a function.
  */
 export function guardLog(log: Log | undefined): Log | undefined {
   // `isDebug && console.log` must also work in production.
   if (!log) return undefined;
-  if (typeof log !== "function")
-    throw new TypeError(`expected \`log\` to be a function such as console.log, got ${typeof log}`);
-  return (entry) => callListener(() => log(entry));
+  if (typeof log === "function") return (entry) => callListener(() => log(entry));
+  // A program that predates this option may pass its own configuration, with a log level.
+  console.warn(`MobileCoin: expected \`log\` to be a function such as console.log, got ${typeof log}`);
+  return undefined;
 }

@@ -1,6 +1,6 @@
 import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
 import type { Network } from "../network/network.ts";
 import { account, fundedLedger, invoice } from "../react-native/testing/funded-ledger.ts";
@@ -141,7 +141,10 @@ test("a React Native wallet keeps a payment's label after a restart, and notes a
   expect(listPayments().at(-1)).toEqual({ ...first, state: "paid" });
 });
 
-test("rejects a log that is not a function", async () => {
+test("warns about a log that is not a function", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
   // @ts-expect-error: the mistake under test.
-  await expect(openWallet({ account, network, log: true })).rejects.toThrow("a function such as console.log");
+  await (await openWallet({ account, network, log: "debug" })).close();
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("a function such as console.log"));
 });

@@ -29,7 +29,7 @@ const restricting = (kind: ValueKind, synonyms: string): Field => ({ kind, restr
 export const FIELDS = {
   to: restricting("address", "recipient destination address payee toAddress recipientAddress"),
   amount: restricting("amount", "value maxAmount amountLimit limit"),
-  tokenId: restricting("token", "token currency asset"),
+  tokenId: restricting("token", "token currency asset symbol"),
   paymentRequestId: { kind: "index", synonyms: "paymentRequest" },
   idempotencyKey: restricting(
     "key",
@@ -53,7 +53,7 @@ export const FIELDS = {
     "amount",
     "keep keepAmount leave buffer float cushion retain remain remaining minBalance minimumBalance reserveValue",
   ),
-  fill: restricting("amount", "amount value fillAmount partialFill"),
+  fill: restricting("amount", "amount value fillAmount partial partialFill"),
   partial: restricting("partial", "minFill"),
   payTo: restricting("address", "to recipient destination address"),
   subaddress: restricting("index", "to changeTo subaddressIndex toSubaddress"),

@@ -25,6 +25,7 @@ import {
   findAmountToken,
   findResembled,
   findSpelled,
+  findToken,
   isObject,
   isSameValue,
   listNames,
@@ -211,7 +212,7 @@ class CallCheck {
       this.#rejectDryRun(name, value);
       if (resemblesIdempotencyKey(name) && canTake("key", value, undefined) && this.#readKey() === undefined)
         throw this.#rejectField(name, "the first argument", "idempotencyKey");
-      const isOtherToken = typeof value === "string" && (findAmountToken(value) ?? 0n) !== 0n;
+      const isOtherToken = (findToken(readField(value, "id") ?? value) ?? 0n) !== 0n;
       if (isBare && isOtherToken && findResembled(name, ["tokenId"]))
         throw this.#rejectField(name, "the first argument", "tokenId");
       const limit = findSpelled(name, ["maxFee", "maxInputValue"]);
@@ -371,10 +372,13 @@ class CallCheck {
       first,
       advice = "remove it if that is acceptable",
     } = this.#call;
-    const isSet = field !== first && !this.#readHeld(field, this.#subjects).includes(undefined);
-    const problem = `${quote(name)} has no effect in ${place}${isSet ? `, and differs from \`${field}\`` : ""}`;
-    if (options.includes(field)) return this.#reject(`${problem}; pass \`${field}\` in the options`);
-    if (fields.includes(field)) return this.#reject(`${problem}; pass \`${field}\` in the ${parameters[0]}`);
+    const problem = `${quote(name)} has no effect in ${place}`;
+    const rightPlace = options.includes(field) ? "options" : fields.includes(field) && parameters[0];
+    if (rightPlace) {
+      const isSet = !this.#readHeld(field, this.#subjects).includes(undefined);
+      const conflict = isSet ? " only; the two values differ, so remove the wrong one" : "";
+      return this.#reject(`${problem}; pass \`${field}\` in the ${rightPlace}${conflict}`);
+    }
     if (field === first) return this.#reject(`${problem}; pass its value as the first argument`);
     return this.#reject(`this call does not accept ${quote(name)}; ${advice}`);
   }

@@ -68,7 +68,8 @@ export function findAmountToken(amount: unknown): bigint | undefined {
     : findTokenId(readField(amount, "tokenId"));
 }
 
-function findToken(value: unknown): bigint | undefined {
+/** Returns the token that an id or a standard symbol stands for. */
+export function findToken(value: unknown): bigint | undefined {
   return findTokenId(value) ?? (typeof value === "string" ? findUnit(value, undefined)?.id : undefined);
 }
 
@@ -127,6 +128,7 @@ export function canTake(kind: ValueKind, value: unknown, tokenId: bigint | undef
 export function couldMean(kind: ValueKind, value: unknown, tokenId: bigint | undefined): boolean {
   if (canTake(kind, value, tokenId)) return true;
   if (kind === "partial") return isObject(value) || couldMean("amount", value, tokenId);
+  if (kind === "amount" && readField(value, "fill") !== undefined) return true;
   if (
     kind === "index" &&
     (value instanceof Date || canTake("address", readField(value, "address") ?? value, tokenId))
