@@ -22,3 +22,19 @@ test.each([false, true])(
   },
   300_000,
 );
+
+test.each([false, true])(
+  "no tab sends a payment that was cancelled at any step of a takeover (Fog: %s)",
+  async (hasFog) => {
+    let seed = 1;
+    while (planOf(seed, false).hasFog !== hasFog) seed++;
+    const cancelled = new Set<number | undefined>();
+    for (let cancelsAfter = 0; cancelsAfter <= 40_000; cancelsAfter += 200 * STRIDE) {
+      const run = await simulateWallet(seed, { cancelsAfter });
+      expect(run.violations, `after ${cancelsAfter} ms: ${describeRun(run)}`).toEqual([]);
+      cancelled.add(run.counts.cancelled);
+    }
+    expect(cancelled).toEqual(new Set([0, 1]));
+  },
+  300_000,
+);

@@ -63,6 +63,8 @@ export interface Plan {
   /** The outputs of block 1. */
   readonly funds: readonly TxOut[];
   readonly tombstoneDistance: bigint;
+  /** The duration of the handshake before each proposal. By default, there is none. */
+  readonly handshakeMs?: number;
 }
 
 export function planOf(seed: number, hasRealProofs: boolean): Plan {

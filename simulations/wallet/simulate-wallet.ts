@@ -1,7 +1,7 @@
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { Cast } from "./actors/cast.ts";
-import { payAndCloseTab, planTwoTabs } from "./actors/closed-tab.ts";
+import { cancelDuringTakeover, payAndCloseTab, planTwoTabs, SLOW_HANDSHAKE_MS } from "./actors/closed-tab.ts";
 import { payWithOldRelease } from "./actors/old-release.ts";
 import { runFinalPhase } from "./final-phase.ts";
 import { runMainPhase } from "./main-phase.ts";
@@ -27,23 +27,27 @@ export interface WalletSimulation {
 interface RunOptions {
   readonly hasRealProofs?: boolean;
   /** Replaces the seed's operations with one payment, whose tab closes at this step while another tab stays open. */
-  readonly closesTabAt?: number;
+  readonly closesTabAt?: number | undefined;
+  /** Replaces them with one payment that is cancelled after this many milliseconds, while another tab takes it over. */
+  readonly cancelsAfter?: number | undefined;
 }
 
 /** Runs the simulation for `seed`. Runs must not overlap in one thread, because each run replaces the global clocks. */
 export async function simulateWallet(
   seed: number,
-  { hasRealProofs = false, closesTabAt }: RunOptions = {},
+  { hasRealProofs = false, closesTabAt, cancelsAfter }: RunOptions = {},
 ): Promise<WalletSimulation> {
   const seedPlan = planOf(seed, hasRealProofs);
-  const plan = closesTabAt === undefined ? seedPlan : planTwoTabs(seedPlan);
+  const handshake = cancelsAfter === undefined ? {} : { handshakeMs: SLOW_HANDSHAKE_MS };
+  const plan =
+    (closesTabAt ?? cancelsAfter) === undefined ? seedPlan : { ...planTwoTabs(seedPlan), ...handshake };
   const clock = new VirtualClock();
   using _globals = useDeterministicGlobals(clock, new FuzzRandom(seed, 4));
   const world = new World(seed, plan, clock);
   const { history, ledger } = world;
   try {
     const cast = new Cast(world);
-    const played = closesTabAt === undefined ? play(cast) : payAndCloseTab(cast, closesTabAt);
+    const played = play(cast, { closesTabAt, cancelsAfter });
     if (!(await clock.run(Promise.race([played, produceBlocks(world)]), TIME_LIMIT_MS))) {
       history.violations.push({
         property: "neverEnds",
@@ -79,7 +83,9 @@ export async function simulateWallet(
   };
 }
 
-async function play(cast: Cast): Promise<void> {
+async function play(cast: Cast, { closesTabAt, cancelsAfter }: RunOptions): Promise<void> {
+  if (closesTabAt !== undefined) return payAndCloseTab(cast, closesTabAt);
+  if (cancelsAfter !== undefined) return cancelDuringTakeover(cast, cancelsAfter);
   await payWithOldRelease(cast.world, cast.invoices);
   await runMainPhase(cast);
   await runFinalPhase(cast);

@@ -26,7 +26,7 @@ export async function payAndCancel(cast: Cast): Promise<void> {
 }
 
 /** Cancels a payment and records the result. Returns the error code if the call fails. */
-async function cancel(session: Session, key: string): Promise<string | undefined> {
+export async function cancel(session: Session, key: string): Promise<string | undefined> {
   const { wallet } = session;
   session.request({ key: `cancel ${key}`, terms: { kind: "cancellation", of: key } });
   session.log(`cancel "${key}"`);

@@ -1,4 +1,7 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Plan } from "../plan.ts";
+import type { World } from "../world/world.ts";
+import { cancel } from "./cancels.ts";
 import type { Cast } from "./cast.ts";
 import { payAndConfirm } from "./payments.ts";
 import { recordEntries } from "./read-entries.ts";
@@ -43,4 +46,45 @@ export async function payAndCloseTab({ world, invoices, programs }: Cast, steps:
     session.recordSnapshot();
     await recordEntries(session, true);
   });
+}
+
+/** A handshake that lasts longer than the other tab waits before it takes a payment over. */
+export const SLOW_HANDSHAKE_MS = 15_000;
+
+/** The time for a request that started just before the stop to reach a node. */
+const IN_FLIGHT_MS = 1_000;
+
+/**
+ * Cancels a payment `delayMs` after it was requested, while a slow handshake makes another tab take it over. Neither tab may
+ * send it after the stop.
+ */
+export async function cancelDuringTakeover(
+  { world, invoices, programs }: Cast,
+  delayMs: number,
+): Promise<void> {
+  const [paying, other] = programs;
+  if (paying === undefined || other === undefined) throw new Error("the plan has only one tab");
+  const intent = invoices.pick();
+  const finished = new AbortController();
+  await paying.run((session) => session.wallet.sync());
+  const following = other.run(async ({ wallet }) => {
+    for await (const _ of wallet.events({ signal: finished.signal }));
+  });
+  const payment = paying.run((session) => payAndConfirm(session, invoices, intent));
+  await world.clock.sleep(delayMs);
+
+  await paying.run(async (session) => {
+    const stopped = await session.wallet.stop(intent.key);
+    const stoppedAt = world.clock.now();
+    if (stopped !== undefined) await cancel(session, intent.key);
+    await world.clock.sleep(2 * SLOW_HANDSHAKE_MS);
+    const payee = stopped?.transactionOutputs.find(({ role }) => role === "payee")?.publicKey;
+    const isLate = ({ at, tx }: World["proposals"][number]) =>
+      at > stoppedAt + IN_FLIGHT_MS &&
+      tx.prefix.outputs.some(({ publicKey }) => payee && equalBytes(publicKey, payee));
+    if (world.proposals.some(isLate)) session.fail("staleStatus", `"${intent.key}" was sent after its stop`);
+    session.recordSnapshot();
+  });
+  finished.abort();
+  await Promise.all([following, payment]);
 }

@@ -47,11 +47,18 @@ export function connectNodes(world: World, call: Step, onProposal: (tx: Tx) => v
       call(() => ledger.headers.readLedgerSizes(offset, Math.min(limit, Number(height() - offset)))),
     provenTxOuts: (indices) => call(async () => ledger.provenTxOuts(indices)),
     fogResolver: async () => FOG_RESOLVER,
-    propose: (tx) =>
-      call(async () => {
+    async propose(tx, options) {
+      const { handshakeMs } = world.plan;
+      if (handshakeMs !== undefined) {
+        await call(() => world.clock.sleep(handshakeMs));
+        await options?.beforeSending?.();
+      }
+      return call(async () => {
         onProposal(tx);
+        world.proposals.push({ at: world.clock.now(), tx });
         return propose(world, tx);
-      }),
+      });
+    },
   };
 }
 

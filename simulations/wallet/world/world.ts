@@ -32,6 +32,8 @@ export class World {
   readonly fog: Fog | undefined;
   readonly account: AccountKey;
   readonly trace: string[] = [];
+  /** The transactions that have reached a node, with the times of their arrival. */
+  readonly proposals: { readonly at: number; readonly tx: Tx }[] = [];
   /** Adversaries that are notified of each transaction when it first leaves a wallet. */
   readonly eavesdroppers: ((prefix: TxPrefix, signed: Tx | undefined) => void)[] = [];
   /**

@@ -96,25 +96,29 @@ export class ConsensusConnection {
    * respond or denies access. Unless `data.taken` is `no`, the transaction may have been accepted, so propose the same
    * transaction again instead of building a new one.
    */
-  async propose(tx: Tx, { signal }: Pick<ProposeOptions, "signal"> = {}): Promise<ProposeOutcome> {
+  async propose(
+    tx: Tx,
+    options: Pick<ProposeOptions, "signal" | "beforeSending"> = {},
+  ): Promise<ProposeOutcome> {
     for (let tried = 0; ; tried++) {
-      const outcome = await this.#proposeOnce(tx, signal);
+      const outcome = await this.#proposeOnce(tx, options);
       const delay = BEHIND_DELAYS_MS[tried];
       // This result code means that the membership proofs came from a server that is a block ahead of this node. The
       // node will catch up shortly.
       if (outcome.accepted || outcome.result !== "LedgerTxOutIndexOutOfBounds" || delay === undefined)
         return outcome;
-      await pause(systemClock, delay, signal);
+      await pause(systemClock, delay, options.signal);
     }
   }
 
-  async #proposeOnce(tx: Tx, signal: AbortSignal | undefined): Promise<ProposeOutcome> {
+  async #proposeOnce(tx: Tx, { signal, beforeSending }: ProposeOptions): Promise<ProposeOutcome> {
     let isSent = false;
     let wasReceived = false;
     try {
       const { result, blockCount, errMsg } = await this.#connection.send(
         { plaintext: txCodec.encode(tx) },
         async (message, options) => {
+          await beforeSending?.();
           isSent = true;
           try {
             return await this.#api.clientTxPropose(message, options);

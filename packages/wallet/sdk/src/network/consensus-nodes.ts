@@ -35,13 +35,16 @@ export class ConsensusNodes {
    * @throws SdkError `NodeUnavailable`. The error from a node whose response was lost takes priority, because that node
    * may have accepted the transaction. Otherwise, the error comes from the last unreachable node.
    */
-  async propose(tx: Tx, { attempt = 0, signal }: ProposeOptions = {}): Promise<ProposeOutcome> {
+  async propose(
+    tx: Tx,
+    { attempt = 0, signal, beforeSending }: ProposeOptions = {},
+  ): Promise<ProposeOutcome> {
     let lost: SdkError | undefined;
     let behind: ProposeOutcome | undefined;
     let unreached: SdkError | undefined;
     for (const node of this.#nodes.inTurn({ wasAsked: attempt > 0 })) {
       try {
-        const outcome = await node.propose(tx, { signal });
+        const outcome = await node.propose(tx, { signal, beforeSending });
         if (outcome.accepted || outcome.result !== "LedgerTxOutIndexOutOfBounds") {
           this.#nodes.prefer(node);
           // If an earlier node's response was lost, that node may have accepted the transaction even though this node

@@ -32,7 +32,6 @@ export function createQuote({ tokenId, amount, fee, merges }: Omit<Quote, "total
  */
 export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: Intent): Promise<Quote> {
   const { tokenId, amount } = intent.terms;
-  const storeReads = drafter.quotes.begin();
   // A quote needs no Fog keys, so the payee's Fog operator does not learn of it.
   const reads = planner.prefetch(intent, { addresses: [] });
   await drafter.refresh();
@@ -40,7 +39,7 @@ export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: In
   try {
     const { fee, inputs, network } = await planner.plan(intent, { reads });
     requireRingMembers(inputs.length * RING_SIZE, network.txOutCount);
-    storeReads(network, blockCount);
+    drafter.quotes.store(network, blockCount);
     return createQuote({ tokenId, amount, fee, merges: 0 });
   } catch (cause) {
     const error = planner.explainShortfall(cause, intent, blockCount);

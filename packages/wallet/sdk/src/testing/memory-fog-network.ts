@@ -12,7 +12,7 @@ import { MemoryLedger } from "./memory-ledger.ts";
 export type Nodes = LedgerAccess & Pick<MemoryLedger, "readLedgerSizes">;
 
 export const connectConsensus = (nodes: Nodes): FogNetworkOptions["consensus"] => ({
-  propose: (tx) => nodes.propose(tx),
+  propose: (tx, options) => nodes.propose(tx, options),
   async lastBlockInfo() {
     const { blockCount, blockVersion, minimumFees } = await nodes.networkState();
     return { blockIndex: blockCount - 1n, blockVersion, minimumFees };

@@ -8,6 +8,7 @@ import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import type { SyncOptions } from "../../account/account-source.ts";
 import type { ConnectOptions } from "../../connect/connect-network.ts";
 import { HttpRequests } from "../../network/http/http-requests.ts";
+import { Planner } from "../../payments/plan/planner.ts";
 import { Submission } from "../../payments/submit/submission.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
@@ -478,7 +479,7 @@ describe("a payment after a quote", () => {
 
   test("needs no headers and no sync until the next block", async () => {
     const { server, readCalls } = await review();
-    await advance(4);
+    await advance(60);
     expect((await readCalls()).sort()).toEqual(["Auth", "ClientTxPropose", "GetLastBlockInfo", "GetOutputs"]);
     await advance(4);
     expect(server.calls).toHaveLength(4);
@@ -517,7 +518,11 @@ describe("a payment after a quote", () => {
   });
 
   test.for<[string, (reviewed: Awaited<ReturnType<typeof review>>) => unknown]>([
-    ["is 30 seconds old", () => advance(30)],
+    ["precedes a block that only the node has reported", ({ memory, payee }) => memory.fund(payee.to, [1n])],
+    [
+      "precedes a change of the fees",
+      ({ memory }) => Object.assign(memory, { minimumFees: new Map([[0n, 2n * FEE]]) }),
+    ],
     ["precedes a block", ({ addBlock }) => Promise.resolve(addBlock(false)).then(() => advance(1))],
     ["precedes a new subaddress", ({ wallet }) => wallet.trackSubaddresses(7n)],
     ["has been used", ({ readCalls }) => readCalls()],
@@ -533,6 +538,45 @@ describe("a payment after a quote", () => {
     await interfere(reviewed);
     expect(await reviewed.readCalls()).toEqual(FULL_PATH);
   });
+
+  test("expires after the latest block, and prompts once, if the device has slept", async () => {
+    const { wallet, memory, payee } = await review();
+    for (let i = 0; i < 60; i++) memory.fund(payee.to, [1n]);
+    const authorize = vi.fn(async () => {});
+    const { tombstoneBlock } = await wallet.pay(payee, { authorize });
+    expect(tombstoneBlock).toBeGreaterThan((await memory.networkState()).blockCount);
+    expect([authorize.mock.calls.length, memory.proposed.length]).toEqual([1, 1]);
+  });
+
+  test("syncs instead of reporting an error that an outdated quote caused", async () => {
+    const { wallet, memory, payee } = await review();
+    memory.minimumFees = new Map([[0n, FEE / 2n]]);
+    expect((await wallet.pay(payee, { maxFee: FEE / 2n })).fee).toBe(FEE / 2n);
+  });
+
+  test.for(["the quote", "the payment"])(
+    "keeps no read of a quote if a sync finds a block during %s",
+    async (step) => {
+      const { wallet, memory, payee } = await review();
+      const plan = Planner.prototype.plan;
+      const counts: bigint[] = [];
+      const syncOnce = vi.fn().mockImplementationOnce(() => {
+        memory.fund(wallet.address, [MOB]);
+        return wallet.sync();
+      });
+      vi.spyOn(Planner.prototype, "plan").mockImplementation(async function (this: Planner, ...call) {
+        if (step === "the payment") await syncOnce();
+        const result = await plan.apply(this, call);
+        await syncOnce();
+        counts.push(result.network.txOutCount);
+        return result;
+      });
+      if (step === "the quote") await wallet.quote(payee);
+      counts.length = 0;
+      await wallet.pay(payee);
+      expect(new Set(counts)).toEqual(new Set([(await memory.networkState()).txOutCount]));
+    },
+  );
 
   test("syncs if no request is held", async () => {
     const { readCalls } = await review({ holdRequests: false });
@@ -565,13 +609,13 @@ describe("a payment after a quote", () => {
     expect(memory.proposed.map(({ prefix }) => prefix.fee)).toEqual([3n * FEE]);
   });
 
-  test("is rebuilt after a sync if another device has spent its input in an unannounced block", async () => {
+  test("is built after a sync if another device has spent its input in an unannounced block", async () => {
     const { wallet, memory, account, payee, readCalls } = await review();
     memory.fate = "appended";
     await using other = await openWallet({ account, network: memory.fog });
     await other.pay(payee);
     const calls = readCalls(() => wallet.pay(payee, { idempotencyKey: "rent" }));
-    await expect.poll(() => advance(0.5).then(() => memory.proposed.length)).toBe(3);
+    await expect.poll(() => advance(0.5).then(() => memory.proposed.length)).toBe(2);
     expect(await calls).toEqual(FULL_PATH);
     expect((await wallet.sync()).balance().total).toBe(1n + 40n * MOB - 2n * (MOB + FEE));
   });
