@@ -1,4 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import {
   type SignedContingentInput,
@@ -24,7 +25,7 @@ import { preventProxy } from "../prevent-proxy.ts";
 import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
 import { deriveLegacySwapId } from "./legacy-swaps.ts";
-import { isSameOffer, readTombstone } from "./offer-log.ts";
+import { hasExpired, isSameOffer, readTombstone } from "./offer-log.ts";
 import { acceptanceIntent } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
@@ -78,6 +79,8 @@ export type SwapStatus =
 export class Swaps {
   readonly #core: PaymentContext;
   readonly #earmarks: GiftsAndOffers;
+  /** Keeps concurrent calls from storing an offer twice. Unlike the drafter's queue, it does not sync. */
+  readonly #restores = new TaskQueue();
 
   constructor(core: PaymentContext, earmarks: GiftsAndOffers) {
     this.#core = core;
@@ -86,7 +89,7 @@ export class Swaps {
   }
 
   /**
-   * Returns the account's open offers.
+   * Syncs unless `cached` is set, and returns the account's open offers.
    *
    * An offer's funds are reserved until it is taken, is cancelled or expires.
    *
@@ -119,7 +122,7 @@ export class Swaps {
   }
 
   /**
-   * Signs and returns an offer to exchange one amount for another.
+   * Syncs, and signs and returns an offer to exchange one amount for another.
    *
    * The wallet does not publish the offer: the caller delivers its bytes to the counterparty. They include the
    * membership proofs that the Android and iOS SDKs need.
@@ -191,8 +194,8 @@ export class Swaps {
   }
 
   /**
-   * Adds one of the account's offers to this wallet's store, so that payments do not spend its funds and `list` returns
-   * it.
+   * Syncs, and adds one of the account's offers to this wallet's store, so that payments do not spend its funds and
+   * `list` returns it.
    *
    * Use this after restoring a wallet without its store. If the offer was already taken, `history` then lists it as a
    * swap. The call is idempotent, even for copies with different membership proofs: the wallet keeps the first copy.
@@ -222,15 +225,45 @@ export class Swaps {
         data: { reason: "otherAccount" },
       });
     }
-    await pipeline.drafter.exclusively(async () => {
+    await pipeline.drafter.exclusively(() => this.#store(restored));
+  }
+
+  /**
+   * @internal Works like `reserve` on the synced outputs, without using the network. The state is `unknown` if the wallet
+   * has not found the offered output. `isRestored` is true if the store lacked the offer, so that `history` may change.
+   *
+   * @throws SdkError `InvalidOffer` if the offer is malformed, and any error from the store.
+   */
+  async reserveSynced(
+    bytes: Uint8Array,
+  ): Promise<{ readonly state: "open" | "closed" | "unknown"; readonly isRestored: boolean }> {
+    const offer = readOffer(bytes);
+    const keyImage = sciKeyImage(offer);
+    const { outputs } = this.#core.source;
+    const own = (await outputs.load([keyImage])).find(keyImage);
+    const isExpired = hasExpired(offer, own?.spentIn ?? outputs.blockCount);
+    if (isExpired) return { state: "closed", isRestored: false };
+    if (own === undefined) return { state: "unknown", isRestored: false };
+    if (own.spentIn === undefined) return { state: "open", isRestored: await this.#store(offer) };
+
+    // The history needs a spent offer to recognize its swap.
+    const { offers } = await this.#earmarks.log.read(keyImage);
+    const isLogged = offers.some((other) => isSameOffer(other, offer));
+    return { state: "closed", isRestored: !isLogged && (await this.#store(offer)) };
+  }
+
+  /** Stores an offer unless it is listed as open. Returns whether it did. */
+  #store(offer: SignedContingentInput): Promise<boolean> {
+    return this.#restores.run(async () => {
       await this.#earmarks.refresh();
-      const isStored = this.#earmarks.offers.some((other) => isSameOffer(other, restored));
-      if (!isStored) await this.#earmarks.add(restored);
+      const isStored = this.#earmarks.offers.some((other) => isSameOffer(other, offer));
+      if (!isStored) await this.#earmarks.add(offer);
+      return !isStored;
     });
   }
 
   /**
-   * Returns the terms and the state of an offer, which may come from an untrusted source.
+   * Syncs, and returns the terms and the state of an offer, which may come from an untrusted source.
    *
    * @param bytes The serialized offer.
    * @param options The amount of a partial fill.
@@ -274,7 +307,7 @@ export class Swaps {
   }
 
   /**
-   * Accepts an offer: pays the requested amount and receives the offered amount, less the fee.
+   * Syncs, and accepts an offer: pays the requested amount and receives the offered amount, less the fee.
    *
    * The call is idempotent.
    *
@@ -345,7 +378,7 @@ export class Swaps {
   }
 
   /**
-   * Cancels one of the account's offers by sending the offered output back to the account, and returns that payment.
+   * Syncs, cancels one of the account's offers by sending the offered output back to the account, and returns that payment.
    *
    * @param offer The offer or its bytes.
    * @param options The fee limit, and the settings for waiting.

@@ -211,11 +211,11 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Returns the account's current balance of one token.
+   * Syncs unless `events` or a React hook is keeping the wallet current, and returns the account's balance of one token.
    *
-   * It syncs first, unless `events` or a React hook is keeping the wallet current. In that case it sends no request, so
-   * calling it after a payment arrives does not show Fog who was paid. It then waits for the first sync if necessary, and
-   * throws the latest sync's error if that sync failed.
+   * If the wallet is being kept current, this method sends no request, so calling it after a payment arrives does not
+   * show Fog who was paid. It then waits for the first sync if necessary, and throws the latest sync's error if that
+   * sync failed.
    *
    * @param tokenId The token. Defaults to 0 (MOB).
    * @returns The `total`, `spendable` and `unverified` amounts, as from `snapshot.amounts`.
@@ -240,7 +240,7 @@ export abstract class AccountMethods {
 
   /**
    * Scans blocks for funds that Fog cannot find, such as funds received by a non-Fog wallet with the same recovery
-   * phrase.
+   * phrase, and then syncs.
    *
    * A complete scan also drops the outputs that its blocks lack, and checks spends again. The next call continues where
    * this one stopped, even after a restart. It starts over if it is given the first block of a completed scan, or if
@@ -383,7 +383,7 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Checks a receipt from a payer.
+   * Syncs, and checks a receipt from a payer.
    *
    * Receipts are untrusted input, so an invalid one returns a status instead of throwing. Payments to a subaddress are
    * recognized only if the wallet tracks it. This method does not check who paid, or whether the receipt was presented
@@ -478,7 +478,7 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Returns a proof that the account holds an output with a particular amount.
+   * Syncs, and returns a proof that the account holds an output with a particular amount.
    *
    * The proof cannot be used to spend the output, and anyone can check it with `verifyReserve`.
    *

@@ -52,12 +52,13 @@ const LOW_LEVEL: Readonly<Record<string, readonly unknown[]>> = {
 /** The methods that move no funds, or whose arguments are only a file or come only from this repository's packages. */
 const UNCHECKED = `
   acceptKeyImages acceptReceipt acceptSigned addressAt answerSignerRequest applyBlock balance cancelKey catchUp
-  checkRequest close countDiscards countRequestOutputs events findNextStep findPayment findReplacement findUnfundedLock
+  checkRequest close countDiscards countRequestOutputs events findNextStep findPayment findPossibleRepeats findReplacement findUnfundedLock
   fulfillSignerRequest hasSyncedLock history keyImageRequest listCancellations listChangedPayments lookAt maxSpendable
   minimumFee moveOutputs onPayment owned payment paymentRequest payments proveReserve readKey readRequestTotal
   readSavedCall readSignerRequest readStop readSyncedKey receivedOutputs reconcile recover resume save searchSubaddresses
   stop store sync trackSubaddresses transaction verifyReceipt viewKeysFile warmUp watch
-  gifts.inspect gifts.list gifts.paymentId swaps.inspect swaps.list swaps.paymentId`;
+  computeMaxSpendable fetchConditions gifts.findSynced gifts.inspect gifts.list gifts.listSynced gifts.paymentId
+  swaps.inspect swaps.list swaps.paymentId swaps.reserveSynced`;
 
 const UNCHECKED_LOW_LEVEL = "activity addressAt balance balances balancesBySubaddress store sync";
 
