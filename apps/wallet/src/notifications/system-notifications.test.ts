@@ -34,7 +34,7 @@ test("notifies through the service worker, and only after the user opts in", asy
   await showSystemNotification("During", () => {});
   await setNotificationsEnabled(false);
   await showSystemNotification("After", () => {});
-  expect(showNotification.mock.calls).toEqual([["During", expect.anything()]]);
+  expect(showNotification.mock.calls).toEqual([["During"]]);
 });
 
 test.each([

@@ -22,9 +22,9 @@ export async function setNotificationsEnabled(isEnabled: boolean): Promise<void>
 /** Shows a system notification if they are on. Rejects if the browser cannot show it. */
 export async function showSystemNotification(title: string, onClick: () => void): Promise<void> {
   if (notificationState() !== "on") return;
-  const options = { icon: "icon-192.png" };
+  // The notification has no icon, because the browser's request for it would show that a payment arrived.
   try {
-    const notification = new Notification(title, options);
+    const notification = new Notification(title);
     notification.onclick = () => {
       notification.close();
       onClick();
@@ -32,6 +32,6 @@ export async function showSystemNotification(title: string, onClick: () => void)
   } catch {
     // Mobile browsers throw a TypeError and show notifications only through a service worker, which handles the click.
     const registration = await navigator.serviceWorker.getRegistration();
-    await registration?.showNotification(title, options);
+    await registration?.showNotification(title);
   }
 }

@@ -1,8 +1,9 @@
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { ledgerDevice } from "../device-access/this-browser.ts";
 import { serversOf } from "../recipients/servers.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import type { Cost } from "../spend/spend-review.ts";
+import { useMaxSpendable } from "./amount/balance-check.ts";
 import { MergePage } from "./merge-page.tsx";
 import { Merging } from "./merging.ts";
 
@@ -22,15 +23,8 @@ export function MergeFor({ amount, cost, back, onBack, outputs, onMerged }: Merg
   const { disclosures, network } = useSession();
   // Progress is counted against the quote, so a new quote starts a new merge.
   const merging = useMemo(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined), [cost]);
-  const [maxWithoutMerging, setMaxWithoutMerging] = useState<bigint | undefined>();
   const { tokenId } = cost;
-  useEffect(() => {
-    if (outputs !== undefined) return;
-    wallet.maxSpendable(tokenId).then(
-      (max) => setMaxWithoutMerging(max.atOnce),
-      () => setMaxWithoutMerging(undefined),
-    );
-  }, [merging.state.value.is]);
+  const max = useMaxSpendable(tokenId);
   useEffect(() => () => merging.stop(), [merging]);
   const merge = async (maxFee: bigint) => {
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);
@@ -49,7 +43,7 @@ export function MergeFor({ amount, cost, back, onBack, outputs, onMerged }: Merg
       cost={cost}
       back={back}
       onBack={onBack}
-      maxWithoutMerging={maxWithoutMerging}
+      maxWithoutMerging={outputs === undefined ? max?.atOnce : undefined}
       state={merging.state.value}
       onMerge={merge}
       onContinue={onMerged}

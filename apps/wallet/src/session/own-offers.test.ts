@@ -25,3 +25,27 @@ test("lists an offer once if the vault's copy has no proofs", async () => {
   expect(await new OwnOffers(wallet, record, onRestore).list()).toEqual([copy, other]);
   expect(onRestore).not.toHaveBeenCalled();
 });
+
+test("restores an offer and removes a closed one without the network", async () => {
+  await using account = new MemoryWallet([3n * MOB, 3n * MOB]);
+  const wallet = await account.open();
+  const open = await wallet.swaps.offer(MOB, { value: 5n, tokenId: 1n });
+  const closed = await wallet.swaps.offer(MOB, { value: 5n, tokenId: 1n });
+  await (await wallet.swaps.cancel(closed)).confirmed();
+  const restored = await account.open(memoryStore());
+  const vault = await openTab(memoryStore());
+  await vault.create("password");
+  const record = await VaultRecord.open(vault, "tracking x", accountRecordShape, {
+    ...NEW_ACCOUNT_RECORD,
+    offers: [open, closed],
+  });
+  const offers = new OwnOffers(restored, record, async () => {});
+  // The wallet has not found the offered outputs yet, so the vault must keep both offers.
+  expect([await offers.listSynced(), record.value.value.offers.length]).toEqual([[], 2]);
+
+  await restored.catchUp();
+  using requests = vi.spyOn(account.ledger, "networkState");
+  expect([await offers.listSynced(), record.value.value.offers.length]).toEqual([[open], 1]);
+  expect(await restored.swaps.list({ cached: true })).toEqual([open]);
+  expect(requests).not.toHaveBeenCalled();
+});

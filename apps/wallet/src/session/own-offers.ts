@@ -25,11 +25,18 @@ export class OwnOffers {
     this.#record = record;
   }
 
-  /** Returns the open offers, oldest first. Only these may be shared. Throws the same errors as `wallet.sync`. */
+  /** Syncs if the account has offers, and returns the result of `listSynced`. Throws the same errors as `wallet.sync`. */
   async list(): Promise<readonly SwapOffer[]> {
     await this.copyFromWallet();
-    await this.update();
-    return this.#record.value.value.offers.flatMap(({ bytes, terms }) => (bytes ? [{ bytes, terms }] : []));
+    if (this.#record.value.value.offers.some(({ bytes }) => bytes !== undefined))
+      await this.#wallet.swaps.list();
+    return this.listSynced();
+  }
+
+  /** Returns the offers that were open at the last sync, oldest first. Only these may be shared. It needs no network. */
+  async listSynced(): Promise<readonly SwapOffer[]> {
+    await this.copyFromWallet();
+    return this.update();
   }
 
   /** Copies the SDK's open offers to the vault. It needs no network. */
@@ -44,23 +51,24 @@ export class OwnOffers {
     }
   }
 
-  /** Restores the offers that the SDK lacks, and removes the closed ones from the vault. */
-  async update(): Promise<void> {
-    const reserved = await this.#wallet.swaps.list({ cached: true });
-    for (const { bytes } of this.#record.value.value.offers) {
+  /**
+   * Restores the offers that the SDK lacks, removes the closed ones from the vault, and returns the open ones. It runs
+   * whenever a payment arrives, so it must not use the network.
+   */
+  async update(): Promise<readonly SwapOffer[]> {
+    const open: SwapOffer[] = [];
+    for (const { bytes, terms } of this.#record.value.value.offers) {
       if (bytes === undefined) continue;
-      const { state } = await this.#wallet.swaps.inspect(bytes);
-      const isReserved = reserved.some((offer) => isCopyOf(offer, bytes));
-      if (!isReserved && (state === "open" || state === "taken")) {
-        await this.#wallet.swaps.reserve(bytes);
-        await this.#onRestore();
-      }
-      if (state === "open") continue;
+      const { state, isRestored } = await this.#wallet.swaps.reserveSynced(bytes);
+      if (isRestored) await this.#onRestore();
+      if (state === "open") open.push({ bytes, terms });
+      if (state !== "closed") continue;
       await this.#record.change((record) => ({
         ...record,
         offers: record.offers.filter((offer) => !isCopyOf(offer, bytes)),
       }));
     }
+    return open;
   }
 }
 

@@ -62,6 +62,8 @@ export interface OpenAccount extends VaultAccount {
   readonly offers: {
     /** Returns the user's open swap offers, oldest first. Throws the same errors as `wallet.sync`. */
     list(): Promise<readonly SwapOffer[]>;
+    /** Returns the offers that were open at the last sync, without using the network. */
+    listSynced(): Promise<readonly SwapOffer[]>;
   };
 }
 

@@ -1,6 +1,8 @@
+import type { MaxSpendable } from "@mobilecoin-ts/sdk";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
-import { useEffect, useState } from "preact/hooks";
-import { useAccount } from "../../session/index.ts";
+import { amount as amountText } from "@mobilecoin-ts/ui";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { useAccount, useSession } from "../../session/index.ts";
 import { estimateMax } from "../../spend/fees.ts";
 import { messages } from "./messages.ts";
 import { shortfallOf } from "./shortfall.ts";
@@ -12,28 +14,60 @@ import { shortfallOf } from "./shortfall.ts";
  */
 export function useBalanceCheck(amount: bigint | undefined, token: Token, max?: bigint): string | undefined {
   const { balances, blockIndex } = useAccount().view.value;
+  const { hidesBalances } = useSession().settings.values.value;
   if (amount === undefined || blockIndex === undefined) return undefined;
-  const shortfall = shortfallOf(amount, balances.get(token.id) ?? { total: 0n, spendable: 0n }, max);
+  const balance = balances.get(token.id) ?? { total: 0n, spendable: 0n };
+  const shortfall = shortfallOf(amount, balance, max);
+  if (shortfall === "balance" && !hidesBalances)
+    return messages.exceedsBalance(amountText(balance.spendable, token));
   return shortfall && messages.shortfalls[shortfall];
 }
 
 /** Returns the largest amount that the account can send after fees. It is an estimate until the network responds. */
 export function useMaxAmount(tokenId: bigint): bigint {
-  const { id, wallet, view } = useAccount();
+  const spendable = useAccount().view.value.balances.get(tokenId)?.spendable ?? 0n;
+  return useMaxSpendable(tokenId)?.afterMerging ?? estimateMax(spendable, tokenId);
+}
+
+/**
+ * Returns the largest amounts that the account can send, or undefined while they are unknown. It requests the fee when
+ * the user opens the form or selects a token. A new balance causes no request, which would show that a payment arrived.
+ */
+export function useMaxSpendable(tokenId: bigint): MaxSpendable | undefined {
+  const { wallet, view } = useAccount();
   const { balances, syncStatus } = view.value;
-  const spendable = balances.get(tokenId)?.spendable ?? 0n;
-  const key = `${id} ${tokenId} ${spendable}`;
-  const [exact, setExact] = useState<{ readonly key: string; readonly max: bigint }>();
+  const isOffline = syncStatus.state === "offline";
+  const conditions = useResult(() => wallet.fetchConditions(tokenId), [wallet, tokenId], [isOffline]);
+  const { total, spendable } = balances.get(tokenId) ?? {};
+  return useResult(
+    async () => conditions && wallet.computeMaxSpendable(tokenId, conditions),
+    [conditions, spendable],
+    [total],
+  );
+}
+
+/**
+ * Returns the result of `read` for the current `inputs`, or undefined until there is one.
+ *
+ * @param triggers further values that repeat the read when they change, but keep the last result until it ends
+ */
+function useResult<T>(
+  read: () => Promise<T>,
+  inputs: readonly unknown[],
+  triggers: readonly unknown[],
+): T | undefined {
+  const key = useMemo(() => Symbol(), inputs);
+  const [last, setLast] = useState<{ readonly key: symbol; readonly result: T }>();
   useEffect(() => {
     let isCurrent = true;
-    wallet.maxSpendable(tokenId).then(
-      ({ afterMerging }) => isCurrent && setExact({ key, max: afterMerging }),
-      // The estimate remains in use, and the review reports network errors.
+    read().then(
+      (result) => isCurrent && setLast({ key, result }),
+      // The form works without the result, and the review reports the error.
       () => {},
     );
     return () => {
       isCurrent = false;
     };
-  }, [key, syncStatus.state === "offline"]);
-  return exact?.key === key ? exact.max : estimateMax(spendable, tokenId);
+  }, [key, ...triggers]);
+  return last?.key === key ? last.result : undefined;
 }

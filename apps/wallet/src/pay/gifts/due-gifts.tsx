@@ -5,10 +5,13 @@ import { useGiftList } from "./use-gift-list.ts";
 /** Shows the gifts that are unclaimed on their reminder date. */
 export function DueGifts() {
   const list = useGiftList();
-  const refresh = () => {
+  const load = () => {
     if (list?.mayNeedAttention) void list.refresh();
   };
-  useAsync(refresh, list, list?.failure.value !== undefined);
+  const update = () => {
+    if (list?.mayNeedAttention) void list.update();
+  };
+  useAsync({ load, update }, list, list?.failure.value !== undefined);
   if (list === undefined) return null;
   return (
     <>{list.gifts.value?.map((gift) => gift.isDue && <ReminderNotice key={gift.number} gift={gift} />)}</>

@@ -35,7 +35,8 @@ export function FundingPage({
     return () => {
       isCurrent = false;
     };
-  }, [payment?.status.state, failure !== undefined && asOf]);
+    // Another tab can confirm the payment before this one has synced the gift.
+  }, [payment?.status.state, asOf]);
   return (
     <Page title={payment?.detail || messages.gift} back="/gifts">
       {payment === undefined ? (

@@ -65,6 +65,18 @@ test("reports a gift that never reached the journal, and does not fund it", asyn
   expect(list.interrupted.value).toEqual([]);
 });
 
+test("updates the gifts and finds a funded one without the network", async () => {
+  const list = await openList(await vaultWithUnconfirmedGift("interrupted"));
+  await list.refresh();
+  const { id } = await list.funding({ ...newGift, value: MOB / 5n, remindAt: new Date(0) }, MOB).send();
+  using requests = vi.spyOn(account.ledger, "networkState");
+  await list.update();
+  expect(list.gifts.value?.[0]).toMatchObject({ fundingId: id, isDue: true });
+  expect(list.interrupted.value).toMatchObject([{ id: "interrupted" }]);
+  expect(await list.numberOf((await wallet.payment(id))!)).toBe(list.gifts.value?.[0]?.number);
+  expect(requests).not.toHaveBeenCalled();
+});
+
 test("keeps the reminder of a gift that was pending at the upgrade", async () => {
   const { code } = await wallet.gifts.create(MOB, { note: "For Tom", idempotencyKey: "pending" });
   const { length } = await wallet.gifts.list();

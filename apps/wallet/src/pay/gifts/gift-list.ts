@@ -75,12 +75,22 @@ export class GiftList {
     );
   }
 
+  /** Syncs, and reads the gifts. `failure` reports an error. */
   async refresh(): Promise<void> {
     try {
-      await this.#reconcileRecords();
-      this.#inLedger.value = await this.#wallet.gifts.list();
-      await this.#removeObsoleteReminders();
+      await this.#wallet.gifts.list();
+      await this.#read({ searchesLedger: true });
       this.#failure.value = undefined;
+    } catch (error) {
+      this.#failure.value = failureReasonOf(error);
+    }
+  }
+
+  /** Reads the gifts as of the last sync, without using the network. It does nothing until they have been loaded. */
+  async update(): Promise<void> {
+    if (this.#inLedger.value === undefined) return;
+    try {
+      await this.#read({ searchesLedger: false });
     } catch (error) {
       this.#failure.value = failureReasonOf(error);
     }
@@ -105,11 +115,11 @@ export class GiftList {
     return { id, send: () => navigator.locks.request(LOCK_PREFIX + id, send) };
   }
 
-  /** Returns the number of the gift that a payment funded, or undefined if the payment is not confirmed. */
+  /** Returns the number of the gift that a payment funded, or undefined until the gift is synced. It uses no network. */
   async numberOf(payment: PagePayment): Promise<number | undefined> {
     const code = await this.#codeOf(payment);
     if (code === undefined) return undefined;
-    this.#inLedger.value = await this.#wallet.gifts.list();
+    this.#inLedger.value = await this.#wallet.gifts.listSynced();
     return this.gifts.value?.find((gift) => gift.code === code)?.number;
   }
 
@@ -122,8 +132,17 @@ export class GiftList {
     return this.#records.change((all) => all.filter((record) => record.code !== code));
   }
 
-  /** Links reminders to their gifts once those are confirmed, and finds the interrupted gifts. */
-  async #reconcileRecords(): Promise<void> {
+  async #read(options: { readonly searchesLedger: boolean }): Promise<void> {
+    await this.#reconcileRecords(options);
+    this.#inLedger.value = await this.#wallet.gifts.listSynced();
+    await this.#removeObsoleteReminders();
+  }
+
+  /**
+   * Links reminders to their gifts once those are confirmed. Only a search of the ledger, which uses the network, can
+   * show that a gift was interrupted.
+   */
+  async #reconcileRecords({ searchesLedger }: { readonly searchesLedger: boolean }): Promise<void> {
     await this.#records.refresh();
     const unconfirmed = this.#records.value.value.filter(({ code }) => code === undefined);
     // Query the locks before the journal, because a tab releases its lock only after storing the payment.
@@ -133,10 +152,12 @@ export class GiftList {
       unconfirmed.map(
         async (record) =>
           (await this.#wallet.payment(record.id)) ??
-          (isRunning(record.id) ? undefined : this.#findInLedger(record)),
+          (searchesLedger && !isRunning(record.id) ? this.#findInLedger(record) : undefined),
       ),
     );
-    const isInterrupted = (id: string, index: number) => payments[index] === undefined && !isRunning(id);
+    const wasSearched = (id: string) => searchesLedger || this.#interruptedIds.value.has(id);
+    const isInterrupted = (id: string, index: number) =>
+      payments[index] === undefined && !isRunning(id) && wasSearched(id);
     this.#interruptedIds.value = new Set(unconfirmed.map(({ id }) => id).filter(isInterrupted));
     for (const [index, { id, remindAt }] of unconfirmed.entries()) {
       const payment = payments[index];
@@ -144,6 +165,7 @@ export class GiftList {
       if (state === "void" || (state === "paid" && remindAt === undefined)) await this.dismiss(id);
       else if (payment !== undefined && state === "paid") {
         const code = await this.#codeOf(payment);
+        if (code === undefined) continue;
         await this.#records.change((all) =>
           all.map((other) => (other.id === id ? { ...other, code } : other)),
         );
@@ -168,16 +190,11 @@ export class GiftList {
     }
   }
 
-  async #codeOf({ id, purpose, status, amount, tokenId, detail }: PagePayment): Promise<string | undefined> {
+  async #codeOf({ id, purpose, status, transactionOutputs }: PagePayment): Promise<string | undefined> {
     if (purpose !== "fundGift" || status.state !== "paid") return undefined;
-    // Repeating the call for a paid payment sends nothing, and returns the gift that it funded.
-    const gift = await this.#wallet.gifts.create(amount, {
-      tokenId,
-      note: detail,
-      idempotencyKey: id,
-      maxFee: 0n,
-    });
-    this.#fundingIds.set(gift.code, id);
-    return gift.code;
+    const output = transactionOutputs.find(({ role }) => role === "gift");
+    const gift = output && (await this.#wallet.gifts.findSynced(output.publicKey));
+    if (gift !== undefined) this.#fundingIds.set(gift.code, id);
+    return gift?.code;
   }
 }

@@ -30,7 +30,8 @@ export function GiftsPage() {
 function OwnGifts() {
   const list = useGiftList();
   const [, part, paymentId = ""] = route.value.parts;
-  useAsync(() => void list?.refresh(), list, list?.failure.value !== undefined);
+  const reads = { load: () => void list?.refresh(), update: () => void list?.update() };
+  useAsync(reads, list, list?.failure.value !== undefined);
   if (list === undefined) return <Waiting />;
   if (part === undefined) return <AllGifts list={list} />;
   if (part === "new") return <NewGiftPage list={list} />;

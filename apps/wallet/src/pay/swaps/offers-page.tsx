@@ -37,19 +37,20 @@ export function OffersPage() {
   const account = useAccount();
   const [offers, setOffers] = useState<readonly LinkedOffer[] | undefined>();
   const [failure, setFailure] = useState<FailureReason | undefined>();
-  const load = async () => {
-    try {
-      const linked: LinkedOffer[] = [];
-      for (const offer of await account.offers.list()) {
-        linked.unshift({ ...offer, link: appLink(await offerPath(offer.bytes)) });
-      }
-      setOffers(linked);
-      setFailure(undefined);
-    } catch (error) {
-      setFailure(failureReasonOf(error));
-    }
+  const show = async (open: readonly SwapOffer[]) => {
+    const linked: LinkedOffer[] = [];
+    for (const offer of open) linked.unshift({ ...offer, link: appLink(await offerPath(offer.bytes)) });
+    setOffers(linked);
   };
-  useAsync(() => void load(), account.wallet, failure !== undefined);
+  const fail = (error: unknown) => setFailure(failureReasonOf(error));
+  const load = () => {
+    account.offers
+      .list()
+      .then(show)
+      .then(() => setFailure(undefined), fail);
+  };
+  const update = () => void account.offers.listSynced().then(show).catch(fail);
+  useAsync({ load, update }, account.wallet, failure !== undefined);
   return <OffersView {...{ offers, failure }} />;
 }
 

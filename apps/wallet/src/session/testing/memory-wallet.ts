@@ -19,9 +19,9 @@ export class MemoryWallet implements AsyncDisposable {
   }
 
   /** Opens the wallet from its stored state, as after a page reload. */
-  async open(): Promise<PageWallet> {
+  async open(store = this.#store): Promise<PageWallet> {
     const { port1, port2 } = new MessageChannel();
-    serveWallets({ network: this.ledger, store: this.#store }, port2);
+    serveWallets({ network: this.ledger, store }, port2);
     port2.start();
     this.#ends.defer(() => port1.close());
     return this.#ends.use(await openWallet({ account: this.#words, network: mainnet, worker: port1 }));

@@ -185,7 +185,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
       cancel: async () => {},
       dismiss: async () => {},
     },
-    offers: { list: async () => [] },
+    offers: { list: async () => [], listSynced: async () => [] },
   });
   const people = signal(options.people ?? sampleContacts);
   const notes = signal<ReadonlyMap<string, string>>(new Map());
@@ -201,6 +201,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     vault: only<Vault>("vault", {
       addressOf: async () => SAMPLE_CODE,
       read: async () => undefined,
+      readStoreId: async () => "sample",
       passkey: async () => undefined,
       isStorageCleared: false,
       watch: () => () => {},

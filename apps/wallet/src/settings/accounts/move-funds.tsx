@@ -15,6 +15,13 @@ export function MoveFunds({ scannedCount }: { readonly scannedCount: bigint }) {
   const { vault, network } = useSession();
   const { id, wallet, view } = useAccount();
   const restorable = useRef<Promise<RestorableOutputs> | undefined>(undefined);
+  // A new balance repeats the plan with these responses, even failed ones. A request would show that a payment arrived.
+  const fees = useRef(new Map<bigint, Promise<bigint>>());
+  const fetchFee = (tokenId: bigint) => {
+    const fee = fees.current.get(tokenId) ?? wallet.minimumFee(tokenId);
+    fees.current.set(tokenId, fee);
+    return fee;
+  };
   const [plan, setPlan] = useState<MovePlan | "failed">();
   const [attempt, setAttempt] = useState(0);
   const [reviewed, setReviewed] = useState<Move>();
@@ -23,23 +30,22 @@ export function MoveFunds({ scannedCount }: { readonly scannedCount: bigint }) {
     restorable.current ??= vault.listRestorableOutputs(id, network);
     const found = await restorable.current;
     if (found.blockCount < scannedCount) throw new Error("Fog is behind the recovery scan");
-    return planMoves(await wallet.snapshot.unspent, found, (tokenId) => wallet.minimumFee(tokenId));
+    return planMoves(await wallet.snapshot.unspent, found, fetchFee);
   };
   useEffect(() => {
     let isCurrent = true;
     setPlan(undefined);
     check().then(
       (next) => isCurrent && setPlan(next),
-      () => {
-        restorable.current = undefined;
-        if (isCurrent) setPlan("failed");
-      },
+      () => isCurrent && setPlan("failed"),
     );
     return () => {
       isCurrent = false;
     };
   }, [totals, attempt]);
   const checkAgain = () => {
+    if (plan === "failed") restorable.current = undefined;
+    fees.current.clear();
     setReviewed(undefined);
     setAttempt(attempt + 1);
   };
