@@ -149,17 +149,14 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     this.#setRequote(undefined);
     // The payments are read first, because a payment can finish before the quote's error arrives.
     const pending = this.#wallet.openPayments.filter(({ status }) => status.state === "underWay");
+    const listHolders = (tokenId: bigint) =>
+      pending.filter((payment) => payment.tokenId === tokenId).map(({ id }) => id);
     const needsChange = async (error: unknown): Promise<boolean> => {
       if (!(error instanceof SdkError)) return false;
       if (error.is("InsufficientFunds")) {
         const { tokenId, required } = error.data;
         if (this.#wallet.snapshot.balance(tokenId).total < required) return false;
-        const holders = pending.filter((payment) => payment.tokenId === tokenId);
-        // A payment that needs the user's approval returns no change. The next quote repeats a failed read.
-        const steps = await Promise.all(
-          holders.map(({ id }) => this.#wallet.findNextStep(id).catch(toError)),
-        );
-        return steps.some((step) => step !== "approveFee");
+        return this.#mayReturnChange(listHolders(tokenId));
       }
       // Fog can report a payment's inputs as spent before it returns the change.
       const isLagging = error.retryable && error.data.blocksBehind !== undefined;
@@ -195,10 +192,33 @@ export class PaymentReview extends ExternalStore<ReviewState> {
         if (generation !== this.#generation) return;
         const error = this.#isForSaved ? addShortfallAdvice(thrown, "review") : toError(thrown);
         if (!waits) return this.update({ ...NO_REVIEW, error });
-        this.#setRequote(() => this.#quote(pay, payees, options, true));
+        const isShort = thrown instanceof SdkError && thrown.is("InsufficientFunds");
+        const holders = isShort ? listHolders(thrown.data.tokenId) : [];
+        this.#awaitChange(holders, () => this.#quote(pay, payees, options, true));
         this.update({ waitReason: isHeld(error) ? error : undefined });
       },
     );
+  }
+
+  /**
+   * Calls `requote` once a payment in `holders` has ended or none of them can return change, or at the next poll if there
+   * are none. An incoming payment must not end the wait, because the wallet's requests would then reveal it.
+   */
+  #awaitChange(holders: readonly string[], requote: () => void): void {
+    const isPending = (id: string) =>
+      this.#wallet.openPayments.some((payment) => payment.id === id && payment.status.state === "underWay");
+    const check = async () => {
+      const isWaiting = holders.every(isPending) && (await this.#mayReturnChange(holders));
+      if (!isWaiting && this.#requote === check) requote();
+    };
+    this.#setRequote(check);
+  }
+
+  /** Returns whether one of these pending payments can land without the user's approval. */
+  async #mayReturnChange(ids: readonly string[]): Promise<boolean> {
+    // The next poll repeats a failed read.
+    const steps = await Promise.all(ids.map((id) => this.#wallet.findNextStep(id).catch(toError)));
+    return steps.some((step) => step !== "approveFee");
   }
 
   readonly confirm = (...args: readonly unknown[]): void => {
@@ -256,6 +276,6 @@ export class PaymentReview extends ExternalStore<ReviewState> {
 
   #setRequote(requote: (() => void) | undefined): void {
     this.#requote = requote;
-    void this.#watch?.follow(...(requote ? (["poll", "block", "outputs"] as const) : []));
+    void this.#watch?.follow(...(requote ? (["poll", "block", "payments"] as const) : []));
   }
 }

@@ -1,0 +1,117 @@
+/** A payment that arrives must not change the requests of mounted hooks (T1 in `docs/fog-privacy.md`). */
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { memoryStore } from "@mobilecoin-ts/sdk";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
+import { mainnet, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
+import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
+import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import * as hooks from "./index.ts";
+import { mount, removeWindow } from "./testing/mount.ts";
+
+const MOB = 10n ** 12n;
+const REQUESTS = ["networkState", "blocks", "readLedgerSizes", "provenTxOuts", "propose"] as const;
+/** The number of round trips to the worker without a request, after which the hooks count as idle. */
+const QUIET_ROUND_TRIPS = 200;
+
+const stranger = AccountKey.random().defaultSubaddress;
+const poll = <T>(read: () => T) => expect.poll(read, { timeout: 600_000, interval: 5 });
+
+afterAll(removeWindow);
+
+/** Stops the timers of polls and resubmissions, so that the test's own syncs are the only scheduled requests. */
+function stopSchedule(): Disposable {
+  const { setTimeout: start } = globalThis;
+  vi.stubGlobal("setTimeout", (run: () => void, ms = 0) => start(run, ms > 0 ? 2 ** 30 : 0).unref());
+  return { [Symbol.dispose]: () => void vi.stubGlobal("setTimeout", start) };
+}
+
+function openTab(network: MemoryLedger, account: string): Promise<PageWallet> {
+  const { port1, port2 } = new MessageChannel();
+  serveWallets({ network, store: memoryStore() }, port2);
+  port2.start();
+  onTestFinished(() => port1.close());
+  return openWallet({ account, network: mainnet, worker: port1 });
+}
+
+/** Mounts every hook, and returns the wallet's requests after a block that may pay it and after the next block. */
+async function recordRequests(isPaid: boolean) {
+  const ledger = new MemoryLedger();
+  const [phrase, contactPhrase] = [generateMnemonic(), generateMnemonic()];
+  await using wallet = await openTab(ledger, phrase);
+  await using contact = await openTab(ledger, contactPhrase);
+  const [own, from] = [String(wallet.address), String(contact.address)];
+  ledger.fund(stranger, Array<bigint>(80).fill(1n));
+  ledger.fund(AccountKey.fromMnemonic(phrase).defaultSubaddress, Array<bigint>(3).fill(5n * MOB));
+  ledger.fund(AccountKey.fromMnemonic(contactPhrase).defaultSubaddress, [50n * MOB]);
+
+  // The first sync starts a warm-up, whose request must not be recorded.
+  await wallet.sync();
+  const request = await wallet.paymentRequest({ amount: "20 MOB" });
+  const bill = await contact.paymentRequest({ amount: "1 MOB" });
+  await wallet.gifts.create(4n * MOB);
+  await wallet.swaps.offer(5n * MOB, { value: 5n, tokenId: 1n });
+  const incoming = await contact.prepare({ to: request.code });
+  const [receipt] = await incoming.receipts();
+  const built = await contact.transaction(incoming.id);
+  if (receipt === undefined || built === undefined || !("tx" in built))
+    throw new Error("expected a signed payment");
+  using _schedule = stopSchedule();
+  ledger.fate = "forgotten";
+  await wallet.pay({ to: stranger, amount: "4 MOB" }, { idempotencyKey: "pending" });
+
+  const app = mount(() => ({
+    useWallet: hooks.useWallet(async () => wallet, []),
+    useBalance: hooks.useBalance(wallet),
+    useHistory: hooks.useHistory(wallet),
+    useReceipt: hooks.useReceipt(wallet, { receipt: receipt.text, from, messageId: "1" }),
+    useRequest: hooks.useRequest(wallet, { request: request.code, to: from }),
+    usePayment: hooks.usePayment(wallet, { idempotencyKey: "pending" }),
+    bill: hooks.useRequest(wallet, { request: bill.code, from }),
+    waiting: hooks.usePayment(wallet, { idempotencyKey: "waiting" }),
+  }));
+  expect(Object.keys(app.now)).toEqual(expect.arrayContaining(Object.keys(hooks)));
+  await poll(() => app.now).toMatchObject({
+    useBalance: { balance: {} },
+    useReceipt: { status: "pending" },
+    useRequest: { status: "open" },
+    usePayment: { status: "pending" },
+    bill: { status: "open" },
+  });
+  // This review waits for the pending payment's change, and the incoming payment would also cover it.
+  app.now.waiting.review({ to: own, amount: "1.5 MOB" });
+  await poll(() => app.now.waiting.display.error).toMatchObject({ code: "InsufficientFunds" });
+
+  const spies = REQUESTS.map((name) => ({ name, spy: vi.spyOn(ledger, name) }));
+  const count = () => spies.map(({ name, spy }) => `${name} ${spy.mock.calls.length}`).join();
+  const settle = async () => {
+    for (let before = ""; before !== count(); ) {
+      before = count();
+      for (let i = 0; i < QUIET_ROUND_TRIPS; i++) await wallet.payment("none");
+    }
+  };
+  const recordBlock = async (append: () => unknown) => {
+    await settle();
+    await append();
+    for (const { spy } of spies) spy.mockClear();
+    await wallet.sync();
+    await settle();
+    return count();
+  };
+  const payStranger = () => ledger.fund(stranger, [1n]);
+  ledger.fates.push("appended");
+  const first = await recordBlock(isPaid ? () => ledger.propose(built.tx) : payStranger);
+  if (isPaid)
+    await poll(() => app.now).toMatchObject({
+      useReceipt: { status: "received" },
+      useRequest: { status: "paid" },
+    });
+  const second = await recordBlock(payStranger);
+  app.unmount();
+  return [first, second];
+}
+
+test("the hooks send the same requests, whether or not a block pays the wallet", async () => {
+  const ifUnpaid = await recordRequests(false);
+  expect(ifUnpaid[0]).toContain("blocks 1");
+  expect(await recordRequests(true)).toEqual(ifUnpaid);
+});
