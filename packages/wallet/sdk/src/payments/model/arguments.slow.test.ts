@@ -16,7 +16,7 @@ async function setUp() {
 /** Passes a value as a JavaScript caller could. */
 const untyped = (value: unknown) => value as never;
 
-test.each([5, "5", "5 BTC", null, -1n, { value: 5 }, { value: 5n, tokenId: 1 }])(
+test.each([5, "5", "5 BTC", null, -1n, { value: 5 }, { value: 5n, tokenId: 1.5 }])(
   "the amount %o is rejected everywhere",
   async (bad) => {
     const { ledger, wallet } = await setUp();
