@@ -4,3 +4,4 @@
  */
 export { type Codec, f, message } from "./codec/index.ts";
 export { WireError } from "./error.ts";
+export { HTTP_KEY_IMAGE_LIMIT_HEADER, KEY_IMAGE_LIMIT_HEADER, readKeyImageLimit } from "./key-image-limit.ts";

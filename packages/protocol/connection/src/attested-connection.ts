@@ -113,9 +113,11 @@ export class AttestedConnection {
   /**
    * Sends an encrypted message like `send`, and returns the decrypted response. The enclave may receive the request
    * twice.
+   *
+   * @param request The request, or a function that builds it after the handshake, once for each session that is tried.
    */
   ask(
-    request: EnclaveRequest,
+    request: EnclaveRequest | (() => EnclaveRequest),
     call: (message: AttestedMessage, options: CallOptions) => Promise<AttestedMessage>,
     options: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<Uint8Array> {
@@ -167,15 +169,15 @@ export class AttestedConnection {
   }
 
   #sendBy<T>(
-    { plaintext, aad = NO_AAD }: EnclaveRequest,
+    request: EnclaveRequest | (() => EnclaveRequest),
     call: (client: AttestedClient, message: AttestedMessage, options: CallOptions) => Promise<T>,
     signal: AbortSignal | undefined,
   ): Promise<T> {
     const attempt = (): Promise<T> =>
-      this.#using(
-        ({ client }) => call(client, client.encrypt(aad, plaintext), callOptions(this.#options, signal)),
-        signal,
-      );
+      this.#using(({ client }) => {
+        const { plaintext, aad = NO_AAD } = typeof request === "function" ? request() : request;
+        return call(client, client.encrypt(aad, plaintext), callOptions(this.#options, signal));
+      }, signal);
     return this.#queue.run(async () => {
       try {
         return await attempt();

@@ -421,3 +421,13 @@ test("a held request takes no call slot, and its failure affects neither cookies
   expect([status, headers.getSetCookie()]).toEqual([504, []]);
   expect(await metrics.text()).not.toContain('status="504"');
 });
+
+test("a page on another origin can read Fog ledger's limit of key images", async () => {
+  const name = "grpc-metadata-mc-max-key-images";
+  const origin = "https://wallet.example";
+  const { post, address } = await start((_, response) => response.writeHead(200, { [name]: "700" }).end(), {
+    allowedOrigins: [origin],
+  });
+  const { headers } = await post(`insecure-fog-ledger/${address}/fog_ledger.FogKeyImageAPI.Auth`, { origin });
+  expect([headers.get(name), headers.get("access-control-expose-headers")]).toEqual(["700", name]);
+});

@@ -15,6 +15,7 @@ import {
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
 import { HeldRequests } from "@mobilecoin-ts/service/internal";
+import { HTTP_KEY_IMAGE_LIMIT_HEADER } from "@mobilecoin-ts/wire/internal";
 import { clientKey } from "./client-key.ts";
 import { type LimitOptions, Limits, type Rejection } from "./limits.ts";
 import { PROTOBUF, Relay, type RelayOptions } from "./relay.ts";
@@ -153,8 +154,11 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   const server = await startHttpServer({
     ...{ host, port, tls, app, logger, maxConnections: 10_000 + held.limit, requestTimeoutMs: 30_000 },
     ...{ allowedHosts: ["*"], allowedOrigins, allowsOwnOrigin: true },
-    // A wallet first tries to send cookies, and browsers log every rejected attempt.
-    corsHeaders: { "access-control-allow-credentials": "true" },
+    corsHeaders: {
+      // A wallet first tries to send cookies, and browsers log every rejected attempt.
+      "access-control-allow-credentials": "true",
+      "access-control-expose-headers": HTTP_KEY_IMAGE_LIMIT_HEADER,
+    },
   });
   return {
     url: server.url,

@@ -10,4 +10,4 @@ export {
   SIGNED_CAPACITY_VARIABLE,
   TILE_LEVELS,
 } from "./output-map.ts";
-export { KEY_IMAGE_LENGTH, packSpends, SPEND_LENGTH, type SpentBlock } from "./spends.ts";
+export { KEY_IMAGE_LENGTH, MAX_KEY_IMAGES, packSpends, SPEND_LENGTH, type SpentBlock } from "./spends.ts";

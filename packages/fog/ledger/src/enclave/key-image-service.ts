@@ -4,18 +4,12 @@ import { ShardError, type ShardedService, type ShardPart } from "@mobilecoin-ts/
 import { type Awaitable, mapResult, type PartitionThreads } from "@mobilecoin-ts/oblivious";
 import { keyImageCodec, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
-import { KEY_IMAGE_QUERY_BYTES, type MapSize, type SpentBlocks } from "../calls/index.ts";
+import { KEY_IMAGE_QUERY_BYTES, MAX_KEY_IMAGES, type MapSize, type SpentBlocks } from "../calls/index.ts";
 import { encodeResults, FINDING_LENGTH, notSpent, takeOver } from "./findings.ts";
 import { KeyImageMap } from "./key-image-map.ts";
 import type { OutputHandlers } from "./output-handlers.ts";
 import { isOutputsRequest } from "./output-records.ts";
 import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } from "./store-progress.ts";
-
-/**
- * The maximum number of key images per query. The Android SDK sends all of an account's unspent key images in one
- * query, so the limit is about the most whose response, at 66 bytes each, fits gRPC's default limit of 4 MiB.
- */
-const MAX_KEY_IMAGES = 60_000;
 
 type KeyImages = readonly Uint8Array[];
 

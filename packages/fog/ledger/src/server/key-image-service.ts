@@ -1,7 +1,9 @@
-import { Code, ConnectError, type ConnectRouter } from "@connectrpc/connect";
+import { Code, ConnectError, type ConnectRouter, type HandlerContext } from "@connectrpc/connect";
 import type { attestedAuth } from "@mobilecoin-ts/enclave/grpc";
 import type { ClientQueries } from "@mobilecoin-ts/fog-shards";
 import { FogKeyImageAPI, LedgerAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
+import { KEY_IMAGE_LIMIT_HEADER } from "@mobilecoin-ts/wire/internal";
+import { MAX_KEY_IMAGES } from "../calls/index.ts";
 import type { Admit } from "./admission.ts";
 
 export interface KeyImageServiceOptions {
@@ -15,15 +17,20 @@ export interface KeyImageServiceOptions {
 export function addKeyImageService(router: ConnectRouter, options: KeyImageServiceOptions): void {
   const { query, auth, admit } = options;
   router.service(FogKeyImageAPI, {
-    auth,
+    auth(request, context) {
+      stateLimit(context);
+      return auth(request, context);
+    },
     checkKeyImages({ aad, channelId, data }, context) {
       admit(context);
+      stateLimit(context);
       return query({ aad, channelId, data }, context.signal, context.timeoutMs());
     },
   });
   router.service(LedgerAPI, {
     async *request(requests, context) {
       admit(context);
+      stateLimit(context);
       for await (const { requestData } of requests) {
         switch (requestData.case) {
           case "auth":
@@ -41,4 +48,9 @@ export function addKeyImageService(router: ConnectRouter, options: KeyImageServi
       }
     },
   });
+}
+
+/** Reports the enclave's limit. Without it, wallets send small requests, which the reference's router needs. */
+function stateLimit({ responseHeader }: HandlerContext): void {
+  responseHeader.set(KEY_IMAGE_LIMIT_HEADER, String(MAX_KEY_IMAGES));
 }

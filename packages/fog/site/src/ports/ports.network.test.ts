@@ -16,6 +16,7 @@ import {
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
+import { FogKeyImageAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI, FogViewRouterAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
 import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
@@ -36,6 +37,10 @@ function startBackend() {
       });
       router.rpc(FogViewRouterAPI.method.request, async function* (requests) {
         for await (const { requestData } of requests) yield { responseData: requestData };
+      });
+      router.rpc(FogKeyImageAPI.method.auth, (_, { responseHeader }) => {
+        responseHeader.set("mc-max-key-images", "700");
+        return {};
       });
       router.service(AccountIngestAPI, { getStatus: () => ({ nextBlockIndex: 7n }), newKeys: () => ({}) });
     },
@@ -248,3 +253,27 @@ test.each(["exits", "stops being ready"])(
     expect(await port.wait(0n)).toBe(3n);
   },
 );
+
+test("a web page can read Fog ledger's limit of key images through the public port", async () => {
+  await using backend = await startBackend();
+  const listen = createLoopbackUri("fogReport", await findFreePort());
+  const port = () => backend.port;
+  await using _ = await startPublicPort({
+    listen,
+    view: port,
+    ledger: port,
+    report: port,
+    cors: { origins: "*" },
+    chainId: "local",
+    clientSecret: undefined,
+    isReady: () => true,
+  });
+  const { headers } = await fetch(`http://${listen.address}/gw/fog_ledger.FogKeyImageAPI/Auth`, {
+    method: "POST",
+    headers: { "content-type": "application/x-protobuf", origin: "https://wallet.example" },
+  });
+  expect(headers.get("grpc-metadata-mc-max-key-images")).toBe("700");
+  expect(headers.get("access-control-expose-headers")?.split(", ")).toEqual(
+    expect.arrayContaining(["mc-max-key-images", "grpc-metadata-mc-max-key-images"]),
+  );
+});

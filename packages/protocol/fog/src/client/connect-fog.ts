@@ -2,6 +2,7 @@ import { createClient } from "@connectrpc/connect";
 import { AttestedConnection, type AttestedConnectionOptions } from "@mobilecoin-ts/connection";
 import { FogKeyImageAPI, FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
+import { readKeyImageLimit } from "@mobilecoin-ts/wire/internal";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { LedgerClient } from "./ledger-client.ts";
 
@@ -46,8 +47,22 @@ export function keyImageCheck(
   endpoint: FogEndpoint,
 ): EnclaveCall & { readonly attest: (options: CallOptions) => Promise<unknown> } {
   const { auth, checkKeyImages } = createClient(FogKeyImageAPI, endpoint.transport);
-  const session = new AttestedConnection({ ...endpoint, auth });
-  return Object.assign(callIn(session, checkKeyImages), {
+  // A session exists in only one server process, so its handshake has the right limit even behind a load balancer.
+  let limit: number | undefined;
+  const onHeader = (headers: Headers) => {
+    limit = readKeyImageLimit(headers);
+  };
+  const session = new AttestedConnection({
+    ...endpoint,
+    auth: (request, options) => auth(request, { ...options, onHeader }),
+  });
+  const call: EnclaveCall = (request, options) =>
+    session.ask(
+      () => options?.fitRequest?.(limit) ?? request,
+      (message, callOptions) => checkKeyImages(message, { ...callOptions, onHeader }),
+      options,
+    );
+  return Object.assign(call, {
     attest: ({ signal }: CallOptions) => session.attest(signal),
   });
 }

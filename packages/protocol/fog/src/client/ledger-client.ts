@@ -85,10 +85,22 @@ export class LedgerClient {
   }
 
   /** Returns whether 32-byte key images are spent. With an empty list, it returns only the ledger's progress. */
-  async checkKeyImages(keyImages: readonly Uint8Array[], options?: CallOptions): Promise<KeyImageReply> {
-    const queries = keyImages.map((keyImage) => ({ keyImage, startBlock: 0n }));
-    const request = { plaintext: checkKeyImagesRequestCodec.encode({ queries }) };
-    const response = await this.#options.checkKeyImages(request, options);
+  async checkKeyImages(
+    keyImages: readonly Uint8Array[],
+    options?: CallOptions & {
+      /** @internal Returns the key images to send instead, given the server's stated limit. The last result is the one sent. */
+      readonly fitBatch?: (limit: number | undefined) => readonly Uint8Array[];
+    },
+  ): Promise<KeyImageReply> {
+    const encode = (batch: readonly Uint8Array[]) => {
+      const queries = batch.map((keyImage) => ({ keyImage, startBlock: 0n }));
+      return { plaintext: checkKeyImagesRequestCodec.encode({ queries }) };
+    };
+    const fitBatch = options?.fitBatch;
+    const response = await this.#options.checkKeyImages(
+      encode(keyImages),
+      fitBatch ? { signal: options?.signal, fitRequest: (limit) => encode(fitBatch(limit)) } : options,
+    );
     const { results, ...ledgerState } = decodeResponse(checkKeyImagesResponseCodec, response);
     const isKnown = ({ code }: KeyImageResult) =>
       code === KEY_IMAGE_CODES.spent || code === KEY_IMAGE_CODES.notSpent;
