@@ -3,7 +3,7 @@ export { formatAmount, formatAmountParts } from "./amounts.ts";
 export { SdkError } from "./error.ts";
 export { describeError } from "./failures/describe-error.ts";
 export { findFailureReason, type SdkFailureReason } from "./failures/failure-reason.ts";
-export { isRecentEntry, isUnsynced, listPossibleRepeats } from "./history/possible-repeats.ts";
+export { isUnsynced, listPossibleRepeats } from "./history/possible-repeats.ts";
 export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { isDevnet } from "./network/is-devnet.ts";

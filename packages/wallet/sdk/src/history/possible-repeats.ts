@@ -4,7 +4,7 @@ import type { Payment } from "../payments/payment.ts";
 import type { HistoryEntry } from "./entry.ts";
 
 /** The time during which an equal payment may be an accidental repeat, in milliseconds. */
-const REPEAT_MS = 10 * 60_000;
+export const REPEAT_MS = 10 * 60_000;
 
 type EarlierPayment = Pick<Payment, "id" | "outcome" | "status" | "amount" | "tokenId" | "createdAt">;
 

@@ -1,6 +1,11 @@
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { HistoryOptions, HistoryPage } from "../history/entry.ts";
 import { readHistory } from "../history/history.ts";
+import {
+  type PossibleRepeats,
+  type RepeatQuery,
+  readPossibleRepeats,
+} from "../history/read-possible-repeats.ts";
 import { callListener } from "../payments/call-listener.ts";
 import { findReplacement } from "../payments/call-order.ts";
 import type { KeyState } from "../payments/evidence/key-evidence.ts";
@@ -8,6 +13,7 @@ import { KeyEvidence } from "../payments/evidence/key-evidence.ts";
 import { readSyncedKey } from "../payments/evidence/synced-key.ts";
 import { findMatch, type PaymentQuery } from "../payments/find-payment.ts";
 import type { ChangedPayments } from "../payments/journal/journal-index.ts";
+import type { PaymentSummary } from "../payments/journal/state.ts";
 import { listLegacyLocks } from "../payments/model/legacy-lock.ts";
 import { deriveLockKey, listLocks } from "../payments/model/lock.ts";
 import type { PreparedPayment } from "../payments/model/prepared-payment.ts";
@@ -174,6 +180,24 @@ export abstract class JournalMethods extends AccountMethods {
   async findReplacement(to: Payee | readonly Payee[], options: PayOptions): Promise<Error | undefined> {
     const intent = this.#core.createIntent(to, options);
     return findReplacement(this.#core.context, this.#core.options.records, intent);
+  }
+
+  /**
+   * @internal Returns the earlier payments that a new one may repeat by accident, as of the last sync. It reads only the
+   * recent and undecided payments, and uses the network only if `history` does.
+   */
+  findPossibleRepeats(
+    query: RepeatQuery,
+    options: Pick<HistoryOptions, "signal"> = {},
+  ): Promise<PossibleRepeats> {
+    const sources = {
+      journal: this.#core.pipeline.journal,
+      syncedBlock: this.blockCount - 1n,
+      toPayment: (record: PaymentSummary) => this.#core.toPayment(record),
+      hasSyncedLock: (id: string) => this.hasSyncedLock(id),
+      readHistory: (page: HistoryOptions) => this.history(page),
+    };
+    return readPossibleRepeats(sources, query, options.signal);
   }
 
   /** @internal Returns the keys whose cancellations a hook may resume, optionally only among `candidates`. */

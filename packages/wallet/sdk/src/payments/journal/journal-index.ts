@@ -1,7 +1,21 @@
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { systemRandom } from "@mobilecoin-ts/curve";
 import { f, message } from "@mobilecoin-ts/wire";
 import { SdkError } from "../../error.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
+import {
+  addCreation,
+  addState,
+  completeIndex,
+  EMPTY_RECENCY,
+  isRecentOrUnknown,
+  locateRecent,
+  type Recency,
+  type RecencyIndex,
+  recencyIndexCodec,
+} from "./recency-index.ts";
 import { decodeHeader } from "./record-codec.ts";
+import type { PaymentSummary } from "./state.ts";
 
 /**
  * The record kind for payments, which are stored by payment id. The journal index has its own kind, `INDEX`. The index
@@ -51,6 +65,8 @@ interface Head {
   readonly changed: readonly Listed[];
   /** The number of entries that were ever added to `changed`. */
   readonly changeCount: number;
+  /** Undefined after a rebuild or a write by release 0.10 or earlier, until `findRecent` builds it. */
+  readonly recency: RecencyIndex | undefined;
 }
 
 export interface ChangedPayments {
@@ -75,8 +91,10 @@ const headCodec = message<Head>("PaymentIndex", {
   ),
   changed: f.repeated(4, listedCodec),
   changeCount: f.uint32(5),
+  recency: f.message(6, recencyIndexCodec, { optional: true }),
 });
-const EMPTY: Head = { pages: 0, recent: [], open: [], changed: [], changeCount: 0 };
+const EMPTY: Head = { pages: 0, recent: [], open: [], changed: [], changeCount: 0, recency: undefined };
+const FIRST_HEAD: Head = { ...EMPTY, recency: EMPTY_RECENCY };
 
 /**
  * An index that lists all of a wallet's payments, and separately tracks the open (unfinished) ones. Lookups do not get
@@ -149,6 +167,49 @@ export class JournalIndex {
     };
   }
 
+  /**
+   * Returns the payments for which `isRecentOrUnknown` is true, in no particular order and possibly more than once. It
+   * reads every payment only if the recency index cannot locate them, and builds that index if it is missing.
+   *
+   * @param read Returns the stored payments that have these ids.
+   */
+  async findRecent(
+    recency: Recency,
+    read: (ids: readonly string[]) => Promise<readonly PaymentSummary[]>,
+  ): Promise<readonly PaymentSummary[]> {
+    let head = await this.#head();
+    if (head.recency === undefined) {
+      const started = { ...EMPTY_RECENCY, buildId: bytesToHex(systemRandom(8)) };
+      // If the store is full or read-only, the result is still complete, and the next call scans again.
+      await this.#update((current) => ({ ...current, recency: current.recency ?? started })).catch(() => {});
+      head = await this.#head();
+    }
+
+    const located = head.recency && locateRecent(head.recency, recency);
+    const pageCount = head.pages + Math.ceil(head.recent.length / PAGE_SIZE);
+    const isWanted = (record: PaymentSummary) => isRecentOrUnknown(record, recency);
+    const found = (await read([...head.open.map(({ id }) => id), ...(located?.ids ?? [])])).filter(isWanted);
+    let scanned = EMPTY_RECENCY;
+    for (const page of located?.pages ?? Array.from({ length: pageCount }, (_, page) => page)) {
+      for (const record of await read(await this.ids(page * PAGE_SIZE, PAGE_SIZE))) {
+        if (isWanted(record)) found.push(record);
+        scanned = addState(addCreation(scanned, page, record.createdAt), record);
+      }
+    }
+
+    const buildId = head.recency?.buildId;
+    if (buildId) {
+      // A different id means that the index was dropped during the scan, and has missed changes.
+      const complete = (current: Head) =>
+        current.recency?.buildId === buildId
+          ? { ...current, recency: completeIndex(scanned, current.recency) }
+          : current;
+      // A failed write only makes the next call scan again.
+      await this.#update(complete).catch(() => {});
+    }
+    return found;
+  }
+
   /** Adds a key to the result of `listChanged`. */
   async announce(id: string): Promise<void> {
     // A missing head has to be rebuilt first.
@@ -156,44 +217,50 @@ export class JournalIndex {
     await this.#update((head) => addChanged(head, [{ id }]));
   }
 
-  /** Marks a payment as open. Call this before storing the given revision of the payment. */
-  async add(id: string, revision: number, isNew: boolean): Promise<void> {
-    await this.#flush(await this.#head());
+  /**
+   * Marks a payment as open, and returns whether a full page of the list was written. Call this before storing the given
+   * revision of the payment.
+   */
+  async add(id: string, revision: number, isNew: boolean): Promise<boolean> {
+    const hasNewPage = await this.#flush(await this.#head());
     await this.#update((head) => {
       const known = head.open.find((entry) => entry.id === id);
       const isListed = known?.isListed ?? (!isNew || head.recent.some((entry) => entry.id === id));
       const entry = { id, revision: Math.max(revision, known?.revision ?? 0), since: this.#now(), isListed };
       return { ...head, open: [...head.open.filter((other) => other !== known), entry] };
     });
+    return hasNewPage;
   }
 
   /** Appends each open payment that has already been stored to the list of all payments. */
   async listOpen(): Promise<void> {
-    const stored = new Set<string>();
+    const stored = new Map<string, { readonly createdAt: bigint }>();
     for (const { id, isListed } of (await this.#head()).open) {
       const bytes = isListed ? undefined : await this.#records.get(PAYMENT, id);
-      if (bytes !== undefined && decodeHeader(bytes).isPayment) stored.add(id);
+      const header = bytes && decodeHeader(bytes);
+      if (header?.isPayment) stored.set(id, header);
     }
-    if (stored.size > 0) await this.#update((head) => listing(head, (id) => stored.has(id)));
+    if (stored.size > 0) await this.#update((head) => listing(head, stored));
   }
 
   /**
    * Moves finished payments from the open set to the list of all payments. A payment that is being reopened stays in
    * the open set.
    *
-   * @param revisions The stored revision of each payment, or undefined if the payment is not stored.
+   * @param stored The stored record of each payment, or undefined if the payment is not stored.
    */
-  async close(revisions: ReadonlyMap<string, number | undefined>): Promise<void> {
+  async close(stored: ReadonlyMap<string, PaymentSummary | undefined>): Promise<void> {
     const isClosed = ({ id, revision, since }: OpenEntry) =>
-      revisions.has(id) &&
-      ((revisions.get(id) ?? -1) >= revision || since + ORPHAN_LIFETIME_MS < this.#now());
-    if (revisions.size === 0 || !(await this.#head()).open.some(isClosed)) return;
+      stored.has(id) &&
+      ((stored.get(id)?.revision ?? -1) >= revision || since + ORPHAN_LIFETIME_MS < this.#now());
+    if (stored.size === 0 || !(await this.#head()).open.some(isClosed)) return;
     await this.#update((current) => {
-      const head = listing(current, (id) => revisions.get(id) !== undefined);
-      return addChanged(
-        { ...head, open: head.open.filter((entry) => !isClosed(entry)) },
-        head.open.filter(isClosed),
-      );
+      const head = listing(current, stored);
+      const closed = head.open.filter(isClosed);
+      const open = head.open.filter((entry) => !closed.includes(entry));
+      const records = closed.flatMap(({ id }) => stored.get(id) ?? []);
+      const recency = head.recency && records.reduce(addState, head.recency);
+      return addChanged({ ...head, open, recency }, closed);
     });
   }
 
@@ -212,7 +279,7 @@ export class JournalIndex {
       const header = decodeHeader(bytes);
       if (header.isPayment) payments.push(header);
     }
-    if (payments.length === 0) return EMPTY;
+    if (payments.length === 0) return FIRST_HEAD;
     await this.#beforeRebuild();
     payments.sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));
     const pages = Math.floor(payments.length / PAGE_SIZE);
@@ -228,13 +295,14 @@ export class JournalIndex {
     );
   }
 
-  /** Moves a full page of entries from the head record into a separate page record. */
-  async #flush({ pages, recent }: Head): Promise<void> {
-    if (recent.length < PAGE_SIZE) return;
+  /** Moves a full page of entries from the head record into a separate page record. Returns whether there was one. */
+  async #flush({ pages, recent }: Head): Promise<boolean> {
+    if (recent.length < PAGE_SIZE) return false;
     await this.#writePage(pages, recent.slice(0, PAGE_SIZE));
     await this.#update((head) =>
       head.pages === pages ? { ...head, pages: pages + 1, recent: head.recent.slice(PAGE_SIZE) } : head,
     );
+    return true;
   }
 
   async #writePage(page: number, recent: readonly Listed[]): Promise<void> {
@@ -243,16 +311,23 @@ export class JournalIndex {
 
   async #update(change: (head: Head) => Head): Promise<void> {
     await this.#records.update(INDEX, "", (bytes) =>
-      headCodec.encode(change(bytes === undefined ? EMPTY : headCodec.decode(bytes))),
+      headCodec.encode(change(bytes === undefined ? FIRST_HEAD : headCodec.decode(bytes))),
     );
     this.#syncedHead = undefined;
   }
 }
 
-function listing(head: Head, isStored: (id: string) => boolean): Head {
-  const added = head.open.filter(({ id, isListed }) => !isListed && isStored(id));
-  const open = head.open.map((entry) => (added.includes(entry) ? { ...entry, isListed: true } : entry));
-  return { ...head, recent: [...head.recent, ...added], open };
+function listing(head: Head, stored: ReadonlyMap<string, { readonly createdAt: bigint } | undefined>): Head {
+  const recent = [...head.recent];
+  let { recency } = head;
+  const open = head.open.map((entry) => {
+    const record = stored.get(entry.id);
+    if (entry.isListed || record === undefined) return entry;
+    recency &&= addCreation(recency, head.pages + Math.floor(recent.length / PAGE_SIZE), record.createdAt);
+    recent.push(entry);
+    return { ...entry, isListed: true };
+  });
+  return { ...head, recent, open, recency };
 }
 
 function addChanged(head: Head, keys: readonly Listed[]): Head {

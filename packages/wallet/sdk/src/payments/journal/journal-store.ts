@@ -85,17 +85,17 @@ export class JournalStore {
       } else if (after !== before) {
         const isNew = before === undefined || before.state.kind === "new";
         // A payment that had ended passes through the open set with every change, so that other processes notice it.
-        if (isNew || (!isOpen(before) && after.revision !== before.revision))
-          await this.index.add(id, after.revision, isNew);
+        const isOpened = isNew || (!isOpen(before) && after.revision !== before.revision);
+        const hasNewPage = isOpened && (await this.index.add(id, after.revision, isNew));
         for (const attempt of [...(before?.attempts ?? []), ...after.attempts]) {
           if (stored.has(attempt.id) || !kept.includes(attempt.id)) continue;
           await this.#writeTransaction(id, attempt.id, encodeTransaction(attempt.built));
           stored.add(attempt.id);
         }
-        await this.keys.add(after, separated);
+        await this.keys.add(after, separated, hasNewPage);
         if (!(await this.#swap(id, bytes, after))) continue;
         // The update is already durable, so ignore a failure to clean up the index. The next refresh retries the cleanup.
-        if (!isOpen(after)) await this.index.close(new Map([[id, after.revision]])).catch(() => {});
+        if (!isOpen(after)) await this.index.close(new Map([[id, after]])).catch(() => {});
       }
       for (const attemptId of stored) {
         // A transaction that cannot be deleted is never read again, so it only takes up space.

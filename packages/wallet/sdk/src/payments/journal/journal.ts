@@ -8,6 +8,7 @@ import type { BuiltTransaction } from "./attempt.ts";
 import type { ChangedPayments } from "./journal-index.ts";
 import { JournalStore } from "./journal-store.ts";
 import { compareMatches, type KeyMatch, matchKeys } from "./payment-keys-index.ts";
+import type { Recency } from "./recency-index.ts";
 import {
   isOpen,
   type PaymentEvent,
@@ -147,10 +148,10 @@ export class Journal {
       const index = this.#store?.index;
       if (index === undefined) return;
       const ids = new Set([...(await index.openIds()), ...this.#open.keys()].filter((id) => !skip(id)));
-      const closed = new Map<string, number | undefined>();
+      const closed = new Map<string, PaymentSummary | undefined>();
       const load = async (id: string) => {
         const record = await this.#load(id);
-        if (record === undefined || !isOpen(record)) closed.set(id, record?.revision);
+        if (record === undefined || !isOpen(record)) closed.set(id, record);
       };
       await Promise.all([...ids].map(load));
       // Ignore write errors, because the wallet must still open if its store is full or read-only.
@@ -184,6 +185,24 @@ export class Journal {
       next += ids.length;
       records.push(...(await this.#loadSummaries(ids)));
     }
+  }
+
+  /**
+   * Returns the payments that are recent or have an unknown outcome, and the stored ones among `ids`, oldest first. The
+   * time does not depend on the number of other payments, except when `JournalIndex.findRecent` has to scan.
+   */
+  async listRecent(
+    recency: Recency,
+    ids: readonly string[],
+    signal?: AbortSignal,
+  ): Promise<readonly PaymentSummary[]> {
+    const read = (wanted: readonly string[]) => {
+      signal?.throwIfAborted();
+      return this.#loadSummaries(wanted);
+    };
+    const found = [...((await this.#store?.index.findRecent(recency, read)) ?? []), ...(await read(ids))];
+    const unique = new Map(found.map((record) => [record.id, record]));
+    return [...unique.values()].sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));
   }
 
   /**

@@ -36,13 +36,19 @@ export class PaymentKeysIndex {
     this.#readListed = readListed;
   }
 
-  /** Indexes the keys that `record` has and its earlier revision `indexed` lacks. */
-  async add(record: PaymentSummary, indexed: PaymentSummary | undefined): Promise<void> {
+  /**
+   * Indexes the keys that `record` has and its earlier revision `indexed` lacks.
+   *
+   * @param hasNewPage Whether the list has just filled a page. Payments without keys advance the position only then.
+   */
+  async add(record: PaymentSummary, indexed: PaymentSummary | undefined, hasNewPage: boolean): Promise<void> {
     const known = indexed && matchKeys(indexed);
-    if ([...matchKeys(record).keys()].every((key) => known?.has(key))) return;
+    const hasNewKeys = [...matchKeys(record).keys()].some((key) => !known?.has(key));
+    if (!hasNewKeys && !hasNewPage) return;
+    const limit = hasNewKeys ? CATCH_UP_PER_WRITE : Number.POSITIVE_INFINITY;
     const { position: start } = await this.#index.find([]);
     // Unreadable history must not stop a payment. The position stays, so the next lookup reports the error.
-    const listed = await this.#readListed(start, CATCH_UP_PER_WRITE).catch(() => []);
+    const listed = await this.#readListed(start, limit).catch(() => []);
     await this.#index.add(this.#listEntries([...listed, record]), { start, end: start + listed.length });
   }
 

@@ -1,0 +1,103 @@
+import type { PublicAddress } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { reasonOf, wallClock } from "@mobilecoin-ts/runtime";
+import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { Journal } from "../payments/journal/journal.ts";
+import type { PaymentSummary } from "../payments/journal/state.ts";
+import type { Payment } from "../payments/payment.ts";
+import type { HistoryEntry, HistoryOptions } from "./entry.ts";
+import { isRecentEntry, listPossibleRepeats, REPEAT_MS } from "./possible-repeats.ts";
+
+/** A payment under review. */
+export interface RepeatQuery extends Amount {
+  readonly to: PublicAddress;
+  readonly idempotencyKey?: string | undefined;
+}
+
+export interface PossibleRepeats {
+  /** The earlier payments to the recipient that the new one may repeat, oldest first. */
+  readonly payments: readonly Payment[];
+  /** Why the history was unreadable, if it was. Payments that were created earlier but just confirmed are then missing. */
+  readonly historyFailure: string | undefined;
+}
+
+type DatedEntry = Pick<HistoryEntry, "paymentId" | "time">;
+
+export interface RepeatSources {
+  readonly journal: Pick<Journal, "findSummary" | "list" | "listRecent">;
+  readonly syncedBlock: BlockIndex;
+  readonly toPayment: (record: PaymentSummary) => Payment;
+  readonly hasSyncedLock: (id: string) => Promise<boolean>;
+  readonly readHistory: (
+    options: HistoryOptions,
+  ) => Promise<{ readonly entries: readonly DatedEntry[]; readonly cursor?: string | undefined }>;
+}
+
+const PAGE_SIZE = 64;
+
+/** Implements `OpenWallet.findPossibleRepeats`. Throws the store's errors, or the signal's abort reason. */
+export async function readPossibleRepeats(
+  sources: RepeatSources,
+  { to, value, tokenId, idempotencyKey: id }: RepeatQuery,
+  signal: AbortSignal | undefined,
+): Promise<PossibleRepeats> {
+  const { journal, syncedBlock } = sources;
+  // A key that is in the ledger cannot make another payment.
+  if (id !== undefined && (await isKeyUsed(sources, id))) return { payments: [], historyFailure: undefined };
+
+  // Addresses that differ only in their Fog details belong to the same recipient.
+  const isToRecipient = ({ cancels, terms }: PaymentSummary) =>
+    cancels === undefined &&
+    terms.recipients.some(({ spendPublicKey }) => equalBytes(spendPublicKey, to.spendPublicKey));
+
+  const now = Math.floor(wallClock.now());
+  let historyFailure: string | undefined;
+  const history = await readRecentHistory(sources, now, signal).catch(async (error: unknown) => {
+    signal?.throwIfAborted();
+    // A payment does not need the history, so an unreadable history must not stop it.
+    if (await hasPayment(journal, isToRecipient, signal)) historyFailure = reasonOf(error);
+    return [];
+  });
+
+  const recency = { createdAfter: BigInt(now - REPEAT_MS), paidAfter: syncedBlock };
+  const justConfirmed = history.flatMap(({ paymentId }) => paymentId ?? []);
+  const records = await journal.listRecent(recency, justConfirmed, signal);
+  const order = { value, tokenId, ...(id !== undefined && { id }) };
+  const candidates = records.filter(isToRecipient).map(sources.toPayment);
+  return { payments: listPossibleRepeats(candidates, { order, history, syncedBlock, now }), historyFailure };
+}
+
+async function isKeyUsed({ journal, hasSyncedLock }: RepeatSources, id: string): Promise<boolean> {
+  return (await journal.findSummary(id))?.state.kind === "paid" || hasSyncedLock(id);
+}
+
+async function readRecentHistory(
+  { readHistory }: RepeatSources,
+  now: number,
+  signal: AbortSignal | undefined,
+): Promise<readonly DatedEntry[]> {
+  const found: DatedEntry[] = [];
+  let before: string | undefined;
+  do {
+    const { entries, cursor } = await readHistory({ before, signal });
+    const recent = entries.filter((entry) => isRecentEntry(entry, now));
+    found.push(...recent);
+    before = recent.length > 0 ? cursor : undefined;
+  } while (before !== undefined);
+  return found;
+}
+
+/** Returns whether any payment matches. It may read the whole journal. */
+async function hasPayment(
+  journal: RepeatSources["journal"],
+  matches: (record: PaymentSummary) => boolean,
+  signal: AbortSignal | undefined,
+): Promise<boolean> {
+  for (let position = 0; ; ) {
+    signal?.throwIfAborted();
+    const { records, next } = await journal.list(position, PAGE_SIZE);
+    if (records.length === 0) return false;
+    if (records.some(matches)) return true;
+    position = next;
+  }
+}
