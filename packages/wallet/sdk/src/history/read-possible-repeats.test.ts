@@ -36,7 +36,7 @@ async function find(overrides: Partial<RepeatSources> = {}, idempotencyKey?: str
     syncedBlock: 10n,
     // Only a payment's methods use its owner.
     toPayment: (record) => new Payment(record, {} as PaymentOwner),
-    hasSyncedLock: async (id) => id === "paid elsewhere",
+    hasSyncedLock: async (id) => id.endsWith("elsewhere"),
     readHistory: async () => ({ entries: [] }),
     ...overrides,
   };
@@ -74,7 +74,7 @@ test("finds an old payment that was just confirmed, and stops at the first page 
 
 test("reports an unreadable history only if the wallet has a payment to the recipient", async () => {
   const readHistory = () => Promise.reject(new Error("damaged"));
-  for (let i = 0; i < 64; i++) await write(`other-${i}`, { terms: { ...terms, recipients: [other] } });
+  for (let i = 0; i < 65; i++) await write(`other-${i}`, { terms: { ...terms, recipients: [other] } });
   expect(await find({ readHistory })).toEqual({ ids: [], failure: undefined });
   await write("old");
   expect(await find({ readHistory })).toEqual({ ids: [], failure: "damaged" });

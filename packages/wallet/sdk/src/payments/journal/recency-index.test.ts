@@ -198,6 +198,7 @@ test("the index cannot locate payments on more pages than it holds", () => {
     for (const createdAt of [BigInt(1000 + page), 1n]) index = addCreation(index, page, createdAt);
   }
   for (const built of [index, completeIndex(index, EMPTY_RECENCY), completeIndex(EMPTY_RECENCY, index)]) {
+    expect(built.created.entries).toHaveLength(16);
     expect(locateRecent(built, RECENCY)?.pages).toHaveLength(16);
     expect(locateRecent(built, { ...RECENCY, createdAfter: 999n })).toBeUndefined();
   }
@@ -208,4 +209,33 @@ test("payments without keys leave less than a page to the next lookup by key", a
   paymentReads = 0;
   await new Journal(account, records).findByKey(new Uint8Array(32));
   expect(paymentReads).toBe(2);
+});
+
+test("a page has one entry, and a decided payment leaves the index", async () => {
+  const index = addCreation(addCreation(EMPTY_RECENCY, 0, 1001n), 0, 1002n);
+  expect(locateRecent(index, RECENCY)?.pages).toEqual([0]);
+  await write("decided", UNDECIDED);
+  await write("decided", VOID);
+  expect([await list(), paymentReads]).toEqual([[], 0]);
+});
+
+test("omits an old payment that ended before it left the open set", async () => {
+  await write("ended", { kind: "pending", sender: undefined });
+  const head = stored.get("payment-index/")!;
+  await write("ended", VOID);
+  stored.set("payment-index/", head);
+  expect(await list()).toEqual([]);
+});
+
+test("a scan does not complete an index that was dropped and started again", async () => {
+  const expected = await writeMixture(release10);
+  beforePaymentRead = async (id) => {
+    if (id !== "new") return;
+    beforePaymentRead = undefined;
+    await write("decided", UNDECIDED, 1n, release10);
+    const aborted = AbortSignal.abort(new Error("stopped"));
+    await expect(new Journal(account, records).listRecent(RECENCY, [], aborted)).rejects.toThrow("stopped");
+  };
+  await list();
+  expect(await list()).toEqual(["decided", ...expected]);
 });
