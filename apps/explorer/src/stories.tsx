@@ -80,6 +80,7 @@ export const stories = {
   }),
   "explorer/home-no-api": story(<HomePage />, { answers: { "/status": noApi, "/blocks": noApi } }),
   "explorer/block": story(block),
+  "explorer/block-output": story(<BlockPage index="1276883" field={["outputs", "1"]} />),
   "explorer/block-field": story(<BlockPage index="1276883" field={["outputs", "1", "memo"]} />),
   "explorer/block-invalid": story(block, { answers: { [`${BLOCK}/archive`]: changedBlock() } }),
   "explorer/block-checking": story(block, { answers: { [`${BLOCK}/archive`]: WAITING } }),

@@ -171,15 +171,22 @@ function pushEntry(): void {
 function readEntry(fallback?: Entry): Entry {
   const { visitId, depth }: Partial<Record<keyof Entry, unknown>> = history.state ?? {};
   if (typeof visitId === "string" && typeof depth === "number") return { visitId, depth };
-  const assigned = fallback ?? { visitId: `${performance.timeOrigin + performance.now()}`, depth: 0 };
+  const assigned = fallback ?? createEntry();
   history.replaceState(assigned, "");
   return assigned;
+}
+
+/** Returns the entry of a new visit. Its id is random, because browsers round their clocks to a millisecond or more. */
+function createEntry(): Entry {
+  return { visitId: crypto.getRandomValues(new Uint32Array(2)).join("-"), depth: 0 };
 }
 
 function onHashChange(): void {
   visit.scrolled = scrollY;
   const before = isReplacing ? visit.before : current.peek().path;
   isReplacing = false;
+  // A visit has one URL. WebKit keeps an entry's state when `location.replace` gives it another.
+  if (!isSettled() && readEntry().visitId === entry.visitId) history.replaceState(null, "");
   entry = readEntry();
   handledHash = location.hash;
   const isReturn = visits.has(entry.visitId);

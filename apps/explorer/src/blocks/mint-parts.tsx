@@ -1,9 +1,7 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Code, Link, number, Section } from "@mobilecoin-ts/ui";
-import { useContext } from "preact/hooks";
 import { Unfolding } from "../components/expandable-row.tsx";
-import { Fact, Facts, FactsContext } from "../components/facts.tsx";
-import { isWithin } from "../components/field-place.ts";
+import { Fact, Facts } from "../components/facts.tsx";
 import { tokenTitle } from "../tokens/known-tokens.ts";
 import { Signers } from "../tokens/signers.tsx";
 import { TokenAmount, useToken } from "../tokens/token-amount.tsx";
@@ -11,7 +9,6 @@ import { messages } from "./messages.ts";
 
 /** Lists a block's mints and their public details. */
 export function MintsPart({ mints }: Pick<Api.Block, "mints">) {
-  const { marked } = useContext(FactsContext);
   if (mints.length === 0) return null;
   const { fields } = messages;
   return (
@@ -25,7 +22,7 @@ export function MintsPart({ mints }: Pick<Api.Block, "mints">) {
               key={mint.nonce}
               name={`mint ${mint.nonce}`}
               title={<TokenAmount amount={mint.amount} />}
-              isOpen={isWithin(marked, place)}
+              field={place}
             >
               <Facts>
                 <Fact name={fields.viewPublicKey} field={`${place}.viewPublicKey`}>
@@ -86,7 +83,6 @@ export function BurnsPart({ burns }: Pick<Api.Block, "burns">) {
             name={`burn ${publicKey}`}
             title={<TokenAmount amount={amount} />}
             trailing={memo?.text ?? undefined}
-            isOpen={false}
           >
             <Facts>
               <Fact name={messages.fields.outputs}>
@@ -107,14 +103,13 @@ export function BurnsPart({ burns }: Pick<Api.Block, "burns">) {
 
 /** Lists the mint configurations that take effect in a block. */
 export function MintConfigsPart({ configs }: { readonly configs: readonly Api.MintConfigTx[] }) {
-  const { marked } = useContext(FactsContext);
   if (configs.length === 0) return null;
   return (
     <Section title={`${messages.configsTitle} (${number(configs.length)})`}>
       <p class="quiet">{messages.configsDetail}</p>
       <ul>
         {configs.map((config, i) => (
-          <MintConfigFold key={config.nonce} config={config} place={`mintConfigs[${i}]`} marked={marked} />
+          <MintConfigFold key={config.nonce} config={config} place={`mintConfigs[${i}]`} />
         ))}
       </ul>
     </Section>
@@ -124,10 +119,9 @@ export function MintConfigsPart({ configs }: { readonly configs: readonly Api.Mi
 interface MintConfigFoldProps {
   readonly config: Api.MintConfigTx;
   readonly place: string;
-  readonly marked: string | undefined;
 }
 
-function MintConfigFold({ config, place, marked }: MintConfigFoldProps) {
+function MintConfigFold({ config, place }: MintConfigFoldProps) {
   const { tokenId, configs, totalMintLimit, nonce, tombstoneBlock, signatures, governors } = config;
   const token = useToken(tokenId);
   const { fields } = messages;
@@ -136,7 +130,7 @@ function MintConfigFold({ config, place, marked }: MintConfigFoldProps) {
       name={place}
       title={tokenTitle(tokenId, token)}
       trailing={<TokenAmount amount={{ tokenId, value: totalMintLimit }} />}
-      isOpen={isWithin(marked, place)}
+      field={place}
     >
       <Facts>
         <Fact name={messages.token}>

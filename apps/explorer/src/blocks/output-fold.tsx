@@ -14,7 +14,7 @@ export interface OutputFoldProps {
 
 /** Renders an output's index and public key as a row that expands to show all of its public fields. */
 export function OutputFold({ output, position }: OutputFoldProps) {
-  const { marked, wrong } = useContext(FactsContext);
+  const { wrong } = useContext(FactsContext);
   const place = `outputs[${position}]`;
   const { maskedAmount, purpose, memo } = output;
   const { fields, explain } = messages;
@@ -24,7 +24,7 @@ export function OutputFold({ output, position }: OutputFoldProps) {
       title={<ShortCode value={output.publicKey} />}
       leading={number(BigInt(output.index))}
       trailing={purpose === null ? undefined : messages.purposes[purpose]}
-      isOpen={isWithin(marked, place)}
+      field={place}
       isWrong={wrong.some((field) => isWithin(field, place))}
     >
       <Facts>

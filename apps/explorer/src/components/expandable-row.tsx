@@ -1,6 +1,9 @@
 import { currentVisit, Icon } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
+import { useContext, useEffect } from "preact/hooks";
+import { FactsContext } from "./facts.tsx";
+import { isWithin } from "./field-place.ts";
+import { useScrollToMarked } from "./use-scroll-to-marked.ts";
 import { bindDetails, useExpanded } from "./visit-state.ts";
 import "./expandable-row.css";
 
@@ -11,8 +14,8 @@ export interface UnfoldingProps {
   /** A number shown before the title, in the secondary text color. */
   readonly leading?: string | undefined;
   readonly trailing?: ComponentChildren;
-  /** Whether the current URL links to this row. */
-  readonly isOpen: boolean;
+  /** The row's path in the API. The row opens if the URL links to it or to one of its fields. */
+  readonly field?: string;
   readonly isWrong?: boolean | undefined;
   readonly children: ComponentChildren;
 }
@@ -25,16 +28,20 @@ export function Unfolding({
   title,
   leading,
   trailing,
-  isOpen,
+  field,
   isWrong = false,
   children,
 }: UnfoldingProps) {
+  const { marked } = useContext(FactsContext);
+  const isOpen = field !== undefined && isWithin(marked, field);
+  const isMarked = isOpen && marked === field;
+  const row = useScrollToMarked<HTMLLIElement>(isMarked, "start");
   const isWanted = useExpanded(name, isOpen || isWrong);
   useEffect(() => {
     if (isOpen && !currentVisit.peek().isReturn) isWanted.value = true;
   }, [isOpen, isWanted]);
   return (
-    <li>
+    <li ref={row} class="expandable-item" data-marked={isMarked || undefined}>
       <details class="expandable" data-wrong={isWrong || undefined} {...bindDetails(isWanted)}>
         <summary class="expandable-line">
           <Icon name="forward" size={16} />

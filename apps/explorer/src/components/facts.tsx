@@ -1,7 +1,8 @@
-import { currentVisit, Link } from "@mobilecoin-ts/ui";
+import { Link } from "@mobilecoin-ts/ui";
 import { type ComponentChildren, createContext } from "preact";
-import { useContext, useEffect, useRef } from "preact/hooks";
+import { useContext } from "preact/hooks";
 import { fieldAddress } from "./field-place.ts";
+import { useScrollToMarked } from "./use-scroll-to-marked.ts";
 import "./facts.css";
 
 /** The context that each `Fact` needs to build its permalink. */
@@ -36,13 +37,9 @@ export interface FactProps {
 
 export function Fact({ name, field, detail, children }: FactProps) {
   const { blockIndex, marked, wrong } = useContext(FactsContext);
-  const row = useRef<HTMLDivElement>(null);
   const isMarked = field !== undefined && field === marked;
   const isWrong = field !== undefined && wrong.includes(field);
-  useEffect(() => {
-    // A return restores the scroll position instead.
-    if (isMarked && !currentVisit.peek().isReturn) row.current?.scrollIntoView({ block: "center" });
-  }, [isMarked]);
+  const row = useScrollToMarked<HTMLDivElement>(isMarked, "center");
   return (
     <div ref={row} class="datum" data-marked={isMarked || undefined} data-wrong={isWrong || undefined}>
       <dt>
