@@ -144,6 +144,11 @@ export const stories = {
       note: "Order 1042",
       returnUrl: new URL("https://pay.tea-and-cake.example/1042"),
     }),
+  "pay/request-review-link": () => {
+    const note = "Order https://shop.example/orders/3f9a1c7e5b2d48f0a6c4e8b1d7f3a9c5";
+    const asked = { id: 7n, amount: 3n * MOB, tokenId: 0n, note };
+    return review(ready, { payee: { ...toNewRecipient, asked }, amount: 3n * MOB, note });
+  },
   "pay/request-review-changed": () => review(ready, { payee: toRequest }),
   "pay/amount-long": () => amount({ typed: "18446744.073709551615", payee: toLongName }),
   "pay/amount-offline": () =>
