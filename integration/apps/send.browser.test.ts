@@ -2,6 +2,7 @@ import { AccountKey, encodePrintable, readPrintable } from "@mobilecoin-ts/accou
 import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { CONFIRMED_PREFIX } from "../../apps/wallet/src/browser/local-storage.ts";
 import { VAULT_DATABASE } from "../../apps/wallet/src/vault/stored-vault.ts";
 import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
@@ -37,6 +38,35 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     apps = await RunningApps.start(chromiumPath ?? "");
   });
   afterAll(() => apps?.[Symbol.asyncDispose]());
+
+  test("after a reload just after Confirm, says that nothing was sent only while the store proves it", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    await wallet.getTestFunds();
+    await wallet.review(await wallet.address(), "1");
+    // The payment cannot be built without the network.
+    await visitor.route(ANY_CALL, () => {});
+    await wallet.confirm();
+    await page.waitForFunction(
+      (prefix) => Object.keys(localStorage).some((key) => key.startsWith(prefix)),
+      CONFIRMED_PREFIX,
+    );
+    await page.reload();
+    await visitor.unrouteAll();
+    await wallet.unlock();
+    await page.getByText("This payment stopped before it was sent").waitFor();
+    expect(page.url()).toContain("#/pay/status/");
+
+    await page.reload();
+    await page.evaluate(async (vault) => {
+      for (const { name = vault } of await indexedDB.databases())
+        if (name !== vault) indexedDB.deleteDatabase(name);
+    }, VAULT_DATABASE);
+    await wallet.unlock();
+    await page.getByText("The wallet can’t tell whether this payment went through").waitFor();
+  });
 
   test("offers the devnet's account devnet-1 as a test recipient, and logs no CORS error", async () => {
     await using visitor = await apps.newVisitor({ serviceWorkers: "block" });

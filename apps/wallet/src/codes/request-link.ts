@@ -11,7 +11,7 @@ const STEPS = ["/pay", "/pay/amount", "/pay/check"];
 /** The prefix of the keys that map a visit to its link's checksum. */
 const OPEN_PREFIX = "mobilecoin-wallet open-link ";
 
-/** The prefix of the keys that map a visit to the id of the payment that the user confirmed for its link. */
+/** The prefix of the keys that map a visit to the id of the payment that the user confirmed during it, or for its link. */
 const CONFIRMED_PREFIX = "mobilecoin-wallet confirmed-link ";
 
 /** Returns the code that a step of the Send flow has in its URL, if any. */
@@ -44,6 +44,16 @@ export function retireLink(code: string, paymentId: string): void {
       storage.setItem(key.replace(OPEN_PREFIX, CONFIRMED_PREFIX), paymentId);
     }
   });
+}
+
+/** Records the payment that the user confirmed during a visit, so that a reload can show its status. */
+export function recordConfirmed(visitId: string, paymentId: string): void {
+  withSessionStorage((storage) => storage.setItem(CONFIRMED_PREFIX + visitId, paymentId));
+}
+
+/** Returns the id of the payment that the user confirmed during a visit, if any. */
+export function readConfirmed(visitId: string): string | undefined {
+  return withSessionStorage((storage) => storage.getItem(CONFIRMED_PREFIX + visitId)) ?? undefined;
 }
 
 /** Returns the start of a code, with or without a `mob:` prefix. It depends on the checksum, and reveals no recipient. */

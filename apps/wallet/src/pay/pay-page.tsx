@@ -1,9 +1,15 @@
-import { closeOnBack, eraseRoute, go, route, Waiting, wentBackTo } from "@mobilecoin-ts/ui";
+import { closeOnBack, currentVisit, eraseRoute, go, route, Waiting, wentBackTo } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
 import { codesIn } from "../codes/codes-in.ts";
 import { claimPath } from "../codes/gift-link.ts";
 import { offerPath } from "../codes/offer-text.ts";
-import { formatStep, readLinkedRequest, retireLink } from "../codes/request-link.ts";
+import {
+  formatStep,
+  readConfirmed,
+  readLinkedRequest,
+  recordConfirmed,
+  retireLink,
+} from "../codes/request-link.ts";
 import { addReturnUrl, readReturnUrl } from "../codes/return-url.ts";
 import { BURN, type Payee } from "../recipients/payee.ts";
 import { canReachFog } from "../recipients/reachable-fog.ts";
@@ -70,7 +76,7 @@ function matchesLink({ payee, returnUrl }: Draft | Order): boolean {
 function ToStart() {
   const current = route.value;
   useEffect(() => {
-    const paymentId = current.query.get("payment");
+    const paymentId = current.query.get("payment") ?? readConfirmed(currentVisit.peek().id);
     const returnUrl = readReturnUrl(current);
     if (paymentId !== undefined) openStatus(paymentId, returnUrl);
     else go(formatStep("/pay", readLinkedRequest(current), returnUrl), { replace: true });
@@ -134,6 +140,7 @@ function Review({ flow }: { readonly flow: PayFlow }) {
 
 /** Takes a confirmed order's link out of the URL and the history. The payment's id and the return URL replace it. */
 async function removeLink({ id, payee, returnUrl }: Order): Promise<void> {
+  recordConfirmed(currentVisit.peek().id, id);
   retireLink(payee.code, id);
   if (readLinkedRequest(route.value) === undefined && returnUrl === undefined) return;
   await eraseRoute(addReturnUrl(`/pay/check?payment=${encodeURIComponent(id)}`, returnUrl));

@@ -1,11 +1,12 @@
 import { Button, Empty, Facts, go, LinkButton, Money, Page, toast, Waiting } from "@mobilecoin-ts/ui";
 import { messages } from "../payments/messages.ts";
-import { PaymentStatus } from "../payments/payment-status.tsx";
+import { IntentStatus, PaymentStatus } from "../payments/payment-status.tsx";
 import { usePayee } from "../payments/use-payee.ts";
 import { usePayment } from "../payments/use-payment.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "../session/payments/amounts.ts";
+import type { SpendIntent } from "../session/payments/spend-intents.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { ReturnLink } from "./return-link/return-link.tsx";
@@ -21,14 +22,36 @@ interface StatusPageProps {
 export function StatusPage({ id, returnUrl }: StatusPageProps) {
   const { payments } = useAccount();
   const { payment, isMissing } = usePayment(id);
-  const isBuilding = useUnjournaled().some((intent) => intent.id === id && intent.isRunning);
+  const intent = useUnjournaled().find((unjournaled) => unjournaled.id === id);
   if (payment !== undefined) return <PaymentDetails payment={payment} returnUrl={returnUrl} />;
-  if (!isMissing || isBuilding || payments.attempts.value.get(id)?.isRunning) return <Waiting />;
+  if (!isMissing || intent?.isRunning || payments.attempts.value.get(id)?.isRunning) return <Waiting />;
   return (
     <Page title={messages.payment} back="/">
-      <Empty action={<LinkButton to="/">{messages.goHome}</LinkButton>}>{messages.notFound}</Empty>
+      {intent === undefined ? (
+        <Empty action={<LinkButton to="/">{messages.goHome}</LinkButton>}>{messages.notFound}</Empty>
+      ) : (
+        <StoppedPayment intent={intent} />
+      )}
       {returnUrl && <ReturnLink url={returnUrl} />}
     </Page>
+  );
+}
+
+/** Shows a confirmed payment that the journal does not have, as after a reload while it was being built. */
+function StoppedPayment({ intent }: { readonly intent: SpendIntent }) {
+  const { network } = useSession();
+  const payee = usePayee(intent);
+  const { amount, tokenId } = intent;
+  return (
+    <>
+      {amount !== undefined && tokenId !== undefined && (
+        <div class="status-page">
+          <Money value={amount} token={tokenOf(network, tokenId)} size="balance" />
+          {payee !== undefined && <PayeeHead payee={payee} />}
+        </div>
+      )}
+      <IntentStatus intent={intent} onDismiss={() => go("/", { replace: true })} />
+    </>
   );
 }
 

@@ -87,22 +87,37 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   );
 }
 
+interface IntentStatusProps {
+  readonly intent: SpendIntent;
+  readonly onDismiss?: () => void;
+}
+
 /** Shows the status of a spend that the journal does not have. */
-export function IntentStatus({ intent: { id, isRunning } }: { readonly intent: SpendIntent }) {
+export function IntentStatus({ intent: { id, isRunning, isUnsent }, onDismiss }: IntentStatusProps) {
   const intents = useIntents();
-  const status = isRunning ? "sending" : "notSent";
+  const dismiss = () => {
+    void intents.dismiss(id);
+    onDismiss?.();
+  };
+  const stopped = isUnsent ? "notSent" : "unknown";
+  const status = isRunning ? "sending" : stopped;
+  const details = {
+    sending: messages.preparing,
+    notSent: messages.failures.interrupted,
+    unknown: messages.details.unknown,
+  };
   return (
     <div
       class="payment-status"
       data-payment-id={id.startsWith(LINK_PREFIX) ? undefined : id}
-      data-status={isRunning ? status : "interrupted"}
+      data-status={status === "notSent" ? "interrupted" : status}
       data-tone={status}
     >
       <div class="payment-status-text" role="status">
         <StatusTitle status={status} />
-        <p class="payment-status-detail">{isRunning ? messages.preparing : messages.failures.interrupted}</p>
+        <p class="payment-status-detail">{details[status]}</p>
       </div>
-      {!isRunning && <Button onClick={() => void intents.dismiss(id)}>{messages.dismiss}</Button>}
+      {!isRunning && <Button onClick={dismiss}>{messages.dismiss}</Button>}
     </div>
   );
 }

@@ -100,6 +100,30 @@ function removalWhileBuilding() {
   );
 }
 
+/** Shows a payment that was confirmed just before a reload, when the wallet had the store `storeId`. */
+const reloaded = (storeId: string) => () => {
+  const id = `reloaded-${storeId}`;
+  const details = {
+    id: "payment-1",
+    purpose: "pay",
+    token_id: "0",
+    amount: "12500000000000",
+    to: SAMPLE_CODE.slice(1),
+    created_at: "0",
+  };
+  const session = sampleSession({
+    wallet,
+    accounts: [{ id, name: "Everyday", createdAt: 1, wordCount: 24 }],
+    vault: { read: async (kind) => (kind.startsWith("intents") ? JSON.stringify([details]) : undefined) },
+  });
+  localStorage.setItem(`${CONFIRMED_PREFIX}${id} ${session.network.chainId} payment-1`, storeId);
+  return (
+    <SessionProvider value={session}>
+      <StatusPage id="payment-1" />
+    </SessionProvider>
+  );
+};
+
 const prepareAgain = () =>
   inSession(
     <Page title="Offline signing">
@@ -111,6 +135,8 @@ const prepareAgain = () =>
 export const stories = {
   "payments/sending": page(prepared, { isRunning: true }),
   "payments/not-sent": page(prepared, { error: new SdkError("NodeUnavailable", "offline") }),
+  "payments/reloaded": reloaded("sample"),
+  "payments/reloaded-other-store": reloaded("lost"),
   "payments/ready": page({ ...prepared, outcome: "unknown" }),
   "payments/waiting": page({ status: { state: "waiting" } }),
   "payments/pending": page(pending),

@@ -34,7 +34,7 @@ interface Running {
   readonly worker: VaultWorker;
   readonly link: Link;
   readonly calls: FromWorker<VaultCalls>;
-  readonly wallets: { readonly account: string; readonly wallet: PageWallet }[];
+  readonly wallets: { readonly account: string; readonly wallet: PageWallet; readonly store: string }[];
   /** Rejects when the worker is terminated, so that pending requests do not hang. */
   readonly ended: PromiseWithResolvers<never>;
 }
@@ -305,11 +305,18 @@ export class PageVault implements Vault {
       const store = walletStoreName(id, options.network, resyncCount);
       const opening = openWallet({ ...options, account: id, store, worker });
       const wallet = await Promise.race([opening, ended.promise]);
-      wallets.push({ account: id, wallet });
+      wallets.push({ account: id, wallet, store });
       return wallet;
     } catch (error) {
       throw isVaultError(error) ? toVaultError(error) : error;
     }
+  }
+
+  async readStoreId(wallet: PageWallet): Promise<string> {
+    const opened = (await this.#running).wallets.find((known) => known.wallet === wallet);
+    if (opened === undefined)
+      throw new VaultError("Locked", "the wallet has closed: unlock the vault and reopen it");
+    return this.#call((calls) => calls.readStoreId(opened.store));
   }
 
   async #call<T>(request: (calls: Running["calls"]) => Promise<T>): Promise<T> {

@@ -230,4 +230,6 @@ export interface Vault {
 
   /** Opens an account's wallet. Call `close` on it as with any other wallet. */
   openWallet(id: string, options: VaultWalletOptions): Promise<PageWallet>;
+  /** Returns the id of an open wallet's store. It changes whenever the store, and with it the journal, is lost or replaced. */
+  readStoreId(wallet: PageWallet): Promise<string>;
 }

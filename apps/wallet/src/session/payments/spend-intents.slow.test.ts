@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { afterEach, expect, test, vi } from "vitest";
+import { CONFIRMED_PREFIX } from "../../browser/local-storage.ts";
 import { listRepeated, listUnsynced } from "../../payments/recent-payments.ts";
 import { giftSpend } from "../../spend/link-spends.ts";
 import { paymentSpend } from "../../spend/payment-spend.ts";
@@ -21,7 +22,10 @@ async function openTabs() {
     setItem: (name: string, value: string) => Reflect.set(storage, name, value),
     removeItem: (name: string) => Reflect.deleteProperty(storage, name),
   };
-  vi.stubGlobal("localStorage", Object.assign(storage, { getItem: () => null }));
+  vi.stubGlobal(
+    "localStorage",
+    Object.assign(storage, { getItem: (name: string) => Reflect.get(storage, name) ?? null }),
+  );
   const ledger = ledgerWithDecoys();
   const browser = new TestBrowser(ledger);
   ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [3n * MOB]);
@@ -50,7 +54,7 @@ async function openTabs() {
       .toMatchObject({ id, amount: MOB, to: tab.code, isRunning: true });
     return { id, gate, review, done };
   };
-  return { tab, other, confirm };
+  return { browser, tab, other, confirm };
 }
 
 test("every tab lists a stalled payment, and a stopped one until it is sent again", async () => {
@@ -76,6 +80,34 @@ test("every tab lists a stalled payment, and a stopped one until it is sent agai
     [],
   ]);
   expect(listUnsynced({ ...before, payments: other.view.value.payments })).toMatchObject([{ id }]);
+});
+
+test("reports a stopped payment as unsent only while its store is intact", async () => {
+  const { browser, other, confirm } = await openTabs();
+  const { id, gate, review, done } = await confirm();
+  expect(other.intents.all.value).toMatchObject([{ isUnsent: false }]);
+  review.leave();
+  gate.reject(new Error("closed"));
+  await done;
+  await other.intents.refresh();
+  expect(other.intents.all.value).toMatchObject([{ id, isRunning: false, isUnsent: true }]);
+
+  browser.loseWalletStore();
+  await other.intents.refresh();
+  expect(other.intents.all.value).toMatchObject([{ id, isRunning: false, isUnsent: false }]);
+});
+
+test("proves nothing from the marker of release 0.10, or for a link without details", async () => {
+  const { tab } = await openTabs();
+  const storeId = await tab.vault.readStoreId(tab.wallet);
+  for (const [id, value] of Object.entries({ old: "", "link-1": storeId, current: storeId }))
+    localStorage.setItem(`${CONFIRMED_PREFIX}${tab.id} ${id}`, value);
+  await tab.intents.refresh();
+  expect(tab.intents.all.value.map(({ id, isUnsent }) => [id, isUnsent])).toEqual([
+    ["old", false],
+    ["link-1", false],
+    ["current", true],
+  ]);
 });
 
 test("polls without reading the vault until a marker changes", async () => {

@@ -2,12 +2,16 @@
  * Tracks each spend from the user's confirmation until the journal has it, so that every tab can show it. A lock means
  * that a tab is still building the spend. A marker without a lock means that a payment stopped. Markers hold only random
  * ids and are in `localStorage`, which is written synchronously and is not part of a backup. The details are in the vault.
+ *
+ * A spend is journaled before it is sent, so its absence proves that nothing was sent, but only in the store that it
+ * would have been written to. A marker's value is therefore that store's id.
  */
 import { list, mapped, optional, refuseValue, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { CONFIRMED_PREFIX } from "../../browser/local-storage.ts";
 import { moment, type VaultData, VaultRecord } from "../../vault/records/vault-record.ts";
+import type { Vault } from "../../vault/vault.ts";
 import type { OpenAccount, PagePayment } from "../session.ts";
 
 const PURPOSES = ["pay", "fundGift", "claimGift", "cancelGift", "swap", "cancelSwap"] as const;
@@ -38,6 +42,8 @@ interface Details extends Required<SpendTerms> {
 export interface SpendIntent extends Partial<Details> {
   readonly id: string;
   readonly isRunning: boolean;
+  /** Whether the store proves that the spend stopped before it was sent. */
+  readonly isUnsent?: boolean;
 }
 
 const recordShape = list(
@@ -52,10 +58,11 @@ const recordShape = list(
   }),
 );
 
-type Account = Pick<OpenAccount, "payments" | "view">;
+type Account = Pick<OpenAccount, "payments" | "view" | "wallet">;
+type IntentVault = VaultData & Partial<Pick<Vault, "readStoreId">>;
 
 export class SpendIntents {
-  readonly #vault: VaultData;
+  readonly #vault: IntentVault;
   readonly #account: Account;
   readonly #kind: string;
   readonly #prefix: string;
@@ -65,13 +72,16 @@ export class SpendIntents {
   /** The ids of the spends whose end this tab is waiting for. */
   readonly #awaited = new Set<string>();
   #isLoaded = false;
+  /** The store's id when it was last read. An outdated one can only prevent a proof. */
+  #storeId: string | undefined;
 
   /** @param scope the name that identifies the account and its network */
-  constructor(vault: VaultData, account: Account, scope: string) {
+  constructor(vault: IntentVault, account: Account, scope: string) {
     this.#vault = vault;
     this.#account = account;
     this.#kind = `intents ${scope}`;
     this.#prefix = `${CONFIRMED_PREFIX}${scope} `;
+    void this.#readStoreId();
     const stop = vault.watch?.((change) => {
       if (change.type === "locked") stop?.();
       else if (change.type === "data" && change.kind === this.#kind) void this.refresh();
@@ -163,14 +173,16 @@ export class SpendIntents {
       for (const id of new Set([...known.map((intent) => intent.id), ...marked, ...running])) {
         const isRunning = running.includes(id);
         const intent: SpendIntent = { ...known.findLast((other) => other.id === id), id, isRunning };
-        if (isRunning) this.#refreshAfter(id);
-        else {
-          // The view gets the payment before its intent is removed, so that one of them is always visible.
-          await payments.read(intent.paymentId ?? id);
-          if (isJournaled(intent, view.value.payments)) this.#unmark(id);
-          if (!marked.includes(id) || !this.#listMarked().includes(id)) continue;
+        if (isRunning) {
+          this.#refreshAfter(id);
+          intents.push({ ...intent, isUnsent: false });
+          continue;
         }
-        intents.push(intent);
+        // The view gets the payment before its intent is removed, so that one of them is always visible.
+        await payments.read(intent.paymentId ?? id);
+        if (isJournaled(intent, view.value.payments)) this.#unmark(id);
+        if (!marked.includes(id) || !this.#listMarked().includes(id)) continue;
+        intents.push({ ...intent, isUnsent: await this.#provesUnsent(intent) });
       }
       this.#all.value = intents;
       this.#isLoaded = true;
@@ -178,6 +190,20 @@ export class SpendIntents {
         if (!intents.some((intent) => intent.id === id)) await record.change((all) => omit(all, id));
       }
     });
+  }
+
+  /** Returns whether the journal, which has just been found to lack a stopped spend, would have it if it had been sent. */
+  async #provesUnsent({ id, paymentId }: SpendIntent): Promise<boolean> {
+    // Without its details, the id under which the journal stores a gift or a swap is unknown.
+    if (paymentId === undefined && id.startsWith(LINK_PREFIX)) return false;
+    const storeId = await this.#readStoreId();
+    return storeId !== undefined && storeId === withStorage((storage) => storage.getItem(this.#prefix + id));
+  }
+
+  async #readStoreId(): Promise<string | undefined> {
+    // A store that cannot be read proves nothing, so the status is shown as unknown.
+    this.#storeId = await this.#vault.readStoreId?.(this.#account.wallet).catch(() => undefined);
+    return this.#storeId;
   }
 
   /** Refreshes when a spend's lock is released, which also happens if its tab closes. */
@@ -210,7 +236,7 @@ export class SpendIntents {
   }
 
   #mark(id: string): void {
-    withStorage((storage) => storage.setItem(this.#prefix + id, ""));
+    withStorage((storage) => storage.setItem(this.#prefix + id, this.#storeId ?? ""));
   }
 
   #unmark(id: string): void {

@@ -1,5 +1,6 @@
 import { encodePrintable, mnemonicWords } from "@mobilecoin-ts/account";
 import {
+  indexedDbStore,
   listRestorableOutputs,
   memoryStore,
   type Network,
@@ -20,6 +21,7 @@ import { deviceSigner, readDeviceKeys } from "./device-signer.ts";
 import type { HashCost } from "./keyring.ts";
 import { MirroredStore, type VaultCopy } from "./mirrored-store.ts";
 import { readPhrase } from "./phrase-reading.ts";
+import { readStoreId } from "./store-id.ts";
 import { readIdentity, readOrigin, readRevision } from "./stored-records.ts";
 import { UserData } from "./user-data.ts";
 import { locked, VaultLock } from "./vault-lock.ts";
@@ -146,6 +148,12 @@ function vaultCalls(
     writeData: (kind: string, json: string | undefined) => userData.write(kind, json),
     replaceData: (kind: string, seen: string | undefined, json: string | undefined) =>
       userData.replace(kind, seen, json),
+
+    readStoreId: async (name: string) => {
+      if (wallets?.store !== undefined) return readStoreId(wallets.store);
+      const walletStore = indexedDbStore(name);
+      return readStoreId(walletStore).finally(() => walletStore.close());
+    },
 
     backup: async () => writeBackup(await lock.export()),
     restore: async (file: Uint8Array, password: string) => {
