@@ -1,8 +1,9 @@
+import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { messages as activityMessages } from "../../apps/wallet/src/activity/messages.ts";
 import { messages as gifts } from "../../apps/wallet/src/pay/gifts/messages.ts";
 import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
-import { byRole, withText } from "../../testkit/apps/screen.ts";
+import { byRole, Screen, withText } from "../../testkit/apps/screen.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import type { Engine } from "../../testkit/browser/driver.ts";
 
@@ -22,7 +23,9 @@ async function expectHome(wallet: WalletPage, balance: string, rows: readonly st
     `a balance of ${balance} MOB and ${rows.length} rows`,
     ({ balances, activity }) => balances.MOB === balance && activity.length >= rows.length,
   );
-  expect(view.activity.map(({ title, amount }) => `${title} ${amount}`)).toEqual(rows);
+  // Only the device that sent a payment knows the recipient's address.
+  const label = (title: string) => (title.startsWith(activityMessages.sentTo("")) ? sent : title);
+  expect(view.activity.map(({ title, amount }) => `${label(title)} ${amount}`)).toEqual(rows);
   expect(view.hasAlarm).toBe(false);
 }
 
@@ -74,7 +77,24 @@ function defineJourneys({ name, needs, start }: EngineChoice, serve: () => Promi
     bobsAddress = await bob.address();
     await alice.send(bobsAddress, "12.5");
     await expectHome(alice, "87.4996", afterPayment);
+    await alice.screen.find(withText(".row-title", activityMessages.sentTo(bobsAddress.slice(0, 4))));
     await expectHome(bob, "12.5", [`${received} +12.5`]);
+  });
+
+  test.for(["output", "key image"])("the explorer scrolls to the %s that a search finds", async (kind) => {
+    const { explorer } = await serve();
+    const response = await fetch(new URL("/api/v1/blocks/1", explorer));
+    const { outputs, keyImages } = responses.block.parse(await response.json());
+    const key = kind === "output" ? outputs.at(-1)?.publicKey : keyImages[0];
+    const screen = new Screen(await engine.newDevice());
+    await screen.driver.goto(`${explorer}#/blocks`);
+    await screen.find({ css: "main" });
+    await screen.driver.evaluate((hash) => location.assign(hash), `#/search?q=${key}`);
+    const isInView = () => {
+      const top = document.querySelector("[data-marked]")?.getBoundingClientRect().top ?? -1;
+      return scrollY > 0 && top >= 0 && top < innerHeight;
+    };
+    await screen.until("the result to be in view", () => screen.driver.evaluate(isInView, null));
   });
 
   test("keeps its state across a reload, and across locking", async () => {

@@ -130,6 +130,7 @@ export class World {
     const { balances, payments } = await wallet.home();
     const categoryOf = (title: string) => {
       if (title.startsWith(activityMessages.transferTo(""))) return "sent";
+      if (title.startsWith(activityMessages.sentTo("")) || title === activityMessages.burned) return "sent";
       if (title.startsWith(activityMessages.transferFrom(""))) return "received";
       return Object.entries(activityMessages.categories).find(([, label]) => label === title)?.[0];
     };

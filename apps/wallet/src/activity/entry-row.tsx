@@ -1,10 +1,13 @@
 import { type IconName, Initial, Row, RowIcon, Seal, time, Verbatim } from "@mobilecoin-ts/ui";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
+import { nameAddress } from "../recipients/name-address.ts";
+import { BURN } from "../recipients/payee.ts";
 import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
 import { timeOf } from "./entry-facts.ts";
-import { labelEntry } from "./entry-title.ts";
+import { addOtherRecipients, labelEntry } from "./entry-title.ts";
 import { listedAmount } from "./listed-amount.ts";
 import { messages } from "./messages.ts";
+import { useAddress } from "./use-address.ts";
 
 const ICONS: Readonly<Record<HistoryEntry["category"], IconName>> = {
   received: "receive",
@@ -35,7 +38,8 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
   const { network } = useSession();
   const { person, category, proceeds } = entry;
   const isPayment = category === "received" || category === "sent";
-  const name = isPayment && !hideCounterparty && !entry.isTransfer ? entry.name : undefined;
+  const showsCounterparty = isPayment && !hideCounterparty && !entry.isTransfer;
+  const name = showsCounterparty ? entry.name : undefined;
   const timestamp = timeOf(entry);
   const isClaim = category === "giftClaimed";
   const remark = isClaim ? messages.alreadyDeducted : undefined;
@@ -48,10 +52,14 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
       }
       title={
         name === undefined ? (
-          labelEntry(entry)
+          showsCounterparty && category === "sent" ? (
+            <UnnamedRecipient entry={entry} />
+          ) : (
+            labelEntry(entry)
+          )
         ) : (
           <>
-            <Verbatim>{name}</Verbatim>{" "}
+            <Verbatim within={(value) => addOtherRecipients(entry, value)}>{name}</Verbatim>{" "}
             {person !== undefined && category === "received" && (
               <Seal small label={messages.verifiedSender} />
             )}
@@ -69,5 +77,18 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
       }
       trailingDetail={entry.isPending ? messages.pending : remark}
     />
+  );
+}
+
+/** Shows the address that a payment went to. Only the device that sent the payment knows it. */
+function UnnamedRecipient({ entry }: { readonly entry: HistoryEntry }) {
+  const { network } = useSession();
+  const address = useAddress(entry);
+  if (address === undefined) return <>{labelEntry(entry)}</>;
+  if (address === BURN.address) return <>{messages.burned}</>;
+  return (
+    <Verbatim within={(value) => messages.sentTo(addOtherRecipients(entry, value))}>
+      <span class="short-code">{nameAddress(address, network)}</span>
+    </Verbatim>
   );
 }

@@ -7,3 +7,10 @@ export function labelEntry({ category, isTransfer, name = "" }: HistoryEntry): s
   if (isTransfer && category === "received") return messages.transferFrom(name);
   return messages.categories[category];
 }
+
+/** Returns a recipient's name, followed by the number of other recipients if the payment had several. */
+export function addOtherRecipients(entry: HistoryEntry, name: string): string {
+  return entry.kind === "sent" && entry.recipients > 1
+    ? messages.recipientAndOthers(name, entry.recipients - 1)
+    : name;
+}

@@ -5,6 +5,10 @@ export const messages = defineMessages("activity", {
   verifiedSender: "Verified sender",
   historyFailed: "Couldn’t load all of your activity. The wallet will keep retrying.",
   pending: "Pending",
+  sentTo: (name: string) => `Sent to ${name}`,
+  burned: "Burned",
+  recipientAndOthers: (name: string, count: number) =>
+    count === 1 ? `${name} and 1 other` : `${name} and ${count} others`,
   transferTo: (name: string) => `Transfer to ${name}`,
   transferFrom: (name: string) => `Transfer from ${name}`,
   alreadyDeducted: "Already deducted",

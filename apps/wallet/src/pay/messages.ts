@@ -90,14 +90,6 @@ export const messages = defineMessages("pay", {
   actionFailed: "Something went wrong",
   changeAmount: "Change amount",
 
-  privacy: "Who can see this payment",
-  parties: {
-    recipient: "Recipient",
-    servers: "Servers",
-    recipientServer: (host: string) => `Recipient’s Fog (${host})`,
-    public: "Public",
-  },
-
   mergeTitle: "Merge funds first",
   mergeReason: (amount: string) =>
     `Your balance is split across too many small deposits to send ${amount} in one payment. Merging combines them by sending them back to your account.`,

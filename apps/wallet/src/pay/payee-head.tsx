@@ -2,10 +2,10 @@ import { Button, Code, Field, Icon, Initial, Seal, toast, Verbatim } from "@mobi
 import { useState } from "preact/hooks";
 import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import type { Payee } from "../recipients/payee.ts";
+import { listTestRecipients } from "../recipients/test-recipient.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
 import { useOtherAccounts } from "./own-accounts.ts";
-import { listTestRecipients } from "./test-recipient.ts";
 import "./payee-head.css";
 
 /** Shows the recipient's name and expandable address, and lets the user save a new recipient as a contact. */

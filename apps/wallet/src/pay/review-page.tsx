@@ -1,17 +1,17 @@
-import { amount as amountText, Button, Fold, Money, Notice, Page } from "@mobilecoin-ts/ui";
+import { amount as amountText, Button, Money, Notice, Page } from "@mobilecoin-ts/ui";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { isRequestedAmount } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { PrivacySection } from "../spend/privacy-section.tsx";
 import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
 import type { ShownReview } from "../spend/use-spend-review.ts";
 import { messages } from "./messages.ts";
 import type { Order } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { PayeeNotices } from "./payee-notices.tsx";
-import { PrivacySummary } from "./privacy-summary.tsx";
 import { RepeatWarning } from "./repeat-warning.tsx";
 import { SyncNotice } from "./sync-notice.tsx";
 import "./actions.css";
@@ -71,9 +71,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
       />
       {state.is !== "sending" && <UnverifiedFunds />}
       <SyncNotice />
-      <Fold title={messages.privacy}>
-        <PrivacySummary payee={order.payee} />
-      </Fold>
+      <PrivacySection action={isBurn ? "burn" : "pay"} fogHost={order.payee.fogHost} />
       <div class="sticky-action stack stack-close">
         {isLedgerDevice && <DevicePrompt />}
         {state.is === "failed" && state.reason === "notEnough" ? (

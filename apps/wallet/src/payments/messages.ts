@@ -109,6 +109,6 @@ export const messages = defineMessages("payments", {
   openSigning: "Open offline signing",
   done: "Done",
   sendAnother: "Send another payment",
-  notFound: "This payment wasn’t made from this account on this device.",
+  notFound: "This device has no record of this payment. Check your activity before you send it again.",
   goHome: "Go to Home",
 });

@@ -1,4 +1,5 @@
 import { Money, Section, When } from "@mobilecoin-ts/ui";
+import { nameAddress } from "../recipients/name-address.ts";
 import { type AccountView, type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { amountsOf } from "../session/payments/amounts.ts";
 import type { SpendIntent } from "../session/payments/spend-intents.ts";
@@ -77,13 +78,10 @@ function OutboxItem({ item }: { readonly item: Item }) {
 }
 
 function useTitle(item: Item): string {
-  const { people } = useSession();
+  const { people, network } = useSession();
   const payee = usePayee(item);
   if ("status" in item && item.recipients.length > 1) return messages.toSeveral(item.recipients.length);
   if (payee === undefined) return messages.purposes[item.purpose ?? "pay"];
   if (payee.isBurn) return messages.burn;
-  return messages.to(
-    people.byAddressHash(payee.addressHash)?.name ??
-      `${payee.address.slice(0, 4)}…${payee.address.slice(-4)}`,
-  );
+  return messages.to(people.byAddressHash(payee.addressHash)?.name ?? nameAddress(payee.address, network));
 }

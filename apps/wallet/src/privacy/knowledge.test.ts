@@ -16,7 +16,7 @@ const SPENDS = [
 const simulated = { ...mainnet, developmentRoot: new Uint8Array(1) };
 
 test("reveals a payment's amount only to the recipient when enclaves are real", () => {
-  for (const role of [...SERVERS, "ledger"] as const) {
+  for (const role of ["fog", "node", "reports", "ledger"] as const) {
     const { learned, notLearned } = describeKnowledge("pay", role, mainnet);
     expect(learned).not.toContain("amount");
     expect(notLearned).toContain("paymentAmount");
@@ -31,7 +31,7 @@ test.each(SPENDS)("assumes that Fog sees the rings of the action %s", (action) =
   expect(describeKnowledge(action, "node", mainnet).learned).not.toContain("spentCoins");
 });
 
-test.each([...SPENDS, "sync", "scan", "inspectGift"] as const)(
+test.each([...SPENDS, "sync", "scan", "inspectGift", "createOffer"] as const)(
   "promises nothing about servers for the action %s when enclaves are simulated",
   (action) => {
     for (const role of SERVERS) {
@@ -52,4 +52,31 @@ test("shows a burn to everyone, but not its sender to the public", () => {
     notLearned: ["payer"],
   });
   expect(describeKnowledge("burn", "fog", mainnet).notLearned).toEqual(["balance"]);
+});
+
+test("promises nothing about a server of another network, whose enclaves may have been simulated", () => {
+  expect(describeKnowledge("pay", "server", mainnet).notLearned).toEqual([]);
+});
+
+test.each(["createGift", "claimGift", "cancelGift", "createOffer", "takeOffer", "cancelOffer"] as const)(
+  "hides the amount of the action %s only from parties without the link",
+  (action) => {
+    for (const role of ["fog", "node", "ledger"] as const) {
+      const { notLearned } = describeKnowledge(action, role, mainnet);
+      expect(notLearned).toContain("linkAmount");
+      expect(notLearned).not.toContain("paymentAmount");
+    }
+    expect(describeKnowledge(action, "fog", mainnet).learned).toContain(
+      action.endsWith("Gift") ? "whichGift" : "whichOffer",
+    );
+    expect(describeKnowledge(action, "recipient", mainnet).learned).not.toContain("sender");
+  },
+);
+
+test("a new offer submits no transaction, but shows its coin to anyone with the link", () => {
+  expect(describeKnowledge("createOffer", "fog", mainnet).learned).not.toContain("thatYouPay");
+  expect(describeKnowledge("createOffer", "ledger", mainnet).learned).toEqual(["laterTransaction"]);
+  const { learned, notLearned } = describeKnowledge("createOffer", "recipient", mainnet);
+  expect(learned).toContain("offerCoin");
+  expect(notLearned).not.toContain("balance");
 });

@@ -15,6 +15,7 @@ export type Role =
   | "node"
   /** The recipient's Fog report server. */
   | "reports"
+  /** The other party: a payment's recipient, the creator of a gift or an offer, or anyone who has its link. */
   | "recipient"
   /** Anyone who reads the ledger. */
   | "ledger"
@@ -22,7 +23,10 @@ export type Role =
   /** A server from a previously selected network. */
   | "server";
 
-export type Action = Disclosure["action"] | "burn" | "scan";
+export type Action = Disclosure["action"] | "burn" | "scan" | "createOffer";
+
+/** An action on a gift or a swap offer, which passes between its parties as a link. */
+export type LinkAction = keyof typeof LINKS;
 
 /** A piece of information that a party may learn. */
 export type Fact = keyof typeof messages.facts;
@@ -56,6 +60,51 @@ const RATES: Knowledge = {
   notLearned: ["accounts", "balance"],
 };
 
+const OFFER_RINGS: Knowledge = {
+  learned: ["internetAddress", "connectionTimes", "spentCoins", "linkedPayments"],
+  notLearned: ["paymentAmount", "balance"],
+};
+
+/** What the other party of a gift or an offer learns. */
+const LINKS = {
+  createGift: { kind: "gift", party: "holder", learned: ["giftAmount"], notLearned: ["balance"] },
+  claimGift: {
+    kind: "gift",
+    party: "giftSender",
+    learned: ["giftClaimed"],
+    notLearned: ["yourAddress", "balance"],
+  },
+  cancelGift: { kind: "gift", party: "holder", learned: ["linkUsed"], notLearned: ["balance"] },
+  // An offer shows the whole value of its input, which can be the account's balance.
+  createOffer: {
+    kind: "offer",
+    party: "holder",
+    learned: ["offerTerms", "offerCoin"],
+    notLearned: ["yourAddress"],
+  },
+  takeOffer: {
+    kind: "offer",
+    party: "offerMaker",
+    learned: ["offerTaken"],
+    notLearned: ["yourAddress", "balance"],
+  },
+  cancelOffer: { kind: "offer", party: "holder", learned: ["linkUsed"], notLearned: ["yourAddress"] },
+} as const satisfies Record<string, Knowledge & { readonly kind: string; readonly party: string }>;
+
+export function isLinkAction(action: Action | undefined): action is LinkAction {
+  return action !== undefined && action in LINKS;
+}
+
+/** Returns whether an action concerns a gift or an offer, and who its other party is. */
+export function describeLink(action: LinkAction): Pick<(typeof LINKS)[LinkAction], "kind" | "party"> {
+  return LINKS[action];
+}
+
+/** Returns whether a role is that of a server. */
+export function isServer(role: Role): boolean {
+  return role !== "recipient" && role !== "ledger";
+}
+
 /** Returns whether a network's enclaves are simulated, in which case they hide nothing from their operators. */
 export function hasSimulatedEnclaves(network: Network): boolean {
   return networkKind(network) === "development";
@@ -64,9 +113,10 @@ export function hasSimulatedEnclaves(network: Network): boolean {
 /** Returns what a party does and does not learn from an action on a network. */
 export function describeKnowledge(action: Action, role: Role, network: Network): Knowledge {
   const known = describeWithEnclaves(action, role);
-  const runsEnclaves = role !== "recipient" && role !== "ledger" && role !== "rates";
-  if (!runsEnclaves || !hasSimulatedEnclaves(network)) return known;
-  return { learned: [...known.learned, "allRequests"], notLearned: [] };
+  if (!isServer(role) || role === "rates") return known;
+  if (hasSimulatedEnclaves(network)) return { learned: [...known.learned, "allRequests"], notLearned: [] };
+  // The enclaves of a previously selected network may have been simulated.
+  return role === "server" ? { ...known, notLearned: [] } : known;
 }
 
 function describeWithEnclaves(action: Action, role: Role): Knowledge {
@@ -78,11 +128,10 @@ function describeWithEnclaves(action: Action, role: Role): Knowledge {
       notLearned: notLearned.filter((fact) => fact !== "payee" && fact !== "paymentAmount"),
     };
   }
+  if (isLinkAction(action)) return describeLinkAction(action, role);
   if (role === "ledger") return LEDGER;
-  if (role === "recipient") {
-    if (action === "claimGift") return { learned: ["giftClaimed"], notLearned: ["payee", "balance"] };
+  if (role === "recipient")
     return { learned: ["amount", "sender"], notLearned: ["balance", "otherPayments"] };
-  }
   if (action === "rates") return RATES;
   if (action === "sync") return SYNC;
   if (action === "scan") return SCAN;
@@ -90,4 +139,24 @@ function describeWithEnclaves(action: Action, role: Role): Knowledge {
   if (role === "reports") return REPORT;
   // A server whose role is no longer known may have been Fog.
   return role === "node" ? PROPOSAL : RINGS;
+}
+
+function describeLinkAction(action: LinkAction, role: Role): Knowledge {
+  const link = LINKS[action];
+  if (role === "recipient") return { learned: link.learned, notLearned: link.notLearned };
+
+  const { learned, notLearned } =
+    action === "createOffer" ? describeNewOffer(role) : describeWithEnclaves("pay", role);
+  // Everyone who checks or uses a link requests the same ring.
+  const ring = link.kind === "gift" ? "whichGift" : "whichOffer";
+  return {
+    learned: learned.includes("spentCoins") ? [...learned, ring] : learned,
+    notLearned: notLearned.map((fact) => (fact === "paymentAmount" ? "linkAmount" : fact)),
+  };
+}
+
+/** Returns what a party learns from a new offer, for which the wallet requests a ring but submits no transaction. */
+function describeNewOffer(role: Role): Knowledge {
+  if (role === "ledger") return { ...LEDGER, learned: ["laterTransaction"] };
+  return role === "node" ? { ...OFFER_RINGS, learned: ["internetAddress", "connectionTimes"] } : OFFER_RINGS;
 }

@@ -3,6 +3,20 @@ import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 export const messages = defineMessages("privacy", {
   learned: "Can see",
   notLearned: "Can’t see",
+  titles: {
+    payment: "Who can see this payment",
+    gift: "Who can see this gift",
+    offer: "Who can see this swap",
+  },
+  parties: {
+    recipient: "Recipient",
+    servers: "Servers",
+    recipientServer: (host: string) => `Recipient’s Fog (${host})`,
+    public: "Public",
+    holder: "Anyone with the link",
+    giftSender: "Gift’s sender",
+    offerMaker: "Offer’s creator",
+  },
   facts: {
     internetAddress: "Your IP address and approximate location",
     connectionTimes: "When and how often you connect",
@@ -30,5 +44,15 @@ export const messages = defineMessages("privacy", {
     gift: "Which gift you checked",
     burn: "The amount and the memo of the burn",
     paymentAmount: "The amount, unless it’s burned",
+    yourAddress: "Your address",
+    linkAmount: "The amount, unless they have the link",
+    linkUsed: "That the link can no longer be used, and since when",
+    giftAmount: "The gift’s amount, when you created it, and whether it has been claimed",
+    whichGift: "Often which gift it is, which can link its sender to anyone who checks or claims it",
+    whichOffer: "Often which offer it is, which can link its creator to anyone who accepts it",
+    offerTerms: "The offer’s amounts and tokens, and whether it’s still open",
+    offerCoin: "The full value of the coin that funds the offer, and roughly when you received it",
+    offerTaken: "That the offer was accepted, when, and for what amount",
+    laterTransaction: "Only if the offer is accepted: that a payment took place, its block and its fee",
   },
 });

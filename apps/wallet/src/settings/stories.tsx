@@ -52,11 +52,14 @@ const hour = (hours: number) => new Date(SAMPLE_NOW.getTime() - hours * 3_600_00
 const disclosures: readonly Disclosure[] = [
   { at: hour(0), action: "sync", who: "fog.prod.mobilecoinww.com", times: 1284 },
   { at: hour(1), action: "pay", who: "node1.prod.mobilecoinww.com", times: 1 },
+  { at: hour(1), action: "pay", who: "fog.prod.mobilecoinww.com", times: 1 },
   { at: hour(1), action: "pay", who: "recipient", times: 1 },
   { at: hour(1), action: "pay", who: "ledger", times: 1 },
   { at: hour(2), action: "rates", who: "rates.example", times: 12 },
   { at: hour(30), action: "sync", who: "fog.prod.mobilecoinww.com", times: 311 },
   { at: hour(31), action: "claimGift", who: "recipient", times: 1 },
+  { at: hour(31), action: "claimGift", who: "fog.prod.mobilecoinww.com", times: 1 },
+  { at: hour(31), action: "claimGift", who: "ledger", times: 1 },
 ];
 
 const rates: SettingValues["rates"] = {

@@ -3,7 +3,9 @@ import { Money, Sheet } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
+import { isLinkAction, type LinkAction } from "../privacy/knowledge.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { PrivacySection } from "./privacy-section.tsx";
 import {
   ConfirmButton,
   type ConfirmButtonProps,
@@ -20,6 +22,8 @@ export interface SpendSheetProps extends Omit<ReviewFactsProps & ConfirmButtonPr
   readonly amount?: Amount;
   /** The label above `amount`, for a review that shows two amounts. */
   readonly amountLabel?: string;
+  /** The action that the privacy section describes. Defaults to the spend's action, if it concerns a gift or an offer. */
+  readonly linkAction?: LinkAction;
   readonly children?: ComponentChildren;
   readonly onClose: () => void;
   /** See `useSpendReview`. */
@@ -30,11 +34,13 @@ export interface SpendSheetProps extends Omit<ReviewFactsProps & ConfirmButtonPr
 
 /** Renders a sheet in which the user reviews and confirms a spend. */
 export function SpendSheet(props: SpendSheetProps) {
-  const { spend, title, amount, amountLabel, children, onClose, onSent, onInPieces, ...parts } = props;
+  const { spend, title, amount, amountLabel, linkAction, children, onClose, onSent, onInPieces, ...parts } =
+    props;
   const { network } = useSession();
   const { isLedgerDevice } = useAccount();
   const review = useSpendReview(spend, onSent);
   const { state } = review;
+  const action = linkAction ?? spend.action;
   useLayoutEffect(() => {
     if (state.is === "inPieces") onInPieces?.(state.cost);
   }, [state]);
@@ -53,6 +59,7 @@ export function SpendSheet(props: SpendSheetProps) {
       )}
       <ReviewFacts {...parts} review={review} />
       {children}
+      {isLinkAction(action) && <PrivacySection action={action} />}
       {isLedgerDevice && <DevicePrompt />}
     </Sheet>
   );

@@ -3,6 +3,7 @@ import { go } from "@mobilecoin-ts/ui";
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import { addReturnUrl } from "../codes/return-url.ts";
 import { ledgerDevice } from "../device-access/this-browser.ts";
+import { isLinkAction } from "../privacy/knowledge.ts";
 import { serversOf } from "../recipients/servers.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { statusPath } from "../session/payments/status-path.ts";
@@ -40,7 +41,8 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
     const sent = await review.confirm(state);
     if (sent === undefined) return;
     // A cancellation pays nothing to anyone.
-    if (action === "pay" && outflow?.value !== 0n) disclosures.note(action, "recipient");
+    const hasOtherParty = action === "pay" ? outflow?.value !== 0n : isLinkAction(action);
+    if (action !== undefined && hasOtherParty) disclosures.note(action, "recipient");
     if (action !== undefined)
       for (const who of ["ledger", ...serversOf(network)]) disclosures.note(action, who);
     if (!review.isLeft) onSent(sent.id);

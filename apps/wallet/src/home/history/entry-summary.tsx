@@ -1,8 +1,9 @@
 import { amount, Code, date, exactTime, type Fact, Facts, Link, number, Seal, time } from "@mobilecoin-ts/ui";
-import { useEffect, useState } from "preact/hooks";
 import { addressHashOf, timeOf } from "../../activity/entry-facts.ts";
+import { addOtherRecipients } from "../../activity/entry-title.ts";
 import { feeOf } from "../../activity/entry-totals.ts";
 import { messages as activityMessages } from "../../activity/messages.ts";
+import { useAddress } from "../../activity/use-address.ts";
 import { messages as receiveMessages } from "../../receive/messages.ts";
 import { requestStateOf } from "../../receive/requests.ts";
 import { useRequests } from "../../receive/use-requests.ts";
@@ -47,21 +48,6 @@ export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
   );
 }
 
-/** Returns the counterparty's address, if this device paid it or it is a contact's. A memo has only its hash. */
-function useAddress({ id, address, person }: HistoryEntry): string | undefined {
-  const { wallet } = useAccount();
-  const [paid, setPaid] = useState<{ readonly id: string; readonly code: string }>();
-  useEffect(() => {
-    if (address === undefined) return;
-    wallet.encodePrintable({ kind: "publicAddress", address }).then(
-      (code) => setPaid({ id, code }),
-      // Encoding fails only if the wallet has been locked, which closes this screen.
-      () => {},
-    );
-  }, [id]);
-  return paid?.id === id ? paid.code : person?.code;
-}
-
 /**
  * Returns the row for the request id in an entry's memo. The sender chooses that id, so a saved request is always shown
  * with the state that its payments justify.
@@ -101,10 +87,7 @@ function Block({ index }: { readonly index: bigint }) {
 function Counterparty({ entry }: { readonly entry: HistoryEntry }) {
   const { person, name } = entry;
   const isIncoming = entry.kind === "received";
-  const withOthers = (recipient: string) =>
-    entry.kind === "sent" && entry.recipients > 1
-      ? messages.recipientAndOthers(recipient, entry.recipients - 1)
-      : recipient;
+  const withOthers = (recipient: string) => addOtherRecipients(entry, recipient);
   if (entry.isTransfer) return <>{name}</>;
   if (person !== undefined) {
     return (

@@ -29,8 +29,6 @@ export const messages = defineMessages("home/history", {
   to: "To",
   address: "Address",
   amount: "Amount",
-  recipientAndOthers: (name: string, count: number) =>
-    count === 1 ? `${name} and 1 other` : `${name} and ${count} others`,
   unknownSender: "Unknown sender",
   unknownRecipient: "Unknown recipient",
   unsavedAddress: "Unsaved address",

@@ -20,6 +20,10 @@ export const home: Pick<
     verifiedSender: "Verifizierter Absender",
     historyFailed: "Nicht alle Aktivitäten konnten geladen werden. Die Wallet versucht es weiter.",
     pending: "Ausstehend",
+    sentTo: (name) => `Gesendet an ${name}`,
+    burned: "Verbrannt",
+    recipientAndOthers: (name, count) =>
+      count === 1 ? `${name} und 1 weiterer Empfänger` : `${name} und ${count} weitere`,
     transferTo: (name) => `Umbuchung auf ${name}`,
     transferFrom: (name) => `Umbuchung von ${name}`,
     alreadyDeducted: "Bereits abgebucht",
@@ -235,8 +239,6 @@ export const home: Pick<
     to: "An",
     address: "Adresse",
     amount: "Betrag",
-    recipientAndOthers: (name, count) =>
-      count === 1 ? `${name} und 1 weiterer Empfänger` : `${name} und ${count} weitere`,
     unknownSender: "Unbekannter Absender",
     unknownRecipient: "Unbekannter Empfänger",
     unsavedAddress: "Nicht gespeicherte Adresse",
@@ -367,6 +369,20 @@ export const home: Pick<
   privacy: {
     learned: "Sichtbar",
     notLearned: "Nicht sichtbar",
+    titles: {
+      payment: "Wer diese Zahlung sehen kann",
+      gift: "Wer dieses Geschenk sehen kann",
+      offer: "Wer diesen Tausch sehen kann",
+    },
+    parties: {
+      recipient: "Empfänger",
+      servers: "Server",
+      recipientServer: (host) => `Fog des Empfängers (${host})`,
+      public: "Öffentlichkeit",
+      holder: "Alle, die den Link haben",
+      giftSender: "Absender des Geschenks",
+      offerMaker: "Ersteller des Angebots",
+    },
     facts: {
       internetAddress: "Deine IP-Adresse und dein ungefährer Standort",
       connectionTimes: "Wann und wie oft du dich verbindest",
@@ -395,6 +411,19 @@ export const home: Pick<
       gift: "Welches Geschenk du geprüft hast",
       burn: "Betrag und Memo der Verbrennung",
       paymentAmount: "Der Betrag, sofern er nicht verbrannt wird",
+      yourAddress: "Deine Adresse",
+      linkAmount: "Der Betrag, sofern der Link nicht bekannt ist",
+      linkUsed: "Dass und seit wann der Link nicht mehr verwendbar ist",
+      giftAmount: "Der Betrag des Geschenks, wann du es erstellt hast und ob es eingelöst wurde",
+      whichGift:
+        "Oft, um welches Geschenk es geht, was seinen Absender mit allen verknüpfen kann, die es prüfen oder einlösen",
+      whichOffer:
+        "Oft, um welches Angebot es geht, was seinen Ersteller mit der Person verknüpfen kann, die es annimmt",
+      offerTerms: "Beträge und Token des Angebots und ob es noch offen ist",
+      offerCoin: "Der volle Wert des Coins, der das Angebot deckt, und wann du ihn ungefähr erhalten hast",
+      offerTaken: "Dass, wann und mit welchem Betrag das Angebot angenommen wurde",
+      laterTransaction:
+        "Nur wenn das Angebot angenommen wird: dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
     },
   },
   receive: {
@@ -482,7 +511,6 @@ export const home: Pick<
     clearDetail:
       "Das Protokoll wird aus diesem Browser gelöscht. Was andere bereits erfahren haben, ändert sich dadurch nicht.",
     cancel: "Abbrechen",
-    // These names have no article because they appear both as headings and after "Sichtbar für".
     roles: {
       fog: (host) => `Fog (${host})`,
       node: (host) => `Node (${host})`,
@@ -492,7 +520,6 @@ export const home: Pick<
       recipient: (_host) => "Empfänger",
       ledger: (_host) => "Öffentlichkeit (Blockchain)",
     },
-    giftSender: "Absender des Geschenks",
     actions: {
       sync: "Konto synchronisiert",
       pay: "Zahlung gesendet",
@@ -505,7 +532,23 @@ export const home: Pick<
       merge: "Guthaben gebündelt",
       rates: "Kurs aktualisiert",
     },
-    visibleTo: (names) => `Sichtbar für: ${names}`,
+    learned: {
+      allRequests: "Server konnten alle Anfragen deiner Wallet lesen.",
+      spentCoins:
+        "Server haben deine IP-Adresse erfahren, dass du eine Transaktion gesendet hast und möglicherweise, welche Coins du ausgegeben hast.",
+      thatYouPay: "Server haben deine IP-Adresse erfahren und dass du eine Transaktion gesendet hast.",
+      gift: "Server haben deine IP-Adresse erfahren und welches Geschenk du geprüft hast.",
+      paymentCount:
+        "Server haben deine IP-Adresse erfahren, wann du online warst und wie viele Zahlungen ungefähr eingegangen sind.",
+      internetAddress: "Der Server hat deine IP-Adresse erfahren und wann du dich verbunden hast.",
+    },
+    hidden: {
+      paymentAmount:
+        "Empfänger und Betrag blieben Servern und der Öffentlichkeit verborgen, außer bei einer Verbrennung.",
+      ownPayments: "Verborgen blieb, wie hoch dein Guthaben ist und welche Zahlungen dir gehören.",
+      balance: "Dein Guthaben blieb den Servern verborgen.",
+      payer: "Die öffentliche Blockchain zeigt nicht, dass du es warst.",
+    },
     times: (times) => `${times}-mal`,
   },
   sharing: {

@@ -175,14 +175,6 @@ export const pay: Pick<
     actionFailed: "Etwas ist schiefgelaufen",
     changeAmount: "Betrag ändern",
 
-    privacy: "Wer diese Zahlung sehen kann",
-    parties: {
-      recipient: "Empfänger",
-      servers: "Server",
-      recipientServer: (host) => `Fog des Empfängers (${host})`,
-      public: "Öffentlichkeit",
-    },
-
     mergeTitle: "Zuerst Guthaben bündeln",
     mergeReason: (amount) =>
       `Dein Guthaben verteilt sich auf zu viele kleine Eingänge, um ${amount} in einer Zahlung zu senden. Beim Bündeln werden sie an dein eigenes Konto gesendet und so zusammengefasst.`,
@@ -216,6 +208,7 @@ export const pay: Pick<
       tooLarge: "Der Betrag ist zu hoch",
     },
     ambiguous: (options) => `Meinst du ${options}? Gib den Betrag genau so ein.`,
+    exceedsBalance: (amount) => `Der Betrag übersteigt dein Guthaben. Du hast ${amount} zur Verfügung.`,
     shortfalls: {
       balance: "Der Betrag übersteigt dein Guthaben",
       reserved:
@@ -543,7 +536,8 @@ export const pay: Pick<
     openSigning: "Zum Offline-Signieren",
     done: "Fertig",
     sendAnother: "Weitere Zahlung senden",
-    notFound: "Diese Zahlung wurde nicht mit diesem Konto auf diesem Gerät gesendet.",
+    notFound:
+      "Auf diesem Gerät ist diese Zahlung nicht gespeichert. Prüfe deine Aktivitäten, bevor du sie erneut sendest.",
     goHome: "Zur Startseite",
   },
   "settings/signing": {

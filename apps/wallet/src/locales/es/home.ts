@@ -20,6 +20,9 @@ export const home: Pick<
     verifiedSender: "Remitente verificado",
     historyFailed: "No se pudo cargar toda tu actividad. La billetera seguirá intentándolo.",
     pending: "Pendiente",
+    sentTo: (name) => `Enviado a ${name}`,
+    burned: "Quemado",
+    recipientAndOthers: (name, count) => `${name} y ${count} más`,
     transferTo: (name) => `Transferencia a ${name}`,
     transferFrom: (name) => `Transferencia desde ${name}`,
     alreadyDeducted: "Ya descontado",
@@ -230,7 +233,6 @@ export const home: Pick<
     to: "Para",
     address: "Dirección",
     amount: "Monto",
-    recipientAndOthers: (name, count) => `${name} y ${count} más`,
     unknownSender: "Remitente desconocido",
     unknownRecipient: "Destinatario desconocido",
     unsavedAddress: "Dirección no guardada",
@@ -355,6 +357,20 @@ export const home: Pick<
   privacy: {
     learned: "Puede ver",
     notLearned: "No puede ver",
+    titles: {
+      payment: "Quién puede ver este pago",
+      gift: "Quién puede ver este regalo",
+      offer: "Quién puede ver este intercambio",
+    },
+    parties: {
+      recipient: "Destinatario",
+      servers: "Servidores",
+      recipientServer: (host) => `Fog del destinatario (${host})`,
+      public: "Público",
+      holder: "Cualquiera que tenga el enlace",
+      giftSender: "Remitente del regalo",
+      offerMaker: "Creador de la oferta",
+    },
     facts: {
       internetAddress: "Tu dirección IP y tu ubicación aproximada",
       connectionTimes: "Cuándo y con qué frecuencia te conectas",
@@ -383,6 +399,17 @@ export const home: Pick<
       gift: "Qué regalo comprobaste",
       burn: "El importe y el memo de la quema",
       paymentAmount: "El importe, salvo que se queme",
+      yourAddress: "Tu dirección",
+      linkAmount: "El importe, salvo que tengan el enlace",
+      linkUsed: "Que el enlace ya no se puede usar, y desde cuándo",
+      giftAmount: "El importe del regalo, cuándo lo creaste y si se ha canjeado",
+      whichGift:
+        "A menudo, de qué regalo se trata, lo que puede vincular a su remitente con quien lo consulte o lo canjee",
+      whichOffer: "A menudo, de qué oferta se trata, lo que puede vincular a su creador con quien la acepte",
+      offerTerms: "Los importes y los tokens de la oferta, y si sigue abierta",
+      offerCoin: "El valor total de la moneda que respalda la oferta y, aproximadamente, cuándo la recibiste",
+      offerTaken: "Que se aceptó la oferta, cuándo y por qué importe",
+      laterTransaction: "Solo si se acepta la oferta: que hubo un pago, su bloque y su comisión",
     },
   },
   receive: {
@@ -477,7 +504,6 @@ export const home: Pick<
       recipient: () => "el destinatario",
       ledger: () => "cualquiera que consulte la cadena de bloques pública",
     },
-    giftSender: "el remitente del regalo",
     actions: {
       sync: "Sincronizaste tu cuenta",
       pay: "Enviaste un pago",
@@ -490,7 +516,23 @@ export const home: Pick<
       merge: "Consolidaste fondos",
       rates: "Actualizaste el tipo de cambio",
     },
-    visibleTo: (names) => `Visible para ${names}`,
+    learned: {
+      allRequests: "Los servidores pudieron leer todas las solicitudes de tu billetera.",
+      spentCoins:
+        "Los servidores supieron tu dirección IP, que enviaste una transacción y, posiblemente, qué monedas gastaste.",
+      thatYouPay: "Los servidores supieron tu dirección IP y que enviaste una transacción.",
+      gift: "Los servidores supieron tu dirección IP y qué regalo consultaste.",
+      paymentCount:
+        "Los servidores supieron tu dirección IP, cuándo te conectaste y, aproximadamente, cuántos pagos llegaron.",
+      internetAddress: "El servidor supo tu dirección IP y cuándo te conectaste.",
+    },
+    hidden: {
+      paymentAmount:
+        "El destinatario y el importe quedaron ocultos para los servidores y el público, salvo en una quema.",
+      ownPayments: "Tu saldo y qué pagos son tuyos quedaron ocultos.",
+      balance: "Tu saldo quedó oculto para los servidores.",
+      payer: "La cadena de bloques pública no muestra que fuiste tú.",
+    },
     times: (times) => `${times} veces`,
   },
   sharing: {

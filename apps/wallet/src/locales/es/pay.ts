@@ -174,14 +174,6 @@ export const pay: Pick<
     actionFailed: "Algo salió mal",
     changeAmount: "Cambiar importe",
 
-    privacy: "Quién puede ver este pago",
-    parties: {
-      recipient: "Destinatario",
-      servers: "Servidores",
-      recipientServer: (host) => `Fog del destinatario (${host})`,
-      public: "Público",
-    },
-
     mergeTitle: "Primero consolida tus fondos",
     mergeReason: (amount) =>
       `Tu saldo está repartido en demasiados depósitos pequeños para enviar ${amount} en un solo pago. Al consolidarlos, se combinan y se envían de vuelta a tu cuenta.`,
@@ -218,6 +210,7 @@ export const pay: Pick<
       tooLarge: "Este importe es demasiado alto",
     },
     ambiguous: (options) => `¿Quisiste decir ${options}? Escríbelo de esa forma.`,
+    exceedsBalance: (amount) => `El importe supera tu saldo. Tienes ${amount} a tu disposición.`,
     shortfalls: {
       balance: "El importe supera tu saldo",
       reserved:
@@ -531,7 +524,8 @@ export const pay: Pick<
     openSigning: "Abrir Firma sin conexión",
     done: "Listo",
     sendAnother: "Enviar otro pago",
-    notFound: "Este pago no se hizo desde esta cuenta en este dispositivo.",
+    notFound:
+      "Este dispositivo no tiene registro de este pago. Revisa tu actividad antes de volver a enviarlo.",
     goHome: "Ir a Inicio",
   },
   "settings/signing": {

@@ -27,6 +27,9 @@ export const home: Pick<
     verifiedSender: "Expéditeur vérifié",
     historyFailed: "Impossible de charger tout votre historique. Le portefeuille continuera de réessayer.",
     pending: "En attente",
+    sentTo: (name) => `Envoyé à ${name}`,
+    burned: "Fonds détruits",
+    recipientAndOthers: (name, count) => `${name} et ${count} ${count < 2 ? "autre" : "autres"}`,
     transferTo: (name) => `Virement vers ${name}`,
     transferFrom: (name) => `Virement depuis ${name}`,
     alreadyDeducted: "Déjà débité",
@@ -244,7 +247,6 @@ export const home: Pick<
     to: "À",
     address: "Adresse",
     amount: "Montant",
-    recipientAndOthers: (name, count) => `${name} et ${count} ${count < 2 ? "autre" : "autres"}`,
     unknownSender: "Expéditeur inconnu",
     unknownRecipient: "Destinataire inconnu",
     unsavedAddress: "Adresse non enregistrée",
@@ -377,6 +379,20 @@ export const home: Pick<
   privacy: {
     learned: "Peut voir",
     notLearned: "Ne peut pas voir",
+    titles: {
+      payment: "Qui peut voir ce paiement",
+      gift: "Qui peut voir ce cadeau",
+      offer: "Qui peut voir cet échange",
+    },
+    parties: {
+      recipient: "Destinataire",
+      servers: "Serveurs",
+      recipientServer: (host) => `Fog du destinataire (${host})`,
+      public: "Public",
+      holder: "Toute personne ayant le lien",
+      giftSender: "Expéditeur du cadeau",
+      offerMaker: "Auteur de l’offre",
+    },
     facts: {
       internetAddress: "Votre adresse IP et votre position approximative",
       connectionTimes: "Quand et à quelle fréquence vous vous connectez",
@@ -405,6 +421,18 @@ export const home: Pick<
       gift: "Le cadeau que vous avez vérifié",
       burn: "Le montant et le mémo de la destruction",
       paymentAmount: "Le montant, sauf s’il est détruit",
+      yourAddress: "Votre adresse",
+      linkAmount: "Le montant, à moins d’avoir le lien",
+      linkUsed: "Que le lien n’est plus utilisable, et depuis quand",
+      giftAmount: "Le montant du cadeau, sa date de création et s’il a été récupéré",
+      whichGift:
+        "Souvent, de quel cadeau il s’agit, ce qui peut relier son expéditeur à toute personne qui le vérifie ou le récupère",
+      whichOffer:
+        "Souvent, de quelle offre il s’agit, ce qui peut relier son auteur à la personne qui l’accepte",
+      offerTerms: "Les montants et les jetons de l’offre, et si elle est encore ouverte",
+      offerCoin: "La valeur totale de la pièce qui finance l’offre, et à peu près quand vous l’avez reçue",
+      offerTaken: "Que l’offre a été acceptée, quand et pour quel montant",
+      laterTransaction: "Seulement si l’offre est acceptée : qu’un paiement a eu lieu, son bloc et ses frais",
     },
   },
   receive: {
@@ -503,7 +531,6 @@ export const home: Pick<
       recipient: () => "le destinataire",
       ledger: () => "toute personne consultant le registre public",
     },
-    giftSender: "l’expéditeur du cadeau",
     actions: {
       sync: "Compte synchronisé",
       pay: "Paiement envoyé",
@@ -516,7 +543,23 @@ export const home: Pick<
       merge: "Fonds regroupés",
       rates: "Cours mis à jour",
     },
-    visibleTo: (names) => `Visible par ${names}`,
+    learned: {
+      allRequests: "Les serveurs ont pu lire toutes les requêtes de votre portefeuille.",
+      spentCoins:
+        "Les serveurs ont appris votre adresse IP, que vous avez envoyé une transaction et peut-être quelles pièces vous avez dépensées.",
+      thatYouPay: "Les serveurs ont appris votre adresse IP et que vous avez envoyé une transaction.",
+      gift: "Les serveurs ont appris votre adresse IP et quel cadeau vous avez vérifié.",
+      paymentCount:
+        "Les serveurs ont appris votre adresse IP, vos heures de connexion et le nombre approximatif de paiements reçus.",
+      internetAddress: "Le serveur a appris votre adresse IP et vos heures de connexion.",
+    },
+    hidden: {
+      paymentAmount:
+        "Le destinataire et le montant sont restés cachés aux serveurs et au public, sauf en cas de destruction de fonds.",
+      ownPayments: "Votre solde et les paiements qui vous appartiennent sont restés cachés.",
+      balance: "Votre solde est resté caché aux serveurs.",
+      payer: "Le registre public n’indique pas que c’était vous.",
+    },
     times: (times) => `${times} fois`,
   },
   sharing: {

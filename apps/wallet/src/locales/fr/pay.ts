@@ -180,14 +180,6 @@ export const pay: Pick<
     actionFailed: "Une erreur s’est produite",
     changeAmount: "Modifier le montant",
 
-    privacy: "Qui peut voir ce paiement",
-    parties: {
-      recipient: "Destinataire",
-      servers: "Serveurs",
-      recipientServer: (host) => `Fog du destinataire (${host})`,
-      public: "Public",
-    },
-
     mergeTitle: "Regroupez d’abord vos fonds",
     mergeReason: (amount) =>
       `Votre solde est réparti sur un trop grand nombre de petits dépôts pour envoyer ${amount} en une seule fois. Le regroupement les réunit en les renvoyant sur votre compte.`,
@@ -221,6 +213,7 @@ export const pay: Pick<
       tooLarge: "Ce montant est trop élevé",
     },
     ambiguous: (options) => `Vouliez-vous dire ${options} ? Saisissez le montant sous cette forme.`,
+    exceedsBalance: (amount) => `Ce montant dépasse votre solde. Vous disposez de ${amount}.`,
     shortfalls: {
       balance: "Ce montant dépasse votre solde",
       reserved:
@@ -544,7 +537,7 @@ export const pay: Pick<
     openSigning: "Ouvrir la signature hors ligne",
     done: "Terminé",
     sendAnother: "Envoyer un autre paiement",
-    notFound: "Ce paiement n’a pas été effectué depuis ce compte sur cet appareil.",
+    notFound: "Cet appareil n’a aucune trace de ce paiement. Vérifiez votre activité avant de le renvoyer.",
     goHome: "Retour à l’accueil",
   },
   "settings/signing": {

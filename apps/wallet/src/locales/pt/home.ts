@@ -20,6 +20,9 @@ export const home: Pick<
     verifiedSender: "Remetente verificado",
     historyFailed: "Não foi possível carregar todo o seu extrato. A carteira continuará tentando.",
     pending: "Pendente",
+    sentTo: (name) => `Enviado para ${name}`,
+    burned: "Queimado",
+    recipientAndOthers: (name, count) => `${name} e mais ${count}`,
     transferTo: (name) => `Transferência para ${name}`,
     transferFrom: (name) => `Transferência de ${name}`,
     alreadyDeducted: "Já descontado",
@@ -223,7 +226,6 @@ export const home: Pick<
     to: "Para",
     address: "Endereço",
     amount: "Valor",
-    recipientAndOthers: (name, count) => `${name} e mais ${count}`,
     unknownSender: "Remetente desconhecido",
     unknownRecipient: "Destinatário desconhecido",
     unsavedAddress: "Endereço não salvo",
@@ -350,6 +352,20 @@ export const home: Pick<
   privacy: {
     learned: "Pode ver",
     notLearned: "Não pode ver",
+    titles: {
+      payment: "Quem pode ver este pagamento",
+      gift: "Quem pode ver este presente",
+      offer: "Quem pode ver esta troca",
+    },
+    parties: {
+      recipient: "Destinatário",
+      servers: "Servidores",
+      recipientServer: (host) => `Fog do destinatário (${host})`,
+      public: "Público",
+      holder: "Qualquer pessoa com o link",
+      giftSender: "Remetente do presente",
+      offerMaker: "Criador da oferta",
+    },
     facts: {
       internetAddress: "Seu endereço IP e sua localização aproximada",
       connectionTimes: "Quando e com que frequência você se conecta",
@@ -378,6 +394,17 @@ export const home: Pick<
       gift: "Qual presente você consultou",
       burn: "O valor e o memo da queima",
       paymentAmount: "O valor, a menos que seja queimado",
+      yourAddress: "Seu endereço",
+      linkAmount: "O valor, a menos que tenham o link",
+      linkUsed: "Que o link não pode mais ser usado, e desde quando",
+      giftAmount: "O valor do presente, quando você o criou e se ele foi resgatado",
+      whichGift:
+        "Muitas vezes, qual é o presente, o que pode ligar o remetente a quem o consultar ou resgatar",
+      whichOffer: "Muitas vezes, qual é a oferta, o que pode ligar quem a criou a quem a aceitar",
+      offerTerms: "Os valores e os tokens da oferta, e se ela ainda está aberta",
+      offerCoin: "O valor total da moeda que cobre a oferta e, aproximadamente, quando você a recebeu",
+      offerTaken: "Que a oferta foi aceita, quando e por qual valor",
+      laterTransaction: "Somente se a oferta for aceita: que houve um pagamento, o bloco e a taxa",
     },
   },
   receive: {
@@ -470,7 +497,6 @@ export const home: Pick<
       recipient: () => "o destinatário",
       ledger: () => "qualquer pessoa que consulte a blockchain pública",
     },
-    giftSender: "o remetente do presente",
     actions: {
       sync: "Conta sincronizada",
       pay: "Pagamento enviado",
@@ -483,7 +509,23 @@ export const home: Pick<
       merge: "Saldo agrupado",
       rates: "Cotação atualizada",
     },
-    visibleTo: (names) => `Visível para ${names}`,
+    learned: {
+      allRequests: "Os servidores puderam ler todas as solicitações da sua carteira.",
+      spentCoins:
+        "Os servidores souberam seu endereço IP, que você enviou uma transação e, possivelmente, quais moedas você gastou.",
+      thatYouPay: "Os servidores souberam seu endereço IP e que você enviou uma transação.",
+      gift: "Os servidores souberam seu endereço IP e qual presente você consultou.",
+      paymentCount:
+        "Os servidores souberam seu endereço IP, quando você esteve on-line e, aproximadamente, quantos pagamentos chegaram.",
+      internetAddress: "O servidor soube seu endereço IP e quando você se conectou.",
+    },
+    hidden: {
+      paymentAmount:
+        "O destinatário e o valor ficaram ocultos para os servidores e o público, exceto em uma queima.",
+      ownPayments: "Seu saldo e quais pagamentos são seus ficaram ocultos.",
+      balance: "Seu saldo ficou oculto para os servidores.",
+      payer: "A blockchain pública não mostra que foi você.",
+    },
     times: (times) => `${times} vezes`,
   },
   sharing: {

@@ -165,13 +165,6 @@ export const pay: Pick<
     holdToBurn: (amount) => `Segure para queimar ${amount}`,
     actionFailed: "Algo deu errado",
     changeAmount: "Alterar valor",
-    privacy: "Quem pode ver este pagamento",
-    parties: {
-      recipient: "Destinatário",
-      servers: "Servidores",
-      recipientServer: (host) => `Fog do destinatário (${host})`,
-      public: "Público",
-    },
     mergeTitle: "Agrupe seu saldo primeiro",
     mergeReason: (amount) =>
       `Seu saldo está dividido em muitos depósitos pequenos, e não é possível enviar ${amount} em um só pagamento. Para agrupá-los, a carteira envia esses valores de volta para a sua conta.`,
@@ -204,6 +197,7 @@ export const pay: Pick<
       tooLarge: "Este valor é alto demais",
     },
     ambiguous: (options) => `Você quis dizer ${options}? Digite em um desses formatos.`,
+    exceedsBalance: (amount) => `O valor é maior que o seu saldo. Você tem ${amount} à disposição.`,
     shortfalls: {
       balance: "O valor é maior que o seu saldo",
       reserved: "Parte do seu saldo está reservada para um pagamento, presente ou oferta de troca pendente",
@@ -513,7 +507,8 @@ export const pay: Pick<
     openSigning: "Abrir assinatura offline",
     done: "Concluir",
     sendAnother: "Fazer outro pagamento",
-    notFound: "Este pagamento não foi feito por esta conta neste dispositivo.",
+    notFound:
+      "Este dispositivo não tem registro deste pagamento. Confira sua atividade antes de enviá-lo de novo.",
     goHome: "Ir para o Início",
   },
   "settings/signing": {

@@ -7,6 +7,7 @@ import { understand } from "../../recipients/payee.ts";
 import { serversOf } from "../../recipients/servers.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { giftSpend } from "../../spend/link-spends.ts";
+import { PrivacySection } from "../../spend/privacy-section.tsx";
 import { ConfirmButton, ReviewFacts } from "../../spend/review-parts.tsx";
 import { useSpendReview } from "../../spend/use-spend-review.ts";
 import { ScanSheet } from "../scan/scan-sheet.tsx";
@@ -131,6 +132,7 @@ function ClaimReview({ code, gift }: { readonly code: string; readonly gift: Amo
   return (
     <>
       <ReviewFacts review={review} receives={gift} failed={messages.claimFailed} />
+      <PrivacySection action="claimGift" />
       <ConfirmButton review={review} label={messages.claimGift} isClick />
     </>
   );

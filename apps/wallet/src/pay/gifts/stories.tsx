@@ -11,6 +11,7 @@ import {
 } from "../../session/testing/sample-session.ts";
 import { GiftWelcomeView } from "../../start/gift-welcome.tsx";
 import type { GiftRecord } from "../../vault/records/gift-records.ts";
+import { openReview } from "../testing/open-review.tsx";
 import { ClaimView, EnterGift } from "./claim-page.tsx";
 import { FundingPage } from "./funding-page.tsx";
 import type { ListedGift } from "./gift-list.ts";
@@ -69,6 +70,12 @@ export const stories = {
   "gifts/interrupted": () => list({ interrupted: [interrupted] }),
   "gifts/new": () =>
     inSession(<NewGiftPage list={{ funding: () => ({ id: "gift", send: async () => funding }) }} />),
+  "gifts/new-review": () =>
+    openReview(
+      inSession(<NewGiftPage list={{ funding: () => ({ id: "gift", send: async () => funding }) }} />, {
+        wallet: { quote: () => new Promise(nothing) },
+      }),
+    ),
   "gifts/funding": () =>
     inSession(<FundingPage list={{ numberOf: async () => undefined }} id={funding.id} />, {
       view: { ...sampleView, payments: new Map([[funding.id, funding]]) },

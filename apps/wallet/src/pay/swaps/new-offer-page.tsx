@@ -169,6 +169,7 @@ export function NewOfferPage() {
           title={messages.reviewOffer}
           amount={{ value: given, tokenId: give.tokenId }}
           amountLabel={messages.youGive}
+          linkAction="createOffer"
           spend={{
             outflow: { value: given, tokenId: give.tokenId },
             // The account that accepts an offer pays the fee.

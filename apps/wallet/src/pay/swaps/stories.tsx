@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { SessionProvider } from "../../session/index.ts";
 import { sampleSession } from "../../session/testing/sample-session.ts";
 import { MorePage } from "../more-page.tsx";
+import { openReview } from "../testing/open-review.tsx";
 import { NewOfferPage } from "./new-offer-page.tsx";
 import { type LinkedOffer, OffersView } from "./offers-page.tsx";
 import { EnterOffer, type OfferLookup, OfferView } from "./take-offer-page.tsx";
@@ -34,6 +35,7 @@ export const stories = {
   "swaps/empty": () => list([]),
   "swaps/offline": () => list(undefined, "unreachable"),
   "swaps/new": () => inSession(<NewOfferPage />),
+  "swaps/new-review": () => openReview(inSession(<NewOfferPage />)),
   "swaps/take": () => inSession(<EnterOffer />),
   "swaps/take-open": () => take({ state: "open", terms, bytes }),
   "swaps/take-review": () => (

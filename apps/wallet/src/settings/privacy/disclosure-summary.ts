@@ -1,5 +1,5 @@
 import type { Network } from "@mobilecoin-ts/sdk";
-import type { Role } from "../../privacy/knowledge.ts";
+import { describeKnowledge, type Fact, isServer, type Role } from "../../privacy/knowledge.ts";
 import { hostOf } from "../../session/enclave-log.ts";
 import type { Disclosure } from "../../session/session.ts";
 
@@ -11,6 +11,53 @@ export function roleOf({ who, action }: Disclosure, network: Network): Role {
   if (isOf(network.consensus)) return "node";
   if (network.fog !== undefined && isOf([network.fog.reportUrl])) return "reports";
   return "server";
+}
+
+/** The observers of an event that have the same role, and therefore learn the same facts. */
+export interface Party {
+  readonly role: Role;
+  readonly hosts: readonly string[];
+}
+
+const ROLES: readonly Role[] = ["recipient", "fog", "node", "reports", "server", "rates", "ledger"];
+
+/** Returns each party that observed an event once, in the order of a payment's review. */
+export function listParties({ observers }: Event, network: Network): readonly Party[] {
+  const byRole = Map.groupBy(observers, (observer) => roleOf(observer, network));
+  return ROLES.flatMap((role) => {
+    const hosts = byRole.get(role)?.map(({ who }) => who);
+    return hosts === undefined ? [] : [{ role, hosts }];
+  });
+}
+
+/** The facts that can head an event, most significant first. */
+const LEARNED = [
+  "allRequests",
+  "spentCoins",
+  "thatYouPay",
+  "gift",
+  "paymentCount",
+  "internetAddress",
+] as const satisfies Fact[];
+const HIDDEN = ["paymentAmount", "ownPayments", "balance"] as const satisfies Fact[];
+
+export interface Summary {
+  /** The most significant fact that any server learned. */
+  readonly learned: (typeof LEARNED)[number] | undefined;
+  /** The most significant fact that no server learned, or else the one that the ledger hides from the public. */
+  readonly hidden: (typeof HIDDEN)[number] | "payer" | undefined;
+}
+
+/** Returns the two facts that head an event. They follow from the statements about its parties. */
+export function summarizeEvent(event: Event, network: Network): Summary {
+  const roles = listParties(event, network).map(({ role }) => role);
+  const servers = roles.filter(isServer).map((role) => describeKnowledge(event.action, role, network));
+  const isHidden = (fact: Fact) =>
+    servers.length > 0 && servers.every(({ notLearned }) => notLearned.includes(fact));
+  return {
+    learned: LEARNED.find((fact) => servers.some(({ learned }) => learned.includes(fact))),
+    hidden: HIDDEN.find(isHidden) ?? (roles.includes("ledger") ? "payer" : undefined),
+  };
 }
 
 export interface Day {

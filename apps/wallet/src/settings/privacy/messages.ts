@@ -20,7 +20,6 @@ export const messages = defineMessages("settings/privacy", {
     recipient: (_host: string) => "the recipient",
     ledger: (_host: string) => "anyone reading the public ledger",
   },
-  giftSender: "the gift’s sender",
   actions: {
     sync: "Synced your account",
     pay: "Sent a payment",
@@ -33,6 +32,22 @@ export const messages = defineMessages("settings/privacy", {
     merge: "Merged funds",
     rates: "Updated the exchange rate",
   },
-  visibleTo: (names: string) => `Visible to ${names}`,
+  learned: {
+    allRequests: "Servers could read all of your wallet’s requests.",
+    spentCoins:
+      "Servers learned your IP address, that you sent a transaction, and possibly which coins you spent.",
+    thatYouPay: "Servers learned your IP address and that you sent a transaction.",
+    gift: "Servers learned your IP address and which gift you checked.",
+    paymentCount:
+      "Servers learned your IP address, when you were online, and roughly how many payments arrived.",
+    internetAddress: "The server learned your IP address and when you connected.",
+  },
+  hidden: {
+    paymentAmount:
+      "The recipient and the amount stayed hidden from servers and the public, except for a burn.",
+    ownPayments: "Your balance, and which payments are yours, stayed hidden.",
+    balance: "Your balance stayed hidden from servers.",
+    payer: "The public ledger doesn’t show that it was you.",
+  },
   times: (times: string) => `${times} times`,
 });

@@ -12,10 +12,11 @@ import {
   time,
 } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import { hasSimulatedEnclaves, type Role } from "../../privacy/knowledge.ts";
+import { describeLink, hasSimulatedEnclaves, isLinkAction } from "../../privacy/knowledge.ts";
+import { messages as privacyMessages } from "../../privacy/messages.ts";
 import { PartyKnowledge } from "../../privacy/party-knowledge.tsx";
-import { type Disclosure, useSession } from "../../session/index.ts";
-import { daysOf, type Event, roleOf } from "./disclosure-summary.ts";
+import { useSession } from "../../session/index.ts";
+import { daysOf, type Event, listParties, type Party, summarizeEvent } from "./disclosure-summary.ts";
 import { messages } from "./messages.ts";
 
 /** Shows the disclosure log, grouped by day. */
@@ -71,32 +72,37 @@ export function PrivacyPage() {
 
 function EventFold({ event }: { readonly event: Event }) {
   const { network } = useSession();
-  const { action, observers, times, at } = event;
-  const names = observers.map((disclosure) => nameOf(disclosure, roleOf(disclosure, network)));
+  const { action, times, at } = event;
+  const { learned, hidden } = summarizeEvent(event, network);
   return (
     <Fold
       title={
         <>
-          {messages.actions[action]}
-          <span class="disclosure-names">{messages.visibleTo(list(names))}</span>
+          <span class="disclosure-title">
+            {messages.actions[action]}
+            <span class="quiet small">{times > 1 ? messages.times(number(times)) : time(at)}</span>
+          </span>
+          {learned && <span class="disclosure-summary">{messages.learned[learned]}</span>}
+          {hidden && <span class="disclosure-summary">{messages.hidden[hidden]}</span>}
         </>
       }
-      trailing={<span class="quiet small">{times > 1 ? messages.times(number(times)) : time(at)}</span>}
     >
       <div class="stack">
-        {observers.map((disclosure) => (
-          <Party key={disclosure.who} {...disclosure} />
+        {listParties(event, network).map((party) => (
+          <PartyKnowledge
+            key={party.role}
+            name={nameParty(event, party)}
+            action={action}
+            party={party.role}
+          />
         ))}
       </div>
     </Fold>
   );
 }
 
-function Party(disclosure: Disclosure) {
-  const role = roleOf(disclosure, useSession().network);
-  return <PartyKnowledge name={nameOf(disclosure, role)} action={disclosure.action} party={role} />;
-}
-
-function nameOf({ who, action }: Disclosure, role: Role): string {
-  return role === "recipient" && action === "claimGift" ? messages.giftSender : messages.roles[role](who);
+function nameParty({ action }: Event, { role, hosts }: Party): string {
+  if (role === "recipient" && isLinkAction(action))
+    return privacyMessages.parties[describeLink(action).party];
+  return messages.roles[role](list(hosts));
 }
