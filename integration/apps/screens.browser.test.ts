@@ -14,7 +14,7 @@ const BOUNDED = [
   ".short-code, .code-group, .code-gap, .compared-group, .device-screens pre, .initial, .phrase-word, .phrase-text",
   // The app's own labels.
   "nav, th, dt, .page-back, .button:not(.button-full), .code-fold, .amount-action, .seal-mark, .steps-label",
-  ".balance-note, .check-outcome, .live, .fold-line > .quiet",
+  ".balance-note, .check-outcome, .live, .amount-conversion",
   // The app's own lists.
   ".connect-device-steps, .disclosure-list, .install-steps, .phrase-tips, .plain-list, .privacy-list",
   ".search-alternatives, .secure-account-steps",

@@ -106,10 +106,10 @@ const reloaded = (storeId: string) => () => {
   const details = {
     id: "payment-1",
     purpose: "pay",
-    token_id: "0",
-    amount: "12500000000000",
+    token_id: 0,
+    amount: 12_500_000_000_000,
     to: SAMPLE_CODE.slice(1),
-    created_at: "0",
+    created_at: 0,
   };
   const session = sampleSession({
     wallet,
