@@ -2,6 +2,7 @@ import { Button, Field, language } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { readTextFile } from "../browser/read-text-file.ts";
 import { contactsNamed, type Payee, type Understood, understand } from "../recipients/payee.ts";
+import { listTestRecipients } from "../recipients/test-recipient.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { typedAmount } from "./amount/read-amount.ts";
 import { messages } from "./messages.ts";
@@ -10,7 +11,6 @@ import { recentFirst } from "./recent-first.ts";
 import { RecipientList } from "./recipient-list.tsx";
 import { CodeReader } from "./scan/reader.ts";
 import { ScanSheet } from "./scan/scan-sheet.tsx";
-import { listTestRecipients } from "./test-recipient.ts";
 import "./recipient-field.css";
 
 export interface RecipientFieldProps {

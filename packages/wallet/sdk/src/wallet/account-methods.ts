@@ -411,10 +411,10 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Checks that a message's receipt is for a payment from its author, and records the message so that no other can
-   * announce the same payment.
+   * Syncs only if the store never has, and checks that a message's receipt is for a payment from its author. It records
+   * the message, so that no other can announce the same payment.
    *
-   * Returns the status as of the last sync, and syncs only if the store never has. Call it again with the same message
+   * Returns the status as of the last sync. Call it again with the same message
    * for an update. An invalid receipt returns a status instead of throwing.
    *
    * @param message The receipt, its author's address and the message's id.

@@ -32,7 +32,7 @@ export abstract class OfflineMethods extends JournalMethods {
   }
 
   /**
-   * Builds and stores a payment for an offline signer.
+   * Syncs, and builds and stores a payment for an offline signer.
    *
    * Unless the wallet uses `softReservations`, the inputs are reserved until the payment is confirmed, expires or is
    * discarded. Recipients cannot identify the sender, because sender memos require the spend key.
@@ -90,7 +90,7 @@ export abstract class OfflineMethods extends JournalMethods {
   }
 
   /**
-   * Creates a request for the missing key images, for `mobilecoin signer sync-txos` or full-service's signer.
+   * Syncs, and creates a request for the missing key images, for `mobilecoin signer sync-txos` or full-service's signer.
    *
    * @returns The contents of a JSON file, or undefined if no key images are missing.
    * @example

@@ -123,7 +123,7 @@ export class Wallet {
   }
 
   /**
-   * Reads new blocks.
+   * Syncs the account with the ledger.
    *
    * @throws SdkError `FogUnavailable`, which leaves the wallet's state unchanged.
    */
@@ -175,7 +175,7 @@ export class Wallet {
   }
 
   /**
-   * Builds and signs a payment without submitting it or reserving its inputs.
+   * Syncs, and builds and signs a payment without submitting it or reserving its inputs.
    *
    * @throws SdkError `InvalidPayment`, `UnknownToken`, `InsufficientFunds`, `WouldNeedDefragmentation`,
    * `NotEnoughMixins`, `FogKeyUnavailable`, `FogUnavailable`.
@@ -211,7 +211,7 @@ export class Wallet {
   }
 
   /**
-   * Prepares and submits a payment, and rebuilds it if the fee changes or another payment spends its inputs first.
+   * Syncs, prepares and submits a payment, and rebuilds it if the fee changes or another payment spends its inputs first.
    * Concurrent calls use different inputs or wait for change. Each call is a new payment. Throws the same errors as
    * `prepare` and `submit`.
    */

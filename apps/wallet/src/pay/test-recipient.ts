@@ -1,1 +1,0 @@
-export { listTestRecipients } from "../recipients/test-recipient.ts";
