@@ -70,6 +70,13 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
     expect(Object.fromEntries(found)).toEqual({});
   });
 
+  test("a request's warning comes before its note", async () => {
+    await gallery.show("pay/request-review-link");
+    await expect
+      .poll(() => gallery.frame.locator(".request-claims > p").first().textContent())
+      .toMatch(/can’t verify them/);
+  });
+
   test("an activity row names the recipient if the wallet knows it", async () => {
     await gallery.show("activity/recipients");
     const address = `${SAMPLE_CODE.slice(0, 4)}…${SAMPLE_CODE.slice(-4)}`;
@@ -93,7 +100,9 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
   ] as const)("%s says who can see the %s", async ([story, kind, party]) => {
     await gallery.show(story);
     const section = gallery.frame.locator("details", { hasText: `Who can see this ${kind}` });
-    await expect.poll(() => section.locator("h3").allTextContents()).toEqual([party, "Servers", "Public"]);
+    await expect
+      .poll(() => section.locator("h3").allTextContents())
+      .toEqual([party, "Servers", "Anyone reading the public ledger"]);
   });
 
   test.for([

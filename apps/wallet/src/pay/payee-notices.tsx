@@ -37,6 +37,8 @@ function RequestNotice({ payee: { asked }, returnUrl }: PayeeNoticesProps) {
   return (
     <Notice title={title}>
       <div class="request-claims">
+        {/* The warning comes first, so that a long note cannot push it off the screen. */}
+        <p class="quiet small">{messages.requestUnverified}</p>
         {note !== "" && (
           <p>
             <Verbatim within={messages.requestNote}>{note}</Verbatim>
@@ -47,7 +49,6 @@ function RequestNotice({ payee: { asked }, returnUrl }: PayeeNoticesProps) {
             <Verbatim within={messages.requestSite}>{returnUrl.host}</Verbatim>
           </p>
         )}
-        <p class="quiet small">{messages.requestUnverified}</p>
       </div>
     </Notice>
   );

@@ -1,6 +1,7 @@
 import { mainnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { describeKnowledge } from "./knowledge.ts";
+import { messages } from "./messages.ts";
 
 const SERVERS = ["fog", "node", "reports", "server"] as const;
 const SPENDS = [
@@ -80,3 +81,29 @@ test("a new offer submits no transaction, but shows its coin to anyone with the 
   expect(learned).toContain("offerCoin");
   expect(notLearned).not.toContain("balance");
 });
+
+test("shows the fee's priority and token to a node, but nothing about the fee to the public", () => {
+  expect(describeKnowledge("pay", "node", mainnet).learned).toContain("feeClass");
+  for (const action of [...SPENDS, "createOffer"] as const) {
+    for (const fact of describeKnowledge(action, "ledger", mainnet).learned)
+      expect(messages.facts[fact]).not.toMatch(/\bfee\b/);
+  }
+});
+
+test("mentions burning only for a payment that may have been a burn", () => {
+  const listHidden = (action: "pay" | "payOrBurn") =>
+    describeKnowledge(action, "ledger", mainnet).notLearned.map((fact) => messages.facts[fact]);
+  expect(listHidden("pay")).toContain("The amount");
+  expect(listHidden("payOrBurn")).toContain("The amount, unless it’s burned");
+});
+
+test.each(["createOffer", "takeOffer", "cancelOffer"] as const)(
+  "names no sender or recipient for the action %s",
+  (action) => {
+    for (const role of ["fog", "node", "ledger", "recipient"] as const) {
+      const { learned, notLearned } = describeKnowledge(action, role, mainnet);
+      for (const fact of [...learned, ...notLearned])
+        expect(messages.facts[fact]).not.toMatch(/sender|recipient/);
+    }
+  },
+);

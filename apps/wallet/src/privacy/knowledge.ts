@@ -1,6 +1,7 @@
 /**
- * The source of the wallet's statements about who can see what. It promises no more than docs/fog-privacy.md. A wallet
- * cannot detect whether Fog has oblivious outputs, so it assumes that Fog sees its rings.
+ * The source of the wallet's statements about who can see what. It promises no more than docs/fog-privacy.md and
+ * docs/reference/fee-privacy.md. A wallet cannot detect whether Fog has oblivious outputs, so it assumes that Fog sees
+ * its rings.
  */
 import type { Network } from "@mobilecoin-ts/sdk";
 import { networkKind } from "../network/network-kind.ts";
@@ -23,7 +24,8 @@ export type Role =
   /** A server from a previously selected network. */
   | "server";
 
-export type Action = Disclosure["action"] | "burn" | "scan" | "createOffer";
+/** `payOrBurn` is a payment in the privacy log, which does not record whether it was a burn. */
+export type Action = Disclosure["action"] | "burn" | "payOrBurn" | "scan";
 
 /** An action on a gift or a swap offer, which passes between its parties as a link. */
 export type LinkAction = keyof typeof LINKS;
@@ -42,7 +44,7 @@ const SYNC: Knowledge = {
 };
 const SCAN: Knowledge = { learned: ["internetAddress", "scanStart"], notLearned: SYNC.notLearned };
 const PROPOSAL: Knowledge = {
-  learned: ["internetAddress", "thatYouPay"],
+  learned: ["internetAddress", "thatYouPay", "feeClass"],
   notLearned: ["payee", "paymentAmount", "balance"],
 };
 const RINGS: Knowledge = {
@@ -91,6 +93,12 @@ const LINKS = {
   cancelOffer: { kind: "offer", party: "holder", learned: ["linkUsed"], notLearned: ["yourAddress"] },
 } as const satisfies Record<string, Knowledge & { readonly kind: string; readonly party: string }>;
 
+/** The facts that replace a payment's facts for a gift or an offer. Both parties of a swap send and receive. */
+const LINK_FACTS = {
+  gift: { paymentAmount: "linkAmount" },
+  offer: { paymentAmount: "linkAmount", payer: "swapParties", payee: "swapAddresses" },
+} as const;
+
 export function isLinkAction(action: Action | undefined): action is LinkAction {
   return action !== undefined && action in LINKS;
 }
@@ -128,6 +136,10 @@ function describeWithEnclaves(action: Action, role: Role): Knowledge {
       notLearned: notLearned.filter((fact) => fact !== "payee" && fact !== "paymentAmount"),
     };
   }
+  if (action === "payOrBurn") {
+    const { learned, notLearned } = describeWithEnclaves("pay", role);
+    return { learned, notLearned: replaceFacts(notLearned, { paymentAmount: "unburnedAmount" }) };
+  }
   if (isLinkAction(action)) return describeLinkAction(action, role);
   if (role === "ledger") return LEDGER;
   if (role === "recipient")
@@ -151,8 +163,12 @@ function describeLinkAction(action: LinkAction, role: Role): Knowledge {
   const ring = link.kind === "gift" ? "whichGift" : "whichOffer";
   return {
     learned: learned.includes("spentCoins") ? [...learned, ring] : learned,
-    notLearned: notLearned.map((fact) => (fact === "paymentAmount" ? "linkAmount" : fact)),
+    notLearned: replaceFacts(notLearned, LINK_FACTS[link.kind]),
   };
+}
+
+function replaceFacts(facts: readonly Fact[], replacements: Partial<Record<Fact, Fact>>): readonly Fact[] {
+  return facts.map((fact) => replacements[fact] ?? fact);
 }
 
 /** Returns what a party learns from a new offer, for which the wallet requests a ring but submits no transaction. */

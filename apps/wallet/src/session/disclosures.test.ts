@@ -29,14 +29,14 @@ test("logs syncs once per day and server, and payments individually", () => {
 async function openLog() {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  let stored: unknown;
-  const update = vi.fn(async (_: string, change: (current: unknown) => unknown) => {
-    stored = change(stored);
-    return stored;
+  const stored = new Map<string, unknown>();
+  const update = vi.fn(async (kind: string, change: (current: unknown) => unknown) => {
+    stored.set(kind, change(stored.get(kind)));
+    return stored.get(kind);
   });
   const isBusy = vi.fn(async () => false);
-  const open = () => openDisclosures({ read: async () => stored, update }, isBusy);
-  return { log: await open(), update, isBusy, readStored: async () => (await open()).all.value };
+  const open = () => openDisclosures({ read: async (kind) => stored.get(kind), update }, isBusy);
+  return { log: await open(), stored, update, isBusy, readStored: async () => (await open()).all.value };
 }
 
 test("shows every sync immediately, but stores the count only every 15 minutes", async () => {
@@ -62,4 +62,16 @@ test("postpones a write during a payment, and retries one that fails", async () 
   update.mockRejectedValueOnce(new Error("the storage is full"));
   await vi.runAllTimersAsync();
   expect([log.all.value, await readStored()]).toMatchObject([[{ times: 1 }], [{ times: 1 }]]);
+});
+
+test("logs a new offer outside the record that release 0.10 reads, and clears both", async () => {
+  const { log, stored, readStored } = await openLog();
+  for (const action of ["pay", "createOffer", "merge"] as const) {
+    log.note(action, "fog.example");
+    await vi.advanceTimersByTimeAsync(1_000);
+  }
+  expect((await readStored()).map(({ action }) => action)).toEqual(["merge", "createOffer", "pay"]);
+  expect(stored.get("disclosures")).not.toContain("createOffer");
+  await log.clear();
+  expect(await readStored()).toEqual([]);
 });

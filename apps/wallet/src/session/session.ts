@@ -245,6 +245,7 @@ export interface Disclosure {
     | "inspectGift"
     | "claimGift"
     | "cancelGift"
+    | "createOffer"
     | "takeOffer"
     | "cancelOffer"
     | "merge"

@@ -378,7 +378,7 @@ export const home: Pick<
       recipient: "Empfänger",
       servers: "Server",
       recipientServer: (host) => `Fog des Empfängers (${host})`,
-      public: "Öffentlichkeit",
+      public: "Öffentlichkeit (Blockchain)",
       holder: "Alle, die den Link haben",
       giftSender: "Absender des Geschenks",
       offerMaker: "Ersteller des Angebots",
@@ -393,7 +393,8 @@ export const home: Pick<
       someonePays: "Dass jemand mit deiner IP-Adresse gleich an einen Nutzer dieses Servers zahlt",
       amount: "Betrag und Zeitpunkt der Zahlung",
       sender: "Deine Adresse, die dich als Absender ausweist",
-      transaction: "Dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
+      transaction: "Dass es eine Zahlung gab und in welchem Block",
+      feeClass: "Die Prioritätsstufe der Gebühr und ob sie in MOB bezahlt wird",
       giftClaimed: "Dass und wann das Geschenk eingelöst wurde",
       site: "Die Website, über die du deine Wallet nutzt",
       allRequests:
@@ -410,7 +411,8 @@ export const home: Pick<
       scanStart: "Dass du suchst und ab welchem Datum, was auf das Alter deines Kontos schließen lässt",
       gift: "Welches Geschenk du geprüft hast",
       burn: "Betrag und Memo der Verbrennung",
-      paymentAmount: "Der Betrag, sofern er nicht verbrannt wird",
+      paymentAmount: "Der Betrag",
+      unburnedAmount: "Der Betrag, sofern er nicht verbrannt wird",
       yourAddress: "Deine Adresse",
       linkAmount: "Der Betrag, sofern der Link nicht bekannt ist",
       linkUsed: "Dass und seit wann der Link nicht mehr verwendbar ist",
@@ -422,8 +424,9 @@ export const home: Pick<
       offerTerms: "Beträge und Token des Angebots und ob es noch offen ist",
       offerCoin: "Der volle Wert des Coins, der das Angebot deckt, und wann du ihn ungefähr erhalten hast",
       offerTaken: "Dass, wann und mit welchem Betrag das Angebot angenommen wurde",
-      laterTransaction:
-        "Nur wenn das Angebot angenommen wird: dass es eine Zahlung gab, in welchem Block und mit welcher Gebühr",
+      laterTransaction: "Nur wenn das Angebot angenommen wird: dass es eine Zahlung gab und in welchem Block",
+      swapParties: "Wer am Tausch beteiligt ist",
+      swapAddresses: "Die Adressen der Beteiligten",
     },
   },
   receive: {
@@ -527,6 +530,7 @@ export const home: Pick<
       inspectGift: "Geschenk geprüft",
       claimGift: "Geschenk eingelöst",
       cancelGift: "Geschenk storniert",
+      createOffer: "Tauschangebot erstellt",
       takeOffer: "Tauschangebot angenommen",
       cancelOffer: "Tauschangebot storniert",
       merge: "Guthaben gebündelt",
@@ -536,6 +540,8 @@ export const home: Pick<
       allRequests: "Server konnten alle Anfragen deiner Wallet lesen.",
       spentCoins:
         "Server haben deine IP-Adresse erfahren, dass du eine Transaktion gesendet hast und möglicherweise, welche Coins du ausgegeben hast.",
+      offerCoin:
+        "Server haben deine IP-Adresse erfahren und möglicherweise, welcher Coin dein Angebot deckt.",
       thatYouPay: "Server haben deine IP-Adresse erfahren und dass du eine Transaktion gesendet hast.",
       gift: "Server haben deine IP-Adresse erfahren und welches Geschenk du geprüft hast.",
       paymentCount:

@@ -209,6 +209,8 @@ export const pay: Pick<
     },
     ambiguous: (options) => `Meinst du ${options}? Gib den Betrag genau so ein.`,
     exceedsBalance: (amount) => `Der Betrag übersteigt dein Guthaben. Du hast ${amount} zur Verfügung.`,
+    exceedsUnreserved: (amount) =>
+      `Ein Teil deines Guthabens ist für ausstehende Zahlungen, Geschenke oder Tauschangebote reserviert. Du hast ${amount} zur Verfügung.`,
     shortfalls: {
       balance: "Der Betrag übersteigt dein Guthaben",
       reserved:
@@ -392,7 +394,8 @@ export const pay: Pick<
     reviewOffer: "Angebot prüfen",
     creatingOffer: "Angebot wird erstellt…",
     holdToOffer: (amount) => `Halten, um ${amount} anzubieten`,
-    reserved: "Der Betrag bleibt reserviert, bis das Angebot angenommen oder storniert wird oder abläuft.",
+    reserved:
+      "Der gesamte Coin, der dieses Angebot deckt, bleibt reserviert, bis es angenommen oder storniert wird oder abläuft. Dieser Coin kann weit mehr wert sein als das Angebot, bis hin zu deinem gesamten Guthaben.",
 
     offer: "Tauschangebot",
     offerField: "Angebotslink",

@@ -211,6 +211,8 @@ export const pay: Pick<
     },
     ambiguous: (options) => `¿Quisiste decir ${options}? Escríbelo de esa forma.`,
     exceedsBalance: (amount) => `El importe supera tu saldo. Tienes ${amount} a tu disposición.`,
+    exceedsUnreserved: (amount) =>
+      `Parte de tu saldo está reservada para un pago pendiente, un regalo o una oferta de intercambio. Tienes ${amount} a tu disposición.`,
     shortfalls: {
       balance: "El importe supera tu saldo",
       reserved:
@@ -388,7 +390,8 @@ export const pay: Pick<
     reviewOffer: "Revisar oferta",
     creatingOffer: "Creando oferta…",
     holdToOffer: (amount) => `Mantén para ofrecer ${amount}`,
-    reserved: "Tus fondos quedan reservados hasta que la oferta se acepte, se cancele o venza.",
+    reserved:
+      "Toda la moneda que respalda esta oferta queda reservada hasta que la oferta se acepte, se cancele o venza. Esa moneda puede valer mucho más que la oferta, incluso todo tu saldo.",
 
     offer: "Oferta de intercambio",
     offerField: "Enlace de la oferta",

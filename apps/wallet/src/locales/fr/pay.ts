@@ -214,6 +214,8 @@ export const pay: Pick<
     },
     ambiguous: (options) => `Vouliez-vous dire ${options} ? Saisissez le montant sous cette forme.`,
     exceedsBalance: (amount) => `Ce montant dépasse votre solde. Vous disposez de ${amount}.`,
+    exceedsUnreserved: (amount) =>
+      `Une partie de votre solde est réservée pour un paiement, un cadeau ou une offre d’échange en attente. Vous disposez de ${amount}.`,
     shortfalls: {
       balance: "Ce montant dépasse votre solde",
       reserved:
@@ -395,7 +397,8 @@ export const pay: Pick<
     reviewOffer: "Récapitulatif de l’offre",
     creatingOffer: "Création de l’offre…",
     holdToOffer: (amount) => `Maintenir pour proposer ${amount}`,
-    reserved: "Vos fonds sont réservés jusqu’à l’acceptation, l’annulation ou l’expiration de l’offre.",
+    reserved:
+      "La pièce qui finance cette offre est réservée en entier jusqu’à l’acceptation, l’annulation ou l’expiration de l’offre. Elle peut valoir bien plus que l’offre, voire la totalité de votre solde.",
 
     offer: "Offre d’échange",
     offerField: "Lien de l’offre",

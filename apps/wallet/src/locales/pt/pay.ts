@@ -198,6 +198,8 @@ export const pay: Pick<
     },
     ambiguous: (options) => `Você quis dizer ${options}? Digite em um desses formatos.`,
     exceedsBalance: (amount) => `O valor é maior que o seu saldo. Você tem ${amount} à disposição.`,
+    exceedsUnreserved: (amount) =>
+      `Parte do seu saldo está reservada para um pagamento, presente ou oferta de troca pendente. Você tem ${amount} à disposição.`,
     shortfalls: {
       balance: "O valor é maior que o seu saldo",
       reserved: "Parte do seu saldo está reservada para um pagamento, presente ou oferta de troca pendente",
@@ -369,7 +371,8 @@ export const pay: Pick<
     reviewOffer: "Revisar oferta",
     creatingOffer: "Criando oferta…",
     holdToOffer: (amount) => `Segure para oferecer ${amount}`,
-    reserved: "Seu dinheiro fica reservado até a oferta ser aceita, ser cancelada ou expirar.",
+    reserved:
+      "A moeda que cobre esta oferta fica reservada por inteiro até a oferta ser aceita, ser cancelada ou expirar. Essa moeda pode valer muito mais que a oferta, até mesmo todo o seu saldo.",
     offer: "Oferta de troca",
     offerField: "Link da oferta",
     offerHint: "Cole o link ou o texto que você recebeu.",

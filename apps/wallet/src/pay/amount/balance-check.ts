@@ -1,11 +1,9 @@
 import type { MaxSpendable } from "@mobilecoin-ts/sdk";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
-import { amount as amountText } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useAccount, useSession } from "../../session/index.ts";
 import { estimateMax } from "../../spend/fees.ts";
-import { messages } from "./messages.ts";
-import { shortfallOf } from "./shortfall.ts";
+import { describeShortfall } from "./shortfall.ts";
 
 /**
  * Returns an error message if the account cannot afford the amount, or undefined if it can or the balance is unknown.
@@ -17,10 +15,7 @@ export function useBalanceCheck(amount: bigint | undefined, token: Token, max?: 
   const { hidesBalances } = useSession().settings.values.value;
   if (amount === undefined || blockIndex === undefined) return undefined;
   const balance = balances.get(token.id) ?? { total: 0n, spendable: 0n };
-  const shortfall = shortfallOf(amount, balance, max);
-  if (shortfall === "balance" && !hidesBalances)
-    return messages.exceedsBalance(amountText(balance.spendable, token));
-  return shortfall && messages.shortfalls[shortfall];
+  return describeShortfall(amount, balance, { token, max, hidesBalances });
 }
 
 /** Returns the largest amount that the account can send after fees. It is an estimate until the network responds. */

@@ -14,6 +14,8 @@ export const messages = defineMessages("pay/amount", {
   },
   ambiguous: (options: string) => `Did you mean ${options}? Enter it that way.`,
   exceedsBalance: (amount: string) => `This is more than your balance. You have ${amount} available.`,
+  exceedsUnreserved: (amount: string) =>
+    `Part of your balance is reserved for a pending payment, gift or swap offer. You have ${amount} available.`,
   shortfalls: {
     balance: "This is more than your balance",
     reserved: "Part of your balance is reserved for a pending payment, gift or swap offer",

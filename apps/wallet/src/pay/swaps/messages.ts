@@ -42,7 +42,8 @@ export const messages = defineMessages("pay/swaps", {
   reviewOffer: "Review offer",
   creatingOffer: "Creating offer…",
   holdToOffer: (amount: string) => `Hold to offer ${amount}`,
-  reserved: "Your funds are reserved until the offer is accepted, is canceled or expires.",
+  reserved:
+    "The whole coin that funds this offer is reserved until the offer is accepted, is canceled or expires. That coin can be worth far more than the offer, up to your entire balance.",
 
   offer: "Swap offer",
   offerField: "Offer link",

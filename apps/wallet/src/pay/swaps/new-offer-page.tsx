@@ -171,6 +171,7 @@ export function NewOfferPage() {
           amountLabel={messages.youGive}
           linkAction="createOffer"
           spend={{
+            action: "createOffer",
             outflow: { value: given, tokenId: give.tokenId },
             // The account that accepts an offer pays the fee.
             quote: async () => ({ fee: 0n, tokenId: give.tokenId, merges: 0 }),

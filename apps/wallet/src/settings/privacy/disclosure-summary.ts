@@ -43,7 +43,7 @@ const HIDDEN = ["paymentAmount", "ownPayments", "balance"] as const satisfies Fa
 
 export interface Summary {
   /** The most significant fact that any server learned. */
-  readonly learned: (typeof LEARNED)[number] | undefined;
+  readonly learned: (typeof LEARNED)[number] | "offerCoin" | undefined;
   /** The most significant fact that no server learned, or else the one that the ledger hides from the public. */
   readonly hidden: (typeof HIDDEN)[number] | "payer" | undefined;
 }
@@ -54,8 +54,10 @@ export function summarizeEvent(event: Event, network: Network): Summary {
   const servers = roles.filter(isServer).map((role) => describeKnowledge(event.action, role, network));
   const isHidden = (fact: Fact) =>
     servers.length > 0 && servers.every(({ notLearned }) => notLearned.includes(fact));
+  const learned = LEARNED.find((fact) => servers.some((server) => server.learned.includes(fact)));
   return {
-    learned: LEARNED.find((fact) => servers.some(({ learned }) => learned.includes(fact))),
+    // A new offer requests its coin's ring, but spends nothing.
+    learned: learned === "spentCoins" && event.action === "createOffer" ? "offerCoin" : learned,
     hidden: HIDDEN.find(isHidden) ?? (roles.includes("ledger") ? "payer" : undefined),
   };
 }

@@ -27,6 +27,7 @@ export const messages = defineMessages("settings/privacy", {
     inspectGift: "Checked a gift",
     claimGift: "Claimed a gift",
     cancelGift: "Canceled a gift",
+    createOffer: "Created a swap offer",
     takeOffer: "Accepted a swap offer",
     cancelOffer: "Canceled a swap offer",
     merge: "Merged funds",
@@ -36,6 +37,7 @@ export const messages = defineMessages("settings/privacy", {
     allRequests: "Servers could read all of your wallet’s requests.",
     spentCoins:
       "Servers learned your IP address, that you sent a transaction, and possibly which coins you spent.",
+    offerCoin: "Servers learned your IP address, and possibly which coin funds your offer.",
     thatYouPay: "Servers learned your IP address and that you sent a transaction.",
     gift: "Servers learned your IP address and which gift you checked.",
     paymentCount:

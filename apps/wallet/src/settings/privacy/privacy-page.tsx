@@ -92,7 +92,7 @@ function EventFold({ event }: { readonly event: Event }) {
           <PartyKnowledge
             key={party.role}
             name={nameParty(event, party)}
-            action={action}
+            action={action === "pay" ? "payOrBurn" : action}
             party={party.role}
           />
         ))}
