@@ -77,6 +77,17 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
       .toMatch(/can’t verify them/);
   });
 
+  test.for([
+    ["gifts/new", "1,234.5674"],
+    ["swaps/new", "19.98744"],
+  ] as const)("%s names an available amount that leaves the fee", async ([story, available]) => {
+    await gallery.show(story);
+    await gallery.frame.locator("input[inputmode=decimal]").first().fill("5000");
+    await expect
+      .poll(() => gallery.frame.getByText("more than your balance").textContent())
+      .toContain(available);
+  });
+
   test("an activity row names the recipient if the wallet knows it", async () => {
     await gallery.show("activity/recipients");
     const address = `${SAMPLE_CODE.slice(0, 4)}…${SAMPLE_CODE.slice(-4)}`;

@@ -24,6 +24,17 @@ export function useMaxAmount(tokenId: bigint): bigint {
   return useMaxSpendable(tokenId)?.afterMerging ?? estimateMax(spendable, tokenId);
 }
 
+/** Returns the largest amount that the account can offer. An offer needs a single coin, and only a merge costs a fee. */
+export function useMaxOffer(tokenId: bigint): bigint {
+  const { wallet, view } = useAccount();
+  const { total, spendable = 0n } = view.value.balances.get(tokenId) ?? {};
+  let max = useMaxAmount(tokenId);
+  const coins = useResult(async () => wallet.snapshot.unspent, [wallet], [total]);
+  for (const { amount } of coins ?? [])
+    if (amount.tokenId === tokenId && amount.value > max && amount.value <= spendable) max = amount.value;
+  return max;
+}
+
 /**
  * Returns the largest amounts that the account can send, or undefined while they are unknown. It requests the fee when
  * the user opens the form or selects a token. A new balance causes no request, which would show that a payment arrived.

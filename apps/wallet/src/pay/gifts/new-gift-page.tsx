@@ -8,7 +8,7 @@ import type { Cost } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { AmountField } from "../amount/amount-field.tsx";
 import { Available } from "../amount/available.tsx";
-import { useBalanceCheck } from "../amount/balance-check.ts";
+import { useBalanceCheck, useMaxAmount } from "../amount/balance-check.ts";
 import { useOwnTokens } from "../amount/own-tokens.ts";
 import { readAmount } from "../amount/read-amount.ts";
 import { MergeFor } from "../merge-for.tsx";
@@ -35,7 +35,7 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
   const value = "amount" in read ? read.amount : undefined;
   // Each review funds a different gift.
   const id = useMemo(createIdempotencyKey, [isReviewing, value, tokenId]);
-  const balanceError = useBalanceCheck(value, token);
+  const balanceError = useBalanceCheck(value, token, useMaxAmount(tokenId));
   const isTooLong = new TextEncoder().encode(note.trim()).length > MAX_NOTE_BYTES;
   // Claiming or canceling a gift pays a fee from it.
   const isTooSmall = value !== undefined && estimateMax(value, tokenId) === 0n;

@@ -17,7 +17,7 @@ import type { Cost } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { AmountField } from "../amount/amount-field.tsx";
 import { Available } from "../amount/available.tsx";
-import { useBalanceCheck } from "../amount/balance-check.ts";
+import { useBalanceCheck, useMaxOffer } from "../amount/balance-check.ts";
 import { useOwnTokens } from "../amount/own-tokens.ts";
 import { readAmount } from "../amount/read-amount.ts";
 import { MergeFor } from "../merge-for.tsx";
@@ -55,7 +55,7 @@ export function NewOfferPage() {
   const given = read(give.typed, giveToken);
   const wanted = read(want.typed, wantToken);
   const minFill = minimum === undefined ? undefined : read(minimum, giveToken);
-  const balanceError = useBalanceCheck(given, giveToken);
+  const balanceError = useBalanceCheck(given, giveToken, useMaxOffer(give.tokenId));
   const isSameToken = give.tokenId === want.tokenId;
   const isMinimumValid =
     minimum === undefined || (minFill !== undefined && given !== undefined && minFill <= given);

@@ -164,6 +164,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
       snapshot: only<PageSnapshot>("snapshot", {
         coverage: { kind: "allBlocks" },
         untrackedSubaddresses: [],
+        unspent: Promise.resolve([]),
       }),
       ...options.wallet,
     }),
