@@ -38,6 +38,14 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["locales/"],
     ["main.tsx", "worker.ts", "service-worker.ts"],
   ],
+  "packages/wallet/client/src": [
+    ["flow/", "service/", "files.ts", "test-funds.ts"],
+    ["chat/"],
+    ["react/", "shared.ts"],
+    ["basics.ts", "react-native.ts", "worker.ts"],
+    ["index.ts"],
+    ["node.ts"],
+  ],
   "packages/wallet/sdk/src": [
     ["error.ts", "package-copy.ts", "prevent-proxy.ts", "service-restrictions.ts"],
     ["token-id.ts"],
@@ -66,6 +74,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["gifts/", "swaps/", "offline/", "failures/"],
     ["history/"],
     ["messages/"],
+    ["chat/"],
     ["wallet/"],
     ["files/", "key-store/", "ledger-device/"],
     ["internal-network.ts", "internal-values.ts"],

@@ -1,6 +1,6 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
-import { type Topic, type Watch, watchChanges } from "./change-feed.ts";
-import { ExternalStore, toError } from "./external-store.ts";
+import { type Topic, type Watch, watchChanges } from "../flow/change-feed.ts";
+import { ExternalStore, toError } from "../flow/external-store.ts";
 
 export interface MessageCheckOptions<Result> {
   readonly check: () => Promise<Result>;

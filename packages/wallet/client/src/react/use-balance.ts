@@ -1,8 +1,8 @@
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
-import { useStore } from "./external-store.ts";
-import { useCancellations } from "./payment-cancellation.ts";
-import { getFeed } from "./wallet-feed.ts";
+import { getFeed } from "../flow/wallet-feed.ts";
+import { useCancellations } from "./use-cancellations.ts";
+import { useStore } from "./use-store.ts";
 
 export interface UseBalanceOptions {
   /** The token. Defaults to 0, which is MOB. */

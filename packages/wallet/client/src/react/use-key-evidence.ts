@@ -1,7 +1,7 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
-import { useStore } from "./external-store.ts";
 import { MessageCheck } from "./message-check.ts";
+import { useStore } from "./use-store.ts";
 
 interface KeyReading {
   readonly evidence: Awaited<ReturnType<PageWallet["readSyncedKey"]>> | undefined;

@@ -1,11 +1,11 @@
 import type { ReceiptMessage, ReceiptMessageStatus } from "@mobilecoin-ts/sdk";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
-import type { Topic } from "./change-feed.ts";
-import { useStore } from "./external-store.ts";
+import type { Topic } from "../flow/change-feed.ts";
 import { MessageCheck } from "./message-check.ts";
-import { useCancellations } from "./payment-cancellation.ts";
+import { useCancellations } from "./use-cancellations.ts";
 import { useStable } from "./use-stable.ts";
+import { useStore } from "./use-store.ts";
 
 export interface UseReceiptResult {
   /** `checking` until the wallet has a result, and then the state from `acceptReceipt`. Only `received` is new money. */

@@ -1,8 +1,8 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
-import { useStore } from "./external-store.ts";
+import type { CallArguments } from "../flow/payment-call.ts";
 import { MessageCheck } from "./message-check.ts";
-import type { CallArguments } from "./payment-call.ts";
+import { useStore } from "./use-store.ts";
 
 /**
  * Follows whether another payment may have replaced the call that the stable function `readCall` returns. The result is

@@ -1,13 +1,13 @@
 import type { RequestMessage, RequestMessageStatus } from "@mobilecoin-ts/sdk";
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useCallback, useMemo } from "react";
-import type { Topic } from "./change-feed.ts";
-import { useStore } from "./external-store.ts";
+import type { Topic } from "../flow/change-feed.ts";
+import { PARTLY_PAID, requireUnpaidRequest } from "../flow/request-check.ts";
 import { MessageCheck } from "./message-check.ts";
-import { useCancellations } from "./payment-cancellation.ts";
+import { useCancellations } from "./use-cancellations.ts";
 import { type UsePaymentFlow, useCheckedPayment } from "./use-payment.ts";
 import { useStable } from "./use-stable.ts";
+import { useStore } from "./use-store.ts";
 
 export interface UseRequestResult {
   /** `checking` until the wallet has a result, and then the state from `checkRequest`. `paid` means paid in full. */
@@ -61,13 +61,6 @@ function classifyRequest(result: RequestMessageStatus | undefined) {
 /** The actions of a payer that must not start a payment. It can still cancel one. */
 const CANNOT_PAY = { quote: undefined, isReviewing: false, review() {}, confirm() {}, retry() {} };
 
-// The derived key is safe only because every device builds the same terms, so it cannot pay a remainder.
-const PARTLY_PAID = new SdkError(
-  "InvalidPayment",
-  "part of this request is paid or being paid, so paying it could overpay; ask for a new request for the missing amount",
-  { data: { reason: "partlyPaid" } },
-);
-
 /**
  * Follows a payment request in a conversation.
  *
@@ -94,10 +87,8 @@ export function useRequest(wallet: PageWallet | undefined, options: RequestMessa
   const check = useMemo(() => wallet && createCheck(wallet, message), [wallet, message]);
   const { result, error } = useStore(check) ?? {};
   const idempotencyKey = result?.state === "invalid" ? undefined : result?.idempotencyKey;
-  // Unlike `paid`, the total includes batches, and this store's pending payments under other keys.
   const requireUnpaid = useCallback(async () => {
-    const total = await wallet?.readRequestTotal(message.request, idempotencyKey);
-    if (total?.paid.length || total?.pending.length || total?.hasUnknownShare) throw PARTLY_PAID;
+    if (wallet !== undefined) await requireUnpaidRequest(wallet, message.request, idempotencyKey);
   }, [wallet, message, idempotencyKey]);
   const {
     pay: _pay,

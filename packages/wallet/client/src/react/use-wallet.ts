@@ -1,8 +1,9 @@
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
-import { ExternalStore, toError, useStore } from "./external-store.ts";
-import { useCancellations } from "./payment-cancellation.ts";
-import { getFeed } from "./wallet-feed.ts";
+import { ExternalStore, toError } from "../flow/external-store.ts";
+import { getFeed } from "../flow/wallet-feed.ts";
+import { useCancellations } from "./use-cancellations.ts";
+import { useStore } from "./use-store.ts";
 
 export interface UseWalletResult<Wallet extends PageWallet = PageWallet> {
   /** The status is `idle` if there is no function to open the wallet. */

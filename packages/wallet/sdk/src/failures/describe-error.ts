@@ -207,6 +207,8 @@ function describeReplacement({ data }: SdkError): string | undefined {
   if (data.reason !== "replaced") return undefined;
   if (data.advice === "review")
     return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
+  if (data.advice === "mayRepeat")
+    return "Another payment to this recipient is recent or unfinished. Check your history before you confirm this one.";
   return data.advice === "checkHistory"
     ? "Another payment has the same recipient and amount. Check your history before you confirm this one."
     : undefined;

@@ -2,6 +2,7 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { reasonOf, wallClock } from "@mobilecoin-ts/runtime";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { readContact } from "../payments/contacts.ts";
 import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
 import type { Payment } from "../payments/payment.ts";
@@ -10,7 +11,7 @@ import { isRecentEntry, listPossibleRepeats, REPEAT_MS } from "./possible-repeat
 
 /** A payment under review. */
 export interface RepeatQuery extends Amount {
-  readonly to: PublicAddress;
+  readonly to: PublicAddress | string;
   readonly idempotencyKey?: string | undefined;
 }
 
@@ -38,13 +39,14 @@ const PAGE_SIZE = 64;
 /** Implements `OpenWallet.findPossibleRepeats`. Throws the store's errors, or the signal's abort reason. */
 export async function readPossibleRepeats(
   sources: RepeatSources,
-  { to, value, tokenId, idempotencyKey: id }: RepeatQuery,
+  { to: recipient, value, tokenId, idempotencyKey: id }: RepeatQuery,
   signal: AbortSignal | undefined,
 ): Promise<PossibleRepeats> {
   const { journal, syncedBlock } = sources;
   // A key that is in the ledger cannot make another payment.
   if (id !== undefined && (await isKeyUsed(sources, id))) return { payments: [], historyFailure: undefined };
 
+  const to = readContact(recipient, "the recipient");
   // Addresses that differ only in their Fog details belong to the same recipient.
   const isToRecipient = ({ cancels, terms }: PaymentSummary) =>
     cancels === undefined &&

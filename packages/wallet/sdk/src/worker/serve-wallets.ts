@@ -128,6 +128,7 @@ export async function serveWallet(
   return {
     methods: {
       ...methodsOf(wallet),
+      chats: methodsOf(wallet.chats),
       gifts: methodsOf(wallet.gifts),
       swaps: methodsOf(wallet.swaps),
       sync: notifying(async (callOptions: Parameters<OpenWallet["sync"]>[0]) => {

@@ -204,6 +204,16 @@ export const CALLS = {
   "swaps.reserve": { parameters: ["offer"] },
   "swaps.accept": spendingOutput("offer", "fill"),
   "swaps.cancel": spendingOutput("offer"),
+  "conversation.review": {
+    parameters: ["payment"],
+    fields: ["to", "amount", "note", "idempotencyKey"],
+    advice: "a chat pays with the reviewed fee, from the default address, in the amount's token",
+  },
+  "conversation.request": {
+    parameters: ["request"],
+    fields: ["to", "amount", "note"],
+    harmless: ["idempotencyKey"],
+  },
   "Wallet.prepare": { ...LOW_LEVEL, parameters: ["payment"], options: [], isPreview: true },
   "Wallet.send": LOW_LEVEL,
   "Wallet.submit": { parameters: ["payment", "options"], options: WAITING },

@@ -194,7 +194,9 @@ class CallCheck {
 
     // An object that only identifies a payment, a gift or an offer may record how it was built.
     const describesNew = fields !== undefined || first === "amount" || first === "to";
-    const unsupported = describesNew ? this.#listUnsupported(PAY_OPTIONS) : [];
+    const unsupported = describesNew
+      ? this.#listUnsupported([...PAY_OPTIONS, ...(fields ? (["tokenId"] as const) : [])])
+      : [];
     this.checkColumns(subject, [...this.#supported, ...unsupported], fields ?? ["tokenId"]);
     if (fields && readField(subject, "amount") === undefined && readField(subject, "value") !== undefined)
       throw this.#rejectField("value", `the ${parameters[0]}`, "amount");
@@ -204,7 +206,7 @@ class CallCheck {
   /** Rejects the few columns without an option's name that no correct payment has, and warns about doubtful ones. */
   #checkPayee(payee: object): void {
     if (readField(payee, "to") === undefined)
-      throw this.#reject("the payee has no `to`; pass the recipient's address there");
+      throw this.#reject("the payee has no `to`; pass the recipient there");
     const isBare =
       typeof readField(payee, "amount") === "bigint" && readField(payee, "tokenId") === undefined;
     for (const name of Object.keys(payee)) {

@@ -1,9 +1,10 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
 import { checkAction, checkCall } from "@mobilecoin-ts/sdk/internal/values";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
-import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
 import { ExternalStore, toError } from "./external-store.ts";
+import type { FlowWallet } from "./flow-wallet.ts";
 import type { CallArguments, PaymentCheck } from "./payment-call.ts";
 import { addShortfallAdvice } from "./shortfall-advice.ts";
 import { getFeed } from "./wallet-feed.ts";
@@ -70,7 +71,7 @@ export const NO_REVIEW: ReviewState = {
 
 /** A review belongs to one component, so that a quote for one contact never appears in another conversation. */
 export class PaymentReview extends ExternalStore<ReviewState> {
-  readonly #wallet: PageWallet;
+  readonly #wallet: FlowWallet;
   readonly #sender: Sender;
   readonly #check: PaymentCheck;
   #reviewed: (() => void) | undefined;
@@ -84,7 +85,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   /** The component's latest argument to `usePayment`, which is checked together with each call. */
   hookOptions: unknown;
 
-  constructor(wallet: PageWallet, sender: Sender, check: PaymentCheck) {
+  constructor(wallet: FlowWallet, sender: Sender, check: PaymentCheck) {
     super(NO_REVIEW);
     this.#check = check;
     this.#wallet = wallet;

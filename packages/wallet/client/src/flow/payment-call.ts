@@ -1,6 +1,7 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
-import type { PageWallet, Payment } from "@mobilecoin-ts/sdk/worker";
+import type { Payment } from "@mobilecoin-ts/sdk/worker";
+import type { FlowWallet } from "./flow-wallet.ts";
 
 type CallHooks = Omit<NonNullable<PayOptions["savesCall"]>, "merges">;
 
@@ -19,7 +20,7 @@ export interface PaymentCall {
 export type CallArguments = Pick<PaymentCall, "payees" | "options">;
 
 export function createCall(
-  wallet: PageWallet,
+  wallet: FlowWallet,
   to: Payee | readonly Payee[],
   options: PayOptions & { readonly idempotencyKey: string },
   merges: number,
@@ -45,7 +46,7 @@ export function createCall(
  * @throws SdkError `InvalidPayment` if the payment needs a new transaction, and its call was not saved.
  */
 export async function repeatCall(
-  wallet: PageWallet,
+  wallet: FlowWallet,
   idempotencyKey: string,
   { own, shownTermsId }: { readonly own: PaymentCall | undefined; readonly shownTermsId: string | undefined },
   hooks: CallHooks,
@@ -66,7 +67,7 @@ export async function repeatCall(
 
 /** Returns the arguments of a key's saved call. @throws SdkError `InvalidPayment` if they were not saved. */
 export async function readArguments(
-  wallet: PageWallet,
+  wallet: FlowWallet,
   idempotencyKey: string | undefined,
   own: PaymentCall | undefined,
 ): Promise<CallArguments> {
@@ -97,7 +98,7 @@ export interface KeyFacts {
 }
 
 /** Returns what the wallet's store shows about a key. */
-export async function readKey(wallet: PageWallet, key: string): Promise<KeyFacts> {
+export async function readKey(wallet: FlowWallet, key: string): Promise<KeyFacts> {
   const payment = await wallet.payment(key);
   const isRecorded = payment !== undefined;
   const mayRestart = !isRecorded || (payment.outcome === "unpaid" && !payment.isCancelRequested);

@@ -1,5 +1,3 @@
-import { useSyncExternalStore } from "react";
-
 /** State that lives outside React. Creating it has no side effects, so a render that React discards leaks nothing. */
 export abstract class ExternalStore<State> {
   readonly #listeners = new Set<() => void>();
@@ -28,18 +26,6 @@ export abstract class ExternalStore<State> {
     this.#state = { ...this.#state, ...change };
     for (const listener of this.#listeners) listener();
   }
-}
-
-const subscribeToNothing = () => () => {};
-const readNothing = () => undefined;
-
-/** Returns a store's current state, or undefined without a store and during server rendering and hydration. */
-export function useStore<State>(store: ExternalStore<State> | undefined): State | undefined {
-  return useSyncExternalStore<State | undefined>(
-    store?.subscribe ?? subscribeToNothing,
-    store?.read ?? readNothing,
-    readNothing,
-  );
 }
 
 /** An error that a hook reports. The SDK's errors have a `code`. */

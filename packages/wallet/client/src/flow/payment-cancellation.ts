@@ -2,10 +2,11 @@
  * A requested cancellation belongs to the wallet, and not to the bubble that shows it. The store decides which ones are
  * unfinished and holds their fee limits, so this driver only chooses when to resume them. It has no timer.
  */
+
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
-import type { PageWallet, Payment } from "@mobilecoin-ts/sdk/worker";
-import { useEffect } from "react";
+import type { Payment } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "./change-feed.ts";
+import type { FlowWallet } from "./flow-wallet.ts";
 import { addShortfallAdvice } from "./shortfall-advice.ts";
 import { getFeed } from "./wallet-feed.ts";
 
@@ -26,7 +27,7 @@ const UNTRIED: Progress = { backoff: 1, nextPoll: 0 };
 
 /** Sends a wallet's requested cancellations. While a hook is mounted, it resumes each one at most once per poll. */
 class CancellationDriver {
-  readonly #wallet: PageWallet;
+  readonly #wallet: FlowWallet;
   readonly #hooks = new Set<{ readonly syncs: boolean }>();
   readonly #listeners = new Set<(id: string) => void>();
   readonly #unfinished = new Map<string, Progress>();
@@ -38,7 +39,7 @@ class CancellationDriver {
   #queue = Promise.resolve();
   #isQueued = false;
 
-  constructor(wallet: PageWallet) {
+  constructor(wallet: FlowWallet) {
     this.#wallet = wallet;
   }
 
@@ -138,7 +139,7 @@ class CancellationDriver {
     );
   }
 
-  async #run(id: string, options: Parameters<PageWallet["cancel"]>[1]): Promise<void> {
+  async #run(id: string, options: Parameters<FlowWallet["cancel"]>[1]): Promise<void> {
     this.#running.push(id);
     const error = await this.#wallet.cancel(id, options).then(
       () => undefined,
@@ -161,19 +162,11 @@ class CancellationDriver {
   }
 }
 
-const drivers = new WeakMap<PageWallet, CancellationDriver>();
+const drivers = new WeakMap<FlowWallet, CancellationDriver>();
 
 /** Returns a wallet's cancellation driver, and creates it on first use. */
-export function getCancellations(wallet: PageWallet): CancellationDriver {
+export function getCancellations(wallet: FlowWallet): CancellationDriver {
   const driver = drivers.get(wallet) ?? new CancellationDriver(wallet);
   drivers.set(wallet, driver);
   return driver;
-}
-
-/**
- * Resumes a wallet's requested cancellations while the component is mounted. Every public hook calls it. A hook that does not
- * keep the wallet synced passes `syncs: false`, and then causes syncs only while a cancellation is unfinished.
- */
-export function useCancellations(wallet: PageWallet | undefined, { syncs = true } = {}): void {
-  useEffect(() => wallet && getCancellations(wallet).attach(syncs), [wallet, syncs]);
 }

@@ -2,7 +2,7 @@
  * A bubble reads the wallet only when one of its topics changes. Finding those topics takes one call per poll, and one
  * per change of the account's outputs, however many bubbles there are.
  */
-import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
+import type { FlowWallet } from "./flow-wallet.ts";
 import { getFeed } from "./wallet-feed.ts";
 
 export type Topic =
@@ -76,7 +76,7 @@ class ChangeFeed {
   #watchCount = 0;
   readonly #onIdle: () => void;
 
-  constructor(wallet: PageWallet, onIdle: () => void) {
+  constructor(wallet: FlowWallet, onIdle: () => void) {
     this.#onIdle = onIdle;
     this.#payments = new ChangeSource(async (previous) => {
       const { position, ids } = await wallet.listChangedPayments(previous);
@@ -152,10 +152,10 @@ class ChangeFeed {
   }
 }
 
-const feeds = new WeakMap<PageWallet, ChangeFeed>();
+const feeds = new WeakMap<FlowWallet, ChangeFeed>();
 
 /** Subscribes a listener to a wallet's changes. It has no topics until `follow` is called. */
-export function watchChanges(wallet: PageWallet, listener: Listener): Watch {
+export function watchChanges(wallet: FlowWallet, listener: Listener): Watch {
   const feed = feeds.get(wallet) ?? new ChangeFeed(wallet, () => feeds.delete(wallet));
   feeds.set(wallet, feed);
   return feed.watch(listener);

@@ -1,11 +1,11 @@
-import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { ExternalStore, toError } from "./external-store.ts";
+import type { FlowWallet } from "./flow-wallet.ts";
 
 /** How often `polls` advances during a stalled sync, in milliseconds. */
 const STALL_INTERVAL_MS = 5_000;
 
 interface FeedState {
-  readonly snapshot: PageSnapshot;
+  readonly snapshot: FlowWallet["snapshot"];
   /** Whether a sync has succeeded since the wallet was opened. Until then, the snapshot may be a stored one. */
   readonly hasSynced: boolean;
   /** The number of payment events so far. */
@@ -18,7 +18,7 @@ interface FeedState {
 }
 
 /** Returns the user's payments that can still land, including stopped ones. */
-export function listUnfinished({ openPayments, abandonedPayments }: PageWallet): PageWallet["openPayments"] {
+export function listUnfinished({ openPayments, abandonedPayments }: FlowWallet): FlowWallet["openPayments"] {
   const stopped = abandonedPayments.filter(({ isCancelRequested }) => isCancelRequested);
   return [...openPayments, ...stopped].filter(
     ({ outcome, purpose, cancels }) => outcome === "unknown" && purpose === "pay" && cancels === undefined,
@@ -28,12 +28,12 @@ export function listUnfinished({ openPayments, abandonedPayments }: PageWallet):
 /** The one event stream, and therefore the one sync schedule, that all hooks of a wallet share. */
 class WalletFeed extends ExternalStore<FeedState> {
   /** The payments that could still land when the hooks first saw the wallet. */
-  readonly interrupted: PageWallet["openPayments"];
-  readonly #wallet: PageWallet;
+  readonly interrupted: FlowWallet["openPayments"];
+  readonly #wallet: FlowWallet;
   /** The error from the latest sync, if it failed. */
   #syncError: Error | undefined;
 
-  constructor(wallet: PageWallet) {
+  constructor(wallet: FlowWallet) {
     super({
       snapshot: wallet.snapshot,
       hasSynced: false,
@@ -104,10 +104,10 @@ class WalletFeed extends ExternalStore<FeedState> {
   }
 }
 
-const feeds = new WeakMap<PageWallet, WalletFeed>();
+const feeds = new WeakMap<FlowWallet, WalletFeed>();
 
 /** Returns a wallet's feed, and creates it on first use. */
-export function getFeed(wallet: PageWallet): WalletFeed {
+export function getFeed(wallet: FlowWallet): WalletFeed {
   const feed = feeds.get(wallet) ?? new WalletFeed(wallet);
   feeds.set(wallet, feed);
   return feed;

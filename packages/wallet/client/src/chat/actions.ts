@@ -1,0 +1,145 @@
+/** The calls with which a user acts in one conversation. */
+import {
+  checkCall,
+  MAX_NOTE_LENGTH,
+  MAX_USER_LENGTH,
+  type MessageFields,
+  SdkError,
+} from "@mobilecoin-ts/sdk/internal/values";
+import { createIdempotencyKey } from "@mobilecoin-ts/sdk/react-native";
+import { toError } from "../flow/external-store.ts";
+import { getCancellations } from "../flow/payment-cancellation.ts";
+import type { BubbleActions } from "./bubbles.ts";
+import type { ConversationMethods } from "./conversation-state.ts";
+import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
+import { type Facts, findObstacle } from "./rules.ts";
+
+export interface ActionContext extends Omit<ReviewContext, "requirePayable"> {
+  readonly send: (conversation: string, text: string) => Promise<unknown>;
+  /** Resolves when every earlier call of `read` has been applied. */
+  readonly settled: () => Promise<void>;
+}
+
+const OBSTACLES = {
+  missing:
+    "the conversation has no address or request from this user; pass its messages to `read`, or send a gift code",
+  replaced: "this user has chosen another wallet; start a new payment",
+  withdrawn: "this request was withdrawn",
+  declined: "this request was declined",
+  expired: "this request has expired",
+  partlyPaid: "part of this request has been paid",
+  otherWallet: "another wallet of this user has paid this request",
+} as const;
+
+function refuse(obstacle: keyof typeof OBSTACLES): SdkError {
+  return new SdkError("InvalidPayment", `cannot pay: ${OBSTACLES[obstacle]}`, {
+    data: { reason: "wrongState", obstacle },
+  });
+}
+
+function invalid(message: string): SdkError {
+  return new SdkError("InvalidPayment", message);
+}
+
+export function createActions(
+  chat: ActionContext,
+  conversation: string,
+  facts: Facts,
+): BubbleActions & ConversationMethods {
+  const { wallet, identity, outbox } = chat;
+  const requirePayable = async (order: Order) => {
+    chat.closing.throwIfAborted();
+    await chat.settled();
+    const obstacle = findObstacle(facts, order);
+    if (obstacle !== undefined) throw refuse(obstacle);
+  };
+  const context = { ...chat, requirePayable };
+  const write = async (fields: MessageFields) => {
+    chat.closing.throwIfAborted();
+    await chat.send(conversation, await wallet.chats.writeMessage(identity, fields));
+  };
+  /** Checks the fields that a payment and a request share, and returns the member's address message. */
+  const readMember = async (to: unknown, note: unknown) => {
+    if (typeof to !== "string" || to.length > MAX_USER_LENGTH || to === identity.user)
+      throw invalid(`expected \`to\` to be another user's id, with at most ${MAX_USER_LENGTH} characters`);
+    if (typeof note !== "string" || note.length > MAX_NOTE_LENGTH)
+      throw invalid(`expected \`note\` to be a string of at most ${MAX_NOTE_LENGTH} characters`);
+    await chat.settled();
+    return facts.messages.findAddress(to);
+  };
+  const findItem = (key: string) => {
+    const item = outbox.find(key);
+    if (item !== undefined) return item;
+    throw new SdkError("InvalidPayment", "this payment has ended", { data: { reason: "wrongState" } });
+  };
+
+  return {
+    async review(...args) {
+      const [{ to, amount, note: text, idempotencyKey }] = checkCall("conversation.review", args);
+      const note = text ?? "";
+      const { from } = (await readMember(to, note)) ?? {};
+      if (from === undefined) throw refuse("missing");
+      if (from.isOwnAccount) throw invalid("this user's address belongs to this wallet's own account");
+      const key = idempotencyKey ?? createIdempotencyKey();
+      const isNewKey = key !== idempotencyKey;
+      const order = { key, isNewKey, conversation, to, toAddress: from.code, amount, note };
+      return reviewOrder(context, { ...order, request: undefined, isSilent: false });
+    },
+
+    async request(...args) {
+      const [{ to, amount, note: text, expiresAt: expiry }] = checkCall("conversation.request", args);
+      const note = text ?? "";
+      const toAddress = (await readMember(to, note))?.from.code;
+      const expiresAt = expiry === undefined || expiry === null ? undefined : Number(expiry);
+      // A time in seconds would be in 1970.
+      if (expiresAt !== undefined && !(Number.isSafeInteger(expiresAt) && expiresAt > Date.now()))
+        throw invalid("expected `expiresAt` to be a future time, as a Date or in Unix milliseconds");
+      const { id, code } = await wallet.paymentRequest({ amount, note });
+      const fields = {
+        kind: "request",
+        time: chat.readTime(),
+        to,
+        toAddress,
+        content: code,
+        expiresAt,
+      } as const;
+      await write(fields);
+      return id;
+    },
+
+    async reviewRequest({ key, author, from, amount, code, name, isSigned }) {
+      if (key === undefined) throw refuse("missing");
+      const order = {
+        key,
+        isNewKey: false,
+        conversation,
+        to: author,
+        toAddress: from.code,
+        amount,
+        note: "",
+      };
+      return reviewOrder(context, { ...order, request: { code, name }, isSilent: !isSigned });
+    },
+
+    endRequest: (kind, { code }) => write({ kind, time: chat.readTime(), content: code }),
+
+    async reviewDraft(key) {
+      const { state, sender } = findItem(key);
+      return reviewOrder(context, { ...state.draft, isNewKey: false }, sender);
+    },
+
+    async cancelDraft(key) {
+      findItem(key);
+      outbox.setError(key, undefined);
+      try {
+        // A stop is free, and is enough if no transaction can land.
+        const stopped = await wallet.stop(key);
+        if (stopped?.outcome === "unknown") await getCancellations(wallet).request(stopped);
+      } catch (error) {
+        await outbox.settle(key, toError(error));
+        throw error;
+      }
+      await outbox.settle(key, undefined);
+    },
+  };
+}

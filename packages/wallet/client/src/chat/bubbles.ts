@@ -1,0 +1,145 @@
+/** Builds the bubble of a message's copies, or of a draft. */
+import type { RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
+import { decideDisplay } from "../flow/payment-display.ts";
+import { type Entry, namePayment } from "./message-index.ts";
+import type { OutboxItem } from "./outbox.ts";
+import { type Facts, findObstacle, judgePayment, judgeRequest, type Verdict } from "./rules.ts";
+import { compare, name, type Observer } from "./topics.ts";
+import type { Bubble, Review } from "./types.ts";
+
+export interface BubbleActions {
+  reviewRequest(request: RequestMessage): Promise<Review>;
+  endRequest(kind: "decline" | "withdraw", request: RequestMessage): Promise<void>;
+  reviewDraft(key: string): Promise<Review>;
+  cancelDraft(key: string): Promise<void>;
+}
+
+export interface Drawn {
+  readonly bubble: Bubble;
+  /** The time by which the bubble is sorted, in Unix milliseconds. */
+  readonly order: number;
+}
+
+const BLANK = {
+  messageId: undefined,
+  kind: "payment",
+  to: undefined,
+  amount: undefined,
+  note: "",
+  time: undefined,
+  reason: undefined,
+  requestId: undefined,
+  error: undefined,
+  actions: {},
+} as const;
+
+/** If copies disagree, the first of these statuses wins, so that an edited copy cannot hide a verified one. */
+const PRECEDENCE: readonly Bubble["status"][] = [
+  "paid",
+  "pending",
+  "open",
+  "closed",
+  "failed",
+  "unverified",
+  "invalid",
+];
+
+function toSeconds(milliseconds: number): bigint {
+  return BigInt(Math.floor(milliseconds / 1000));
+}
+
+function compareCopies({ input: a, message: first }: Entry, { input: b, message: second }: Entry): number {
+  const timeOf = (message: Entry["message"]) => ("time" in message ? message.time : 0);
+  return compare(timeOf(first), timeOf(second)) || compare(a.id, b.id) || compare(a.text, b.text);
+}
+
+/** Returns the bubble with this id, or undefined if it has no message. */
+export async function drawMessage(
+  facts: Facts,
+  actions: BubbleActions,
+  id: string,
+  isSending: (key: string) => boolean,
+  observer: Observer,
+): Promise<Drawn | undefined> {
+  let best: Drawn | undefined;
+  for (const { input, message } of [...facts.messages.listCopies(id)].sort(compareCopies)) {
+    const common = { ...BLANK, id, messageId: input.id, author: message.author };
+    let drawn: Drawn | undefined;
+    if (message.kind === "unreadable") drawn = { bubble: { ...common, status: message.status }, order: 0 };
+    if (message.kind === "payment") {
+      const { to, note, requestId, time } = message;
+      const verdict = await judgePayment(facts, message, observer);
+      drawn = { bubble: { ...common, to, note, requestId, time: toSeconds(time), ...verdict }, order: time };
+    }
+    if (message.kind === "request") {
+      const { kind, to, amount, note, requestId, time, key } = message;
+      const verdict = await judgeRequest(facts, message, key !== undefined && isSending(key), observer);
+      const terms = { kind, to, amount, note, requestId, time: toSeconds(time) };
+      const bubble = {
+        ...common,
+        ...terms,
+        ...verdict,
+        actions: listRequestActions(actions, message, verdict),
+      };
+      drawn = { bubble, order: time };
+    }
+    const rank = (copy: Drawn) => PRECEDENCE.indexOf(copy.bubble.status);
+    if (drawn !== undefined && (best === undefined || rank(drawn) < rank(best))) best = drawn;
+  }
+  return best;
+}
+
+function listRequestActions(
+  actions: BubbleActions,
+  request: RequestMessage,
+  { status }: Verdict,
+): Bubble["actions"] {
+  if (status !== "open") return {};
+  if (request.key === undefined) return { withdraw: () => actions.endRequest("withdraw", request) };
+  return {
+    review: () => actions.reviewRequest(request),
+    decline: () => actions.endRequest("decline", request),
+  };
+}
+
+/** Returns the bubble of a payment whose message has not been sent, or undefined if that message has arrived anyway. */
+export function drawDraft(
+  facts: Facts,
+  actions: BubbleActions,
+  item: OutboxItem,
+  observer: Observer,
+): Drawn | undefined {
+  const { user, messages } = facts;
+  const { draft, outcome, output, finish } = item.state;
+  const { key, to, amount, note, time } = draft;
+  const id = output === undefined ? name("draft", key) : namePayment(user, output);
+  if (messages.listCopies(id, observer).length > 0) return undefined;
+  if (finish !== undefined && outcome !== "paid") return undefined;
+
+  const flow = item.sender.read();
+  const { allowed } = decideDisplay({
+    status: outcome === "unknown" && flow.status === "pending" ? "pending" : outcome,
+    isStored: true,
+    isStopped: flow.payment?.isCancelRequested === true,
+    needsReview: flow.nextStep === "approveFee",
+  });
+  // A retry needs a review, because only `confirm` pays.
+  const canReview = allowed.some((action) => action !== "cancel") && !findObstacle(facts, draft, observer);
+  const status = ({ paid: "paid", unknown: "pending", unpaid: "failed" } as const)[outcome];
+  const bubble: Bubble = {
+    ...BLANK,
+    id,
+    author: user,
+    to,
+    amount,
+    note,
+    time: toSeconds(time),
+    status,
+    error: item.error ?? flow.cancelError,
+    actions: {
+      ...(canReview && { review: () => actions.reviewDraft(key) }),
+      ...(allowed.includes("cancel") && { cancel: () => actions.cancelDraft(key) }),
+    },
+  };
+  return { bubble, order: time };
+}

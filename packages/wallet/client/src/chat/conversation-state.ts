@@ -1,0 +1,165 @@
+/** Keeps one conversation's results, and recomputes only those whose facts have changed. */
+
+import { type BubbleActions, type Drawn, drawDraft, drawMessage } from "./bubbles.ts";
+import type { LedgerView } from "./ledger-view.ts";
+import { MessageIndex } from "./message-index.ts";
+import type { Outbox } from "./outbox.ts";
+import { type Facts, listReceived } from "./rules.ts";
+import { compare, name, type Observer } from "./topics.ts";
+import type { Bubble, Conversation } from "./types.ts";
+
+export type ConversationMethods = Pick<Conversation, "review" | "request">;
+
+interface StateOptions {
+  readonly id: string;
+  readonly user: string;
+  readonly ledger: LedgerView;
+  readonly outbox: Outbox;
+  readonly createActions: (facts: Facts) => BubbleActions & ConversationMethods;
+  /** Called when a result may be outdated. */
+  readonly onOutdated: () => void;
+}
+
+/** One result. `update` recomputes it, and returns whether it has changed. */
+interface Part {
+  readonly observer: Observer;
+  readonly update: () => Promise<boolean>;
+}
+
+export class ConversationState {
+  readonly facts: Facts;
+  readonly #options: StateOptions;
+  readonly #actions: BubbleActions & ConversationMethods;
+  readonly #parts = new Map<string, Part>();
+  readonly #outdated = new Set<Part>();
+  readonly #drawn = new Map<string, Drawn>();
+  /** The observers of the requests that each key pays. */
+  readonly #keyObservers = new Map<string, Set<Observer>>();
+  #result: Conversation;
+  #haveBubblesChanged = false;
+
+  constructor(options: StateOptions) {
+    const { user, ledger } = options;
+    this.#options = options;
+    this.facts = { user, ledger, messages: new MessageIndex(user, (id) => this.#markMessage(id)) };
+    this.#actions = options.createActions(this.facts);
+    const { review, request } = this.#actions;
+    this.#result = { bubbles: [], received: [], payees: [], isAddressShared: false, review, request };
+    this.#mark("received", (observer) => this.#updateReceived(observer));
+    this.#mark("payees", async (observer) => this.#updatePayees(observer));
+    for (const key of options.outbox.listKeys(options.id)) this.markDraft(key);
+  }
+
+  /** The result of the last `refresh`. */
+  get result(): Conversation {
+    if (this.#haveBubblesChanged) {
+      const sorted = [...this.#drawn.values()].sort(
+        (a, b) => a.order - b.order || compare(a.bubble.id, b.bubble.id),
+      );
+      this.#result = { ...this.#result, bubbles: sorted.map(({ bubble }) => bubble) };
+      this.#haveBubblesChanged = false;
+    }
+    return this.#result;
+  }
+
+  /** Recomputes the outdated results, and calls `onChange` for each that differs. If it fails, the rest stay outdated. */
+  async refresh(onChange: () => void): Promise<void> {
+    for (const part of [...this.#outdated]) {
+      this.#outdated.delete(part);
+      try {
+        if (await part.update()) onChange();
+      } catch (error) {
+        part.observer();
+        throw error;
+      }
+    }
+  }
+
+  /** Records that the draft of an idempotency key has changed. */
+  markDraft(key: string): void {
+    const { id, outbox } = this.#options;
+    this.#markBubble(name("draft", key), async (observer) => {
+      const item = outbox.find(key);
+      return item?.state.draft.conversation === id
+        ? drawDraft(this.facts, this.#actions, item, observer)
+        : undefined;
+    });
+    for (const observer of this.#keyObservers.get(key) ?? []) observer();
+  }
+
+  #markMessage(id: string): void {
+    this.#markBubble(id, (observer) => {
+      const isSending = (key: string) => {
+        this.#keyObservers.set(key, (this.#keyObservers.get(key) ?? new Set()).add(observer));
+        return (this.#options.outbox.find(key)?.state.outcome ?? "unpaid") !== "unpaid";
+      };
+      return drawMessage(this.facts, this.#actions, id, isSending, observer);
+    });
+  }
+
+  #markBubble(id: string, draw: (observer: Observer) => Promise<Drawn | undefined>): void {
+    this.#mark(id, async (observer) => {
+      const drawn = await draw(observer);
+      const known = this.#drawn.get(id);
+      if (drawn?.order === known?.order && isSameBubble(drawn?.bubble, known?.bubble)) return false;
+      if (drawn === undefined) this.#drawn.delete(id);
+      else this.#drawn.set(id, drawn);
+      this.#haveBubblesChanged = true;
+      return true;
+    });
+  }
+
+  #mark(id: string, update: (observer: Observer) => Promise<boolean>): void {
+    const part: Part = this.#parts.get(id) ?? {
+      observer: () => {
+        this.#outdated.add(part);
+        this.#options.onOutdated();
+      },
+      update: () => update(part.observer),
+    };
+    this.#parts.set(id, part);
+    part.observer();
+  }
+
+  async #updateReceived(observer: Observer): Promise<boolean> {
+    const received = await listReceived(this.facts, observer);
+    const known = this.#result.received;
+    const isSame = ({ id, from }: (typeof known)[number], i: number) =>
+      id === known[i]?.id && from === known[i].from;
+    if (received.length === known.length && received.every(isSame)) return false;
+    this.#result = { ...this.#result, received };
+    return true;
+  }
+
+  #updatePayees(observer: Observer): boolean {
+    const { user, messages } = this.facts;
+    const payees = messages
+      .listMembers(observer)
+      .filter(
+        (member) => member !== user && messages.findAddress(member, observer)?.from.isOwnAccount === false,
+      );
+    const isAddressShared = messages.findAddress(user, observer)?.from.isOwn === true;
+    const known = this.#result;
+    if (isAddressShared === known.isAddressShared && name(...payees) === name(...known.payees)) return false;
+    this.#result = { ...known, payees, isAddressShared };
+    return true;
+  }
+}
+
+function isSameBubble(a: Bubble | undefined, b: Bubble | undefined): boolean {
+  const describe = ({ id, messageId, to, amount, note, time, status, reason, requestId, actions }: Bubble) =>
+    name(
+      id,
+      messageId,
+      to,
+      amount?.value,
+      amount?.tokenId,
+      note,
+      time,
+      status,
+      reason,
+      requestId,
+      ...Object.keys(actions),
+    );
+  return a === undefined || b === undefined ? a === b : a.error === b.error && describe(a) === describe(b);
+}

@@ -1,0 +1,187 @@
+/** The set of one conversation's messages. No result depends on the order in which they were added. */
+import {
+  type AddressMessage,
+  MAX_MESSAGE_LENGTH,
+  type MessageInput,
+  type Party,
+  type PaymentMessage,
+  type ReadMessage,
+  type RequestMessage,
+} from "@mobilecoin-ts/sdk/internal/values";
+import { compare, name, type Observer, TopicLists, Topics } from "./topics.ts";
+import type { ChatMessage } from "./types.ts";
+
+export interface Entry {
+  readonly input: ChatMessage;
+  readonly message: ReadMessage;
+}
+
+/** The number of messages in one call to the wallet, which does nothing else during that call. */
+const BATCH_SIZE = 200;
+
+/** Returns the id of a message's bubble, if it has one. A payment is its output, whatever else its copies say. */
+function nameBubble({ input, message }: Entry): string | undefined {
+  if (message.kind === "unreadable") return name(message.kind, message.author, input.id);
+  if (message.kind === "payment") return namePayment(message.author, message.output);
+  if (message.kind !== "request") return undefined;
+  return name(
+    message.kind,
+    message.author,
+    message.to,
+    message.name,
+    message.amount.value,
+    message.amount.tokenId,
+  );
+}
+
+export function namePayment(author: string, output: string): string {
+  return name("payment", author, output);
+}
+
+/** Returns the topic under which other bubbles find a message. */
+function findTopic(message: ReadMessage): string | undefined {
+  if (message.kind === "unreadable") return undefined;
+  if (message.kind === "address") return name(message.kind, message.author);
+  if (message.kind !== "payment") return name(message.kind, message.author, message.name);
+  const { author, toAddress, requestId } = message;
+  return requestId === undefined ? undefined : name("claim", author, toAddress.hash, requestId);
+}
+
+function isSameInput(a: ChatMessage, b: ChatMessage): boolean {
+  return a.text === b.text && a.author === b.author && a.address === b.address;
+}
+
+export class MessageIndex {
+  readonly #user: string;
+  readonly #onBubble: (id: string) => void;
+  /** The entries by message id. A messenger can deliver several versions of one message. */
+  readonly #entries = new Map<string, readonly Entry[]>();
+  readonly #lists = new TopicLists<Entry>();
+  readonly #topics = new Topics();
+  /** Each member's proven addresses by hash, with the number of messages that show them. */
+  readonly #addresses = new Map<string, Map<string, { readonly party: Party; count: number }>>();
+
+  /** @param onBubble Called with a bubble's id whenever it gains or loses a message. */
+  constructor(user: string, onBubble: (id: string) => void) {
+    this.#user = user;
+    this.#onBubble = onBubble;
+  }
+
+  /** Replaces the set of messages. Only new ones are passed to `read`. If it fails, the set is unchanged. */
+  async replace(
+    inputs: readonly ChatMessage[],
+    read: (inputs: readonly MessageInput[]) => Promise<readonly ReadMessage[]>,
+  ): Promise<void> {
+    const kept = new Set<Entry>();
+    const unread: ChatMessage[] = [];
+    for (const input of inputs) {
+      const known = this.#entries.get(input.id)?.find((entry) => isSameInput(entry.input, input));
+      if (known === undefined) unread.push(input);
+      else kept.add(known);
+    }
+
+    const added: Entry[] = [];
+    for (let start = 0; start < unread.length; start += BATCH_SIZE) {
+      const batch = unread.slice(start, start + BATCH_SIZE);
+      const messages = await read(batch.map(limitInput));
+      for (const [i, message] of messages.entries()) added.push({ input: batch[i]!, message });
+    }
+
+    for (const entries of this.#entries.values())
+      for (const entry of entries) if (!kept.has(entry)) this.#change(entry, "remove");
+    for (const entry of added) {
+      const isCopy = this.#entries.get(entry.input.id)?.some(({ input }) => isSameInput(input, entry.input));
+      if (!isCopy) this.#change(entry, "add");
+    }
+  }
+
+  #change(entry: Entry, change: "add" | "remove"): void {
+    const { input, message } = entry;
+    const others = this.#entries.get(input.id)?.filter((other) => other !== entry) ?? [];
+    const entries = change === "add" ? [...others, entry] : others;
+    if (entries.length > 0) this.#entries.set(input.id, entries);
+    else this.#entries.delete(input.id);
+
+    const bubble = nameBubble(entry);
+    for (const topic of [bubble, findTopic(message)])
+      if (topic !== undefined) this.#lists[change](topic, entry);
+    if (bubble !== undefined) this.#onBubble(bubble);
+    if (message.kind === "unreadable") return;
+
+    const step = change === "add" ? 1 : -1;
+    this.#countAddress(message.author, message.from, step);
+    // The user's own messages remember a member's address, which a profile forgets when it is replaced.
+    if (message.author === this.#user && "to" in message && message.toAddress !== undefined)
+      this.#countAddress(message.to, message.toAddress, step);
+  }
+
+  #countAddress(member: string, party: Party, step: number): void {
+    const addresses =
+      this.#addresses.get(member) ?? new Map<string, { readonly party: Party; count: number }>();
+    const known = addresses.get(party.hash) ?? { party, count: 0 };
+    known.count += step;
+    if (known.count > 0) addresses.set(party.hash, known);
+    else addresses.delete(party.hash);
+    if (addresses.size > 0) this.#addresses.set(member, addresses);
+    else this.#addresses.delete(member);
+    if (known.count !== (step > 0 ? 1 : 0)) return;
+    this.#topics.fire(name("addresses", member));
+    this.#topics.fire("members");
+  }
+
+  listCopies(bubble: string, observer?: Observer): readonly Entry[] {
+    return this.#lists.list(bubble, observer);
+  }
+
+  /** Returns the members who have a proven address, in a fixed order. */
+  listMembers(observer: Observer): readonly string[] {
+    this.#topics.observe("members", observer);
+    return [...this.#addresses.keys()].sort(compare);
+  }
+
+  /** Returns every address that a member has had in this conversation. */
+  listAddresses(member: string, observer: Observer): readonly Party[] {
+    this.#topics.observe(name("addresses", member), observer);
+    return [...(this.#addresses.get(member)?.values() ?? [])].map(({ party }) => party);
+  }
+
+  /** Returns a member's latest address message, which decides where to pay. */
+  findAddress(member: string, observer?: Observer): AddressMessage | undefined {
+    return this.#list(name("address", member), observer)
+      .filter((message) => message.kind === "address")
+      .sort((a, b) => compare(a.time, b.time) || compare(a.from.code, b.from.code))
+      .at(-1);
+  }
+
+  /** Returns the copies of a member's request. */
+  listRequests(requester: string, request: string, observer?: Observer): readonly RequestMessage[] {
+    return this.#list(name("request", requester, request), observer).filter(
+      (message) => message.kind === "request",
+    );
+  }
+
+  /** Returns a member's payment messages that name a request. */
+  listClaims(
+    payer: string,
+    { from, requestId }: RequestMessage,
+    observer?: Observer,
+  ): readonly PaymentMessage[] {
+    return this.#list(name("claim", payer, from.hash, requestId), observer).filter(
+      (message) => message.kind === "payment",
+    );
+  }
+
+  hasEnded(kind: "decline" | "withdraw", author: string, request: string, observer?: Observer): boolean {
+    return this.#list(name(kind, author, request), observer).length > 0;
+  }
+
+  #list(topic: string, observer: Observer | undefined): readonly ReadMessage[] {
+    return this.#lists.list(topic, observer).map(({ message }) => message);
+  }
+}
+
+/** Keeps an oversized text from being copied to the wallet. The empty string is just as invalid. */
+function limitInput({ author, text, address }: ChatMessage): MessageInput {
+  const limit = (value: string | undefined) => ((value?.length ?? 0) > MAX_MESSAGE_LENGTH ? "" : value);
+  return { author, text: limit(text) ?? "", address: limit(address) };
+}

@@ -1,0 +1,158 @@
+/** Reviews and pays a draft with the classes behind `usePayment`, so that both follow the same rules. */
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import type { AmountLike, Payee } from "@mobilecoin-ts/sdk";
+import { type ChatIdentity, checkAction, type Draft, SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import { type ExternalStore, toError } from "../flow/external-store.ts";
+import type { FlowWallet } from "../flow/flow-wallet.ts";
+import { PaymentReview } from "../flow/payment-review.ts";
+import { PaymentSender } from "../flow/payment-sender.ts";
+import { requireUnpaidRequest } from "../flow/request-check.ts";
+import type { Outbox } from "./outbox.ts";
+import type { Review } from "./types.ts";
+
+export interface ReviewContext {
+  readonly wallet: FlowWallet;
+  readonly identity: ChatIdentity;
+  readonly outbox: Outbox;
+  readonly closing: AbortSignal;
+  /** Rejects if the latest messages no longer allow the payment. */
+  readonly requirePayable: (order: Order) => Promise<void>;
+  readonly readTime: () => number;
+}
+
+export interface Order extends Omit<Draft, "amount" | "time"> {
+  readonly amount: AmountLike;
+  /** Whether the chat has just created the key, so that it cannot have paid. */
+  readonly isNewKey: boolean;
+}
+
+const MAY_REPEAT = new SdkError(
+  "InvalidPayment",
+  "another payment to this user is unfinished, or recent and equal; check the history before you confirm this one",
+  { data: { reason: "replaced", advice: "mayRepeat" } },
+);
+
+/** Resolves to the first state that `isDone` accepts. Rejects if the chat is closed first. */
+function waitFor<State>(
+  store: ExternalStore<State>,
+  isDone: (state: State) => boolean,
+  closing: AbortSignal,
+) {
+  return new Promise<State>((resolve, reject) => {
+    const check = () => {
+      const state = store.read();
+      if (!closing.aborted && !isDone(state)) return;
+      unsubscribe();
+      closing.removeEventListener("abort", check);
+      if (closing.aborted) reject(closing.reason);
+      else resolve(state);
+    };
+    // A store may notify before `subscribe` has returned.
+    const unsubscribe = store.subscribe(() => queueMicrotask(check));
+    closing.addEventListener("abort", check);
+    check();
+  });
+}
+
+/**
+ * Returns the review of an order.
+ *
+ * @param saved The sender of the order's draft, if the review repeats its saved call.
+ */
+export async function reviewOrder(
+  context: ReviewContext,
+  order: Order,
+  saved?: PaymentSender,
+): Promise<Review> {
+  const { wallet, closing } = context;
+  const { key, to, request, toAddress, amount } = order;
+  const payee: Payee = { to: request?.code ?? toAddress, amount };
+  await context.requirePayable(order);
+
+  let beforeStoring: (() => Promise<void>) | undefined;
+  const check = async () => {
+    if (request !== undefined) await requireUnpaidRequest(wallet, request.code, key);
+    await beforeStoring?.();
+  };
+  const sender = saved ?? new PaymentSender(wallet, key);
+  const reviewer = new PaymentReview(wallet, sender, check);
+  reviewer.review(saved === undefined ? payee : undefined, { idempotencyKey: key });
+  const { quote, quotedCall, error } = await waitFor(reviewer, ({ isReviewing }) => !isReviewing, closing);
+
+  // The quote has synced. It may have failed only because the key's payment has spent the funds.
+  const earlier = order.isNewKey ? undefined : await wallet.checkPayment(payee, { idempotencyKey: key });
+  if (earlier?.outcome === "paid") {
+    const nothing = { value: 0n, tokenId: earlier.tokenId };
+    const paid = { ...nothing, value: earlier.amount };
+    return {
+      to,
+      amount: paid,
+      fee: nothing,
+      total: nothing,
+      warning: undefined,
+      isPaid: true,
+      confirm: async () => earlier,
+    };
+  }
+  if (quote === undefined) throw error;
+
+  const { payments } = await wallet.findPossibleRepeats({
+    to: toAddress,
+    ...quote.amount,
+    idempotencyKey: key,
+  });
+  const pay = async () => {
+    await context.requirePayable(order);
+    const draft = { ...order, amount: quote.amount, time: context.readTime() };
+    // No save may finish after the transaction is stored, because it could restore a draft that has been announced.
+    const saves = new TaskQueue();
+    let hasSaved = false;
+    const save = () => {
+      hasSaved = true;
+      return saves.run(() => wallet.chats.saveDraft(context.identity, draft));
+    };
+    beforeStoring = () => context.requirePayable(order).then(save);
+    reviewer.confirm();
+    const refusal = reviewer.read().error;
+    if (refusal !== undefined) throw refusal;
+    return follow(context, sender, key, async () => (hasSaved ? undefined : save()));
+  };
+  let paying: ReturnType<typeof pay> | undefined;
+  const confirm: Review["confirm"] = (...args: readonly unknown[]) => {
+    const result = (async () => {
+      checkAction("confirm", args);
+      paying ??= pay();
+      return paying;
+    })();
+    // The bubble shows the error too, so an app may ignore the result.
+    result.catch(() => {});
+    return result;
+  };
+  const warning = quotedCall?.warning ?? (payments.length > 0 ? MAY_REPEAT : undefined);
+  return { to, ...quote, warning, isPaid: false, confirm };
+}
+
+/** Waits for a confirmed payment. Its draft is saved as soon as its call is, so that it has a bubble even offline. */
+async function follow(
+  { outbox, closing }: ReviewContext,
+  sender: PaymentSender,
+  key: string,
+  save: () => Promise<void>,
+) {
+  outbox.setError(key, undefined);
+  await waitFor(sender, ({ status, payment }) => status !== "pending" || payment !== undefined, closing);
+  // If this fails, the save before the transaction is stored fails the payment.
+  await save()
+    .then(() => outbox.refresh([key]))
+    .catch(() => {});
+  try {
+    const { payment, error } = await waitFor(sender, ({ status }) => status !== "pending", closing);
+    if (error !== undefined || payment === undefined) throw error;
+    await payment.confirmed({ signal: closing });
+    await outbox.settle(key, undefined);
+    return payment;
+  } catch (error) {
+    await outbox.settle(key, toError(error));
+    throw error;
+  }
+}

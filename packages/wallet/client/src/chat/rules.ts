@@ -1,0 +1,152 @@
+/** Decides what a message shows. Each result depends only on the set of messages, the synced ledger and this store's drafts. */
+import type { Draft, PaymentMessage, RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
+import type { LedgerView } from "./ledger-view.ts";
+import type { MessageIndex } from "./message-index.ts";
+import { compare, type Observer } from "./topics.ts";
+import type { Bubble, Conversation } from "./types.ts";
+
+export interface Facts {
+  readonly user: string;
+  readonly messages: MessageIndex;
+  readonly ledger: LedgerView;
+}
+
+export type Verdict = Pick<Bubble, "status"> & Partial<Pick<Bubble, "amount" | "time" | "reason">>;
+
+/** What a payment is for: a member's address, or a request. */
+export type Purpose = Pick<Draft, "to" | "toAddress" | "request">;
+
+function isEqual(a: Amount, b: Amount | undefined): boolean {
+  return a.value === b?.value && a.tokenId === b.tokenId;
+}
+
+export async function judgePayment(
+  { user, ledger }: Facts,
+  message: PaymentMessage,
+  observer: Observer,
+): Promise<Verdict> {
+  const { author, from, to, toAddress, own, claimed } = message;
+  if (author === user && own !== undefined) {
+    const sent = ledger
+      .listSent(toAddress, "block", own.blockIndex, observer)
+      .find(({ amount }) => isEqual(amount, own.amount));
+    if (sent !== undefined) return { status: "paid", amount: sent.amount, time: sent.time };
+    return { status: ledger.hasBlocks(own.blockIndex + 1n, observer) ? "unverified" : "pending" };
+  }
+
+  if (to !== user || !toAddress.isOwn) return { status: "unverified" };
+  if (claimed === undefined) return { status: "invalid" };
+  const output = ledger.findOutput(message.output, observer);
+  if (output === undefined) {
+    const hasExpired = ledger.hasBlocks(message.tombstoneBlock, observer) && ledger.hasBlocks(1n, observer);
+    return { status: hasExpired && !ledger.mayLackOutputs(observer) ? "failed" : "pending" };
+  }
+  const isAuthentic = isEqual(output.amount, claimed) && (await ledger.isPaidBy(output, from, observer));
+  if (isAuthentic === undefined) return { status: "pending" };
+  return isAuthentic ? { status: "paid", amount: output.amount, time: output.time } : { status: "invalid" };
+}
+
+/** @param isSending Whether this store has a payment for the request that can still land. */
+export async function judgeRequest(
+  facts: Facts,
+  message: RequestMessage,
+  isSending: boolean,
+  observer: Observer,
+): Promise<Verdict> {
+  const { user, messages, ledger } = facts;
+  const { author, from, to, toAddress, requestId, amount, key } = message;
+  const isRequester = author === user && from.isOwn;
+  if (!isRequester && key === undefined) return { status: "unverified" };
+  if (!isRequester && from.isOwnAccount) return { status: "invalid" };
+
+  const payments = isRequester
+    ? await listRequestPayments(facts, message, observer)
+    : ledger.listSent(from, "request", requestId, observer);
+  const paid = payments
+    .filter((payment) => payment.amount.tokenId === amount.tokenId)
+    .reduce((sum, payment) => sum + payment.amount.value, 0n);
+  if (paid >= amount.value) return { status: "paid" };
+  if (!ledger.hasBlocks(1n, observer)) return { status: "pending" };
+
+  if (!isRequester) {
+    const claims = messages.listClaims(user, message, observer);
+    // Another wallet of this user may have paid, and its key for the request is not this wallet's.
+    if (toAddress?.isOwn === false || claims.some((claim) => !claim.from.isOwn))
+      return { status: "unverified" };
+    const isUnsynced = claims.some(({ own }) => own && !ledger.hasBlocks(own.blockIndex + 1n, observer));
+    if (isSending || isUnsynced) return { status: "pending" };
+  }
+
+  const reason =
+    findRequestEnd(facts, author, to, message.name, observer) ??
+    (paid > 0n ? "partlyPaid" : undefined) ??
+    (key !== undefined && (await ledger.isCancelled(key, observer)) ? "declined" : undefined);
+  return reason === undefined ? { status: "open" } : { status: "closed", reason };
+}
+
+async function listRequestPayments(
+  { messages, ledger }: Facts,
+  { to, requestId }: RequestMessage,
+  observer: Observer,
+) {
+  const payers = messages.listAddresses(to, observer);
+  return (await Promise.all(payers.map((payer) => ledger.listPaidBy(payer, observer, requestId)))).flat();
+}
+
+/** Returns why a request must no longer be paid. Each reason comes from a message that is newer than the request, or from a copy. */
+function findRequestEnd(
+  { messages, ledger }: Facts,
+  requester: string,
+  payer: string,
+  request: string,
+  observer: Observer | undefined,
+): Bubble["reason"] {
+  if (messages.hasEnded("withdraw", requester, request, observer)) return "withdrawn";
+  if (messages.hasEnded("decline", payer, request, observer)) return "declined";
+  const copies = messages.listRequests(requester, request, observer);
+  if (copies.some(({ expiresAt }) => expiresAt !== undefined && ledger.hasPassed(expiresAt, observer)))
+    return "expired";
+  const current = messages.findAddress(requester, observer);
+  const isReplaced = copies.some(
+    ({ from, time }) => current && current.from.code !== from.code && current.time >= time,
+  );
+  return isReplaced ? "replaced" : undefined;
+}
+
+/**
+ * Returns why the user must not pay for this purpose now. A draft can be older than the loaded messages, so the result is
+ * `missing` unless the message that it pays is among them.
+ */
+export function findObstacle(
+  facts: Facts,
+  { to, toAddress, request }: Purpose,
+  observer?: Observer,
+): Bubble["reason"] | "missing" | "otherWallet" {
+  const { user, messages } = facts;
+  if (request === undefined) {
+    const current = messages.findAddress(to, observer);
+    return current === undefined ? "missing" : current.from.code === toAddress ? undefined : "replaced";
+  }
+  const loaded = messages
+    .listRequests(to, request.name, observer)
+    .find((copy) => copy.code === request.code && copy.to === user);
+  if (loaded === undefined) return "missing";
+  if (messages.listClaims(user, loaded, observer).some(({ from }) => !from.isOwn)) return "otherWallet";
+  return findRequestEnd(facts, to, user, request.name, observer);
+}
+
+/** Returns the members' payments. If two members have proven the same address, the first of them in sorted order paid. */
+export async function listReceived(
+  { user, messages, ledger }: Facts,
+  observer: Observer,
+): Promise<Conversation["received"]> {
+  const received = new Map<string, Conversation["received"][number]>();
+  for (const from of messages.listMembers(observer).filter((member) => member !== user)) {
+    for (const address of messages.listAddresses(from, observer)) {
+      for (const { id, amount, blockIndex, time, requestId } of await ledger.listPaidBy(address, observer))
+        if (!received.has(id)) received.set(id, { id, from, amount, blockIndex, time, requestId });
+    }
+  }
+  return [...received.values()].sort((a, b) => compare(a.blockIndex, b.blockIndex) || compare(a.id, b.id));
+}

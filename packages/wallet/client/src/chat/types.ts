@@ -1,0 +1,176 @@
+import type { AmountLike, Payment } from "@mobilecoin-ts/sdk";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
+
+/** A string from `send` or `addressMessage`, as the app's messenger has delivered it. */
+export interface ChatMessage {
+  /** The messenger's id for the message. */
+  readonly id: string;
+  /** The id of the user who wrote the message. The app must have authenticated it. */
+  readonly author: string;
+  /** The string, unchanged. It is untrusted input. */
+  readonly text: string;
+  /** The author's address, if the app's server vouches for it. It is needed only for unsigned messages from native apps. */
+  readonly address?: string | undefined;
+}
+
+/** The cost of a payment, and the function that sends it. */
+export interface Review {
+  /** The id of the user who will be paid. */
+  readonly to: string;
+  /** The amount that the user receives. */
+  readonly amount: Amount;
+  /** The fee, including that of any merges that the payment needs first. */
+  readonly fee: Amount;
+  /** The total that leaves the wallet. */
+  readonly total: Amount;
+  /** Defined if another payment may have repeated or replaced this one. Show it with `describeError`. */
+  readonly warning: Error | undefined;
+  /** Whether the idempotency key has already paid. `confirm` then returns that payment, and costs and announces nothing. */
+  readonly isPaid: boolean;
+  /**
+   * Pays with at most the reviewed fee, and resolves when the payment is in the ledger and its message has been passed to
+   * `send`. A repeated call returns the same result. It rejects if the payee's address has changed or the request has
+   * ended, and with any error from `wallet.pay`. A rejection does not mean that nothing was paid: the bubble shows that.
+   */
+  readonly confirm: () => Promise<Pick<Payment, "id" | "outcome" | "amount" | "tokenId" | "fee" | "txHash">>;
+}
+
+/** A payment or a request in a conversation. Copies of a message form one bubble. */
+export interface Bubble {
+  /** A key for lists, which is the same on every device once the message has been sent. */
+  readonly id: string;
+  /** The id of the message at which to show the bubble. It is undefined for a payment whose message has not been sent. */
+  readonly messageId: string | undefined;
+  /** The kind of bubble. A message that cannot be read counts as a `payment`. */
+  readonly kind: "payment" | "request";
+  /** The id of the user who paid or requested. */
+  readonly author: string;
+  /** The id of the user who is paid or asked to pay. It is undefined if the message cannot be read. */
+  readonly to: string | undefined;
+  /** The requested or paid amount. A payment's message has one only once it is `paid`. */
+  readonly amount: Amount | undefined;
+  /** The text that the author wrote, or an empty string. */
+  readonly note: string;
+  /**
+   * The time in Unix seconds. For a paid payment, it is the time of its block, if that is known, so show it: an old receipt
+   * can be sent again. Otherwise, it is the author's claim.
+   */
+  readonly time: bigint | undefined;
+  /**
+   * The status to show.
+   *
+   * - `open`: a request that has not been paid.
+   * - `pending`: the payment may still arrive, or the wallet has not synced that far.
+   * - `paid`: the ledger contains the payment.
+   * - `failed`: no transaction can land unless the payer retries.
+   * - `closed`: the request has ended, for the `reason`.
+   * - `unverified`: the message is for another member, another wallet or a later version.
+   * - `invalid`: the message is malformed or forged.
+   */
+  readonly status: "open" | "pending" | "paid" | "failed" | "closed" | "unverified" | "invalid";
+  /** The reason for the status `closed`. `replaced` means that the requester has chosen another wallet. */
+  readonly reason: "declined" | "withdrawn" | "expired" | "replaced" | "partlyPaid" | undefined;
+  /** The id of the request that the bubble is or pays. */
+  readonly requestId: bigint | undefined;
+  /** The reason why this device could not pay, cancel or announce the payment. Show it with `describeError`. */
+  readonly error: Error | undefined;
+  /** The actions that are allowed now. Show a button for each. */
+  readonly actions: {
+    /** Loads the review for paying a request, or for repeating a payment under its own key. It sends nothing. */
+    readonly review?: () => Promise<Review>;
+    /** Gives up a payment. It costs one fee if a transaction can still land. */
+    readonly cancel?: () => Promise<void>;
+    /** Tells the requester that the user will not pay. */
+    readonly decline?: () => Promise<void>;
+    /** Ends the user's own request. */
+    readonly withdraw?: () => Promise<void>;
+  };
+}
+
+/** The payments in one conversation, as of its messages and the last sync. */
+export interface Conversation {
+  /** The payments and requests, in the order in which they were written. An unchanged bubble is the same object. */
+  readonly bubbles: readonly Bubble[];
+  /**
+   * Each output that a member has paid to this wallet from a proven address, oldest first. It needs no payment message, so
+   * keep books from this list. A member's payments appear in every conversation with that member, so credit each `id` once.
+   */
+  readonly received: readonly {
+    /** The output's public key in hex, which is unique in the ledger. */
+    readonly id: string;
+    /** The id of the user who paid. */
+    readonly from: string;
+    /** The amount of the output in the ledger. */
+    readonly amount: Amount;
+    /** The index of the block that contains the output. */
+    readonly blockIndex: bigint;
+    /** The time of that block in Unix seconds, if known. */
+    readonly time: bigint | undefined;
+    /** The request id in the payment's memo, if any. The payer chooses it, so compare the amount too. */
+    readonly requestId: bigint | undefined;
+  }[];
+  /** The ids of the members who have shared an address, and can therefore be paid. */
+  readonly payees: readonly string[];
+  /** Whether the user's latest address message is from this wallet. If it is not, members pay another wallet or cannot pay. */
+  readonly isAddressShared: boolean;
+  /**
+   * Syncs, and returns the cost of paying a member. It sends nothing. If a pending payment holds the funds, it waits for
+   * that payment's change. It rejects if the member has no address, and with any error from `wallet.quote`.
+   */
+  readonly review: (payment: {
+    /** The id of the user to pay. */
+    readonly to: string;
+    /** The amount, such as `"12.5 MOB"`. */
+    readonly amount: AmountLike;
+    /** A text of up to 1,000 characters, which every member can read. */
+    readonly note?: string | undefined;
+    /** A key that pays at most once, such as `gift ${user}` in a bot. By default, each review is for a new payment. */
+    readonly idempotencyKey?: string | undefined;
+  }) => Promise<Review>;
+  /** Sends a request to one member, and resolves to its id when `send` has resolved. Every member can read its amount. */
+  readonly request: (request: {
+    /** The id of the user who is asked to pay. */
+    readonly to: string;
+    /** The amount, such as `"12.5 MOB"`. */
+    readonly amount: AmountLike;
+    /** A text that is shown to the payer. */
+    readonly note?: string | undefined;
+    /** The time after which the request can no longer be paid, as a `Date` or in Unix milliseconds. */
+    readonly expiresAt?: Date | number | undefined;
+  }) => Promise<bigint>;
+}
+
+/** The payments of one user in a messenger. It keeps the wallet synced until it is closed. */
+export interface Chat {
+  /**
+   * Returns a conversation's payments, without using the network.
+   *
+   * @param id The conversation's id, which the chat passes to `send`.
+   * @param messages Its messages up to the newest, in any order, including the address messages in its members' profiles.
+   * The list replaces the previous one, and only new messages are checked.
+   * @returns The conversation. It is the same object if nothing has changed.
+   * @throws `TypeError` if a message has no id or no author.
+   * @throws `SpendKeyNeeded` if the wallet is view-only.
+   * @throws Any error from the store.
+   */
+  read(id: string, messages: readonly ChatMessage[]): Promise<Conversation>;
+  /**
+   * Returns the message that tells other users where to pay this user.
+   *
+   * Publish it when the user chooses a wallet, and not at every start: an old device would take the payments back. Read the
+   * user's earlier address messages first, so that this one is dated after them.
+   *
+   * @returns The string to store in the user's profile, or to send to each conversation.
+   * @throws `SpendKeyNeeded` if the wallet is view-only.
+   */
+  addressMessage(): Promise<string>;
+  /**
+   * Calls `listener` whenever the ledger, a payment or the time has changed conversations that were read.
+   *
+   * @param listener The callback that receives their ids. Call `read` for each to get the new result.
+   * @returns A function that unsubscribes the listener.
+   */
+  subscribe(listener: (changedIds: readonly string[]) => void): () => void;
+  /** Stops syncing and announcing. A confirmed payment continues in the wallet, and the next chat announces it. */
+  close(): Promise<void>;
+}

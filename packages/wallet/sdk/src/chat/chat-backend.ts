@@ -1,0 +1,106 @@
+import { hexToBytes } from "@mobilecoin-ts/crypto";
+import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { isPaidBy } from "../messages/sender.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import { preventProxy } from "../prevent-proxy.ts";
+import { requireSpendKey } from "../signing/account-keys.ts";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { listDraftKeys } from "./draft-records.ts";
+import { Drafts } from "./drafts.ts";
+import { LedgerLog } from "./ledger-log.ts";
+import { MessageFormat } from "./message-format.ts";
+import type {
+  ChatIdentity,
+  Draft,
+  DraftState,
+  LedgerChanges,
+  LogPosition,
+  MessageFields,
+  MessageInput,
+  ReadMessage,
+} from "./model.ts";
+
+interface Parts {
+  readonly format: MessageFormat;
+  readonly drafts: Drafts;
+  readonly log: LedgerLog;
+}
+
+/**
+ * @internal The part of a chat that needs the account's keys or its store, and therefore runs with the wallet. No method
+ * uses the network, and each one is safe to repeat, so a restarted engine needs no state from the one before it. Each one
+ * throws `SpendKeyNeeded` if the wallet is view-only.
+ */
+export class ChatBackend {
+  readonly #context: PaymentContext;
+  readonly #records: WalletRecords;
+  readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
+  #created: Parts | undefined;
+
+  constructor(
+    context: PaymentContext,
+    records: WalletRecords,
+    readOutputs: () => AsyncIterable<UnverifiedTxOut>,
+  ) {
+    preventProxy(this, "ChatBackend");
+    this.#context = context;
+    this.#records = records;
+    this.#readOutputs = readOutputs;
+  }
+
+  get #parts(): Parts {
+    if (this.#created !== undefined) return this.#created;
+    const format = new MessageFormat(requireSpendKey(this.#context.account));
+    const drafts = new Drafts(this.#context, this.#records, format);
+    this.#created = { format, drafts, log: new LedgerLog(this.#context, this.#readOutputs) };
+    return this.#created;
+  }
+
+  async readMessages(
+    identity: ChatIdentity,
+    inputs: readonly MessageInput[],
+  ): Promise<readonly ReadMessage[]> {
+    return inputs.map((input) => this.#parts.format.read(identity, input));
+  }
+
+  async writeMessage(identity: ChatIdentity, fields: MessageFields): Promise<string> {
+    return this.#parts.format.write(identity, fields);
+  }
+
+  async readLedger(previous: LogPosition | undefined): Promise<LedgerChanges> {
+    return this.#parts.log.read(previous);
+  }
+
+  /** Returns whether the owner of an address paid each output, or undefined if the log has started another epoch. */
+  async verifySender(
+    epoch: string,
+    code: string,
+    ids: readonly string[],
+  ): Promise<readonly boolean[] | undefined> {
+    const { format, log } = this.#parts;
+    const sender = format.decodeAddress(code)?.address;
+    const keys = ids.map((id) => hexToBytes(id));
+    const outputs = await this.#context.source.outputs.load(keys);
+    if (log.epoch !== epoch) return undefined;
+    return keys.map((key) => {
+      const output = outputs.received(key);
+      return sender !== undefined && output !== undefined && isPaidBy(this.#context.account, output, sender);
+    });
+  }
+
+  async listDrafts(identity: ChatIdentity): Promise<readonly string[]> {
+    return listDraftKeys(this.#records, identity);
+  }
+
+  async readDraft(identity: ChatIdentity, key: string): Promise<DraftState | undefined> {
+    return this.#parts.drafts.read(identity, key);
+  }
+
+  async saveDraft(identity: ChatIdentity, draft: Draft): Promise<void> {
+    return this.#parts.drafts.save(identity, draft);
+  }
+
+  async removeDraft(identity: ChatIdentity, key: string, revision: string): Promise<void> {
+    return this.#parts.drafts.remove(identity, key, revision);
+  }
+}

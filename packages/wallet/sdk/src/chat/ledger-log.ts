@@ -1,0 +1,95 @@
+/**
+ * Lists what the synced outputs show about payments to and from the account's default address. Within an epoch the list
+ * only grows, so a reader pays only for what a block has added. Nothing here uses the network.
+ */
+import { CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { paymentRequestIdOf, statedPayment } from "../account/activity.ts";
+import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
+import type { PaymentContext } from "../payments/context.ts";
+import type { LedgerChanges, LedgerEntry, LogPosition } from "./model.ts";
+
+interface Epoch {
+  readonly id: string;
+  readonly entries: LedgerEntry[];
+  /** The public keys of the outputs that were examined, in hex. */
+  readonly seen: Set<string>;
+  /** The outputs that have been reported since. Over Fog, some are in blocks that the wallet has not finished syncing. */
+  waiting: UnverifiedTxOut[];
+}
+
+export class LedgerLog {
+  readonly #context: PaymentContext;
+  readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
+  readonly #queue = new TaskQueue();
+  #epoch: Epoch | undefined;
+  #unwatch: (() => void) | undefined;
+
+  /** @param readOutputs Yields all of the account's outputs, even if its history is paged. */
+  constructor(context: PaymentContext, readOutputs: () => AsyncIterable<UnverifiedTxOut>) {
+    this.#context = context;
+    this.#readOutputs = readOutputs;
+    context.source.outputs.watchRemovals(() => {
+      this.#epoch = undefined;
+    });
+  }
+
+  get epoch(): string | undefined {
+    return this.#epoch?.id;
+  }
+
+  /** Returns the changes since an earlier result's position. Throws the store's errors. */
+  read(previous: LogPosition | undefined): Promise<LedgerChanges> {
+    return this.#queue.run(async () => {
+      while (this.#epoch === undefined) await this.#startEpoch();
+      const epoch = this.#epoch;
+      const { blockCount, coverage } = this.#context.source.outputs;
+      for (const output of epoch.waiting) if (output.blockIndex < blockCount) addOutput(epoch, output);
+      epoch.waiting = epoch.waiting.filter(({ blockIndex }) => blockIndex >= blockCount);
+      return {
+        position: { epoch: epoch.id, count: epoch.entries.length },
+        blockCount,
+        hasMissingRecords: coverage.hasMissingRecords === true,
+        entries: epoch.entries.slice(previous?.epoch === epoch.id ? previous.count : 0),
+      };
+    });
+  }
+
+  async #startEpoch(): Promise<void> {
+    const { source, random } = this.#context;
+    const epoch: Epoch = { id: bytesToHex(random(16)), entries: [], seen: new Set(), waiting: [] };
+    this.#epoch = epoch;
+    this.#unwatch?.();
+    this.#unwatch = source.outputs.watch(({ state, output }) => {
+      if (state !== "unclaimed") epoch.waiting.push(output);
+    });
+    try {
+      // The watcher's replay omits the spent outputs of a paged history.
+      if (source.outputs.history.isPaged)
+        for await (const output of this.#readOutputs()) addOutput(epoch, output);
+    } catch (error) {
+      this.#epoch = undefined;
+      throw error;
+    }
+  }
+}
+
+function addOutput({ seen, entries }: Epoch, output: UnverifiedTxOut): void {
+  const { txOut, subaddressIndex, memo, amount, blockIndex, receivedAt: time } = output;
+  const id = bytesToHex(txOut.publicKey);
+  if (seen.has(id)) return;
+  seen.add(id);
+
+  const { tokenId } = amount;
+  const common = { blockIndex, time, requestId: paymentRequestIdOf(memo).paymentRequestId };
+  if (subaddressIndex === DEFAULT_SUBADDRESS) {
+    const sender = memo !== undefined && "senderHash" in memo ? bytesToHex(memo.senderHash) : undefined;
+    entries.push({ ...common, kind: "received", id, sender, amount: { value: amount.value, tokenId } });
+  }
+  const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
+  if (stated?.recipients === 1 && stated.recipientHash !== undefined) {
+    const payee = bytesToHex(stated.recipientHash);
+    entries.push({ ...common, kind: "sent", payee, amount: { value: stated.amount, tokenId } });
+  }
+}

@@ -1,0 +1,255 @@
+/** Reads and writes the messages of docs/reference/chat.md. Every message is untrusted, and none makes the reader throw. */
+
+import {
+  AccountError,
+  type AccountKey,
+  addressesEqual,
+  encodePrintable,
+  type PaymentRequest,
+  type Printable,
+  type PublicAddress,
+  readPrintable,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { RandomBytes } from "@mobilecoin-ts/curve";
+import { LruMap } from "@mobilecoin-ts/runtime";
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { SdkError } from "../error.ts";
+import { isOwnAddress } from "../payments/contacts.ts";
+import { deriveRequestKey } from "../payments/model/lock.ts";
+import { decodeReceipt, readReceipt } from "../payments/receipts.ts";
+import { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_USER_LENGTH } from "./limits.ts";
+import type {
+  AddressMessage,
+  ChatIdentity,
+  Draft,
+  MessageFields,
+  MessageInput,
+  Party,
+  PaymentMessage,
+  ReadMessage,
+  RequestMessage,
+} from "./model.ts";
+import { openOwn, sealOwn } from "./own-field.ts";
+import { signAddress, verifyAddress } from "./proof.ts";
+
+const VERSION = 1;
+const KINDS: readonly unknown[] = ["address", "payment", "request", "decline", "withdraw"];
+
+/** The latest time that a `Date` can hold. A later message can still be dated after it. */
+const MAX_TIME = 8.64e15;
+
+/** A conversation repeats a few addresses and proofs, and each takes about a millisecond to check. */
+const CACHE_SIZE = 1024;
+
+type Fields = Readonly<Record<string, unknown>>;
+type Envelope = Omit<AddressMessage, "kind">;
+
+interface DecodedAddress {
+  readonly address: PublicAddress;
+  readonly party: Party;
+}
+
+export class MessageFormat {
+  readonly #account: AccountKey;
+  readonly #code: string;
+  readonly #addresses = new LruMap<DecodedAddress>(CACHE_SIZE);
+  readonly #verdicts = new LruMap<boolean>(CACHE_SIZE);
+
+  constructor(account: AccountKey) {
+    this.#account = account;
+    this.#code = encodePrintable({ kind: "publicAddress", address: account.defaultSubaddress });
+  }
+
+  /** Returns a signed message. @throws SdkError `InvalidPayment` for a request that its payer would reject. */
+  write(identity: ChatIdentity, fields: MessageFields): string {
+    if (fields.kind === "request" && !decodeRequest(fields.content)?.value)
+      throw new SdkError("InvalidPayment", "a request's amount must be greater than 0");
+    return this.#sign(identity, fields);
+  }
+
+  /** Returns the message for a payment that is in the ledger. */
+  writePayment(
+    identity: ChatIdentity,
+    { to, toAddress, amount, note, request, time }: Draft,
+    payment: { readonly receipt: string; readonly output: string; readonly blockIndex: BlockIndex },
+    random: RandomBytes,
+  ): string {
+    const { receipt, output, blockIndex } = payment;
+    const own = sealOwn(
+      this.#account,
+      { ...identity, to, toAddress, output },
+      { amount, blockIndex },
+      random,
+    );
+    const requestId = request && decodeRequest(request.code)?.paymentId.toString();
+    return this.#sign(identity, {
+      kind: "payment",
+      time,
+      to,
+      toAddress,
+      content: receipt,
+      note,
+      requestId,
+      own,
+    });
+  }
+
+  #sign(identity: ChatIdentity, { kind, time, ...fields }: Fields): string {
+    const proof = signAddress(this.#account, identity, this.#code);
+    return JSON.stringify({ mobilecoin: VERSION, kind, time, fromAddress: this.#code, proof, ...fields });
+  }
+
+  /** Checks a message for the user `identity`. The result depends only on the message and the account. */
+  read(identity: ChatIdentity, input: MessageInput): ReadMessage {
+    const { author } = input;
+    const invalid = { kind: "unreadable", author, status: "invalid" } as const;
+    const fields = parseFields(input.text);
+    if (typeof fields?.mobilecoin !== "number" || typeof fields.kind !== "string") return invalid;
+    if (fields.mobilecoin !== VERSION || !KINDS.includes(fields.kind))
+      return { ...invalid, status: "unverified" };
+
+    const sender = this.decodeAddress(fields.fromAddress);
+    if (sender === undefined) return invalid;
+    const isSigned = this.#isProven({ domain: identity.domain, user: author }, sender, fields.proof);
+    if (!isSigned && this.decodeAddress(input.address)?.party.code !== sender.party.code) return invalid;
+    // An address without a time comes from the server's profile, which is always current.
+    const time = fields.time ?? (isSigned ? undefined : fields.kind === "address" ? MAX_TIME : 0);
+    if (!isTime(time)) return invalid;
+
+    const envelope = { author, from: sender.party, time };
+    if (fields.kind === "address") return { ...envelope, kind: "address" };
+    if (fields.kind === "decline" || fields.kind === "withdraw") {
+      const request = decodeRequest(fields.content);
+      return request ? { ...envelope, kind: fields.kind, name: nameRequest(request) } : invalid;
+    }
+    const { to } = fields;
+    if (typeof to !== "string" || to.length > MAX_USER_LENGTH || to === author) return invalid;
+    const message =
+      fields.kind === "payment"
+        ? this.#readPayment(identity, envelope, to, fields)
+        : this.#readRequest(identity, { ...envelope, isSigned, to }, sender.address, fields);
+    return message ?? invalid;
+  }
+
+  #readPayment(
+    identity: ChatIdentity,
+    envelope: Envelope,
+    to: string,
+    fields: Fields,
+  ): PaymentMessage | undefined {
+    const { content } = fields;
+    const note = fields.note ?? "";
+    const toAddress = this.decodeAddress(fields.toAddress)?.party;
+    if (typeof content !== "string" || toAddress === undefined) return undefined;
+    if (typeof note !== "string" || note.length > MAX_NOTE_LENGTH) return undefined;
+    const receipt = decodeReceipt(content);
+    if (receipt === undefined) return undefined;
+
+    const output = bytesToHex(receipt.publicKey);
+    const claim = toAddress.isOwn ? readReceipt(this.#account, content) : undefined;
+    const binding = { domain: identity.domain, user: envelope.author, to, toAddress: toAddress.code, output };
+    const { requestId } = fields;
+    return {
+      ...envelope,
+      kind: "payment",
+      to,
+      toAddress,
+      note,
+      requestId:
+        typeof requestId === "string" && /^\d{1,20}$/.test(requestId) ? BigInt(requestId) : undefined,
+      output,
+      tombstoneBlock: receipt.tombstoneBlock,
+      claimed:
+        claim && "amount" in claim ? { value: claim.amount.value, tokenId: claim.amount.tokenId } : undefined,
+      own: envelope.from.isOwn ? openOwn(this.#account, binding, fields.own) : undefined,
+    };
+  }
+
+  #readRequest(
+    { user }: ChatIdentity,
+    envelope: Envelope & Pick<RequestMessage, "isSigned" | "to">,
+    requester: PublicAddress,
+    fields: Fields,
+  ): RequestMessage | undefined {
+    const request = decodeRequest(fields.content);
+    if (request === undefined || request.value === 0n || request.paymentId === 0n) return undefined;
+    if (!addressesEqual(request.address, requester)) return undefined;
+    const expiresAt = fields.expiresAt ?? undefined;
+    if (expiresAt !== undefined && !isTime(expiresAt)) return undefined;
+    return {
+      ...envelope,
+      kind: "request",
+      toAddress: this.decodeAddress(fields.toAddress)?.party,
+      code: encodePrintable({ kind: "paymentRequest", request }),
+      name: nameRequest(request),
+      requestId: request.paymentId,
+      amount: { value: request.value, tokenId: request.tokenId },
+      note: request.memo,
+      expiresAt,
+      key: envelope.to === user ? deriveRequestKey(this.#account, request) : undefined,
+    };
+  }
+
+  /** Decodes an address's code. Returns undefined if the value is not one. */
+  decodeAddress(text: unknown): DecodedAddress | undefined {
+    if (typeof text !== "string") return undefined;
+    const known = this.#addresses.get(text);
+    if (known !== undefined) return known;
+    const content = decodeCode(text);
+    if (content?.kind !== "publicAddress") return undefined;
+    const { address } = content;
+    const code = encodePrintable({ kind: "publicAddress", address });
+    const hash = bytesToHex(shortAddressHash(address));
+    const party = {
+      code,
+      hash,
+      isOwn: code === this.#code,
+      isOwnAccount: isOwnAddress(this.#account, address),
+    };
+    this.#addresses.set(text, { address, party });
+    return { address, party };
+  }
+
+  #isProven(author: ChatIdentity, { address, party }: DecodedAddress, proof: unknown): boolean {
+    if (typeof proof !== "string") return false;
+    const statement = JSON.stringify([author.domain, author.user, party.code, proof]);
+    const isValid = this.#verdicts.get(statement) ?? verifyAddress(address, author, party.code, proof);
+    this.#verdicts.set(statement, isValid);
+    return isValid;
+  }
+}
+
+function parseFields(text: string): Fields | undefined {
+  if (text.length > MAX_MESSAGE_LENGTH) return undefined;
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === "object" && value !== null ? { ...value } : undefined;
+  } catch {
+    // The text is not JSON.
+    return undefined;
+  }
+}
+
+function isTime(value: unknown): value is number {
+  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+}
+
+function decodeCode(text: unknown): Printable | undefined {
+  try {
+    return typeof text === "string" ? readPrintable(text) : undefined;
+  } catch (error) {
+    if (error instanceof AccountError) return undefined;
+    throw error;
+  }
+}
+
+function decodeRequest(text: unknown): PaymentRequest | undefined {
+  const content = decodeCode(text);
+  return content?.kind === "paymentRequest" ? content.request : undefined;
+}
+
+function nameRequest({ address, paymentId }: PaymentRequest): string {
+  return `${bytesToHex(shortAddressHash(address))} ${paymentId}`;
+}
