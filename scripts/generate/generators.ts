@@ -36,7 +36,7 @@ export const GENERATORS: readonly Generator[] = [
   {
     name: "guides",
     script: "scripts/generate/write-guides.ts",
-    files: ["docs/sdk/chat.md", "docs/wallet-service/exchange.md"],
+    files: ["docs/wallet-service/exchange.md"],
   },
   {
     name: "deployment",

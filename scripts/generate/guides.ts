@@ -1,32 +1,19 @@
 /** Copies example files into the guides that show them in full. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-const CHAT_GUIDE = "docs/sdk/chat.md";
-const CHAT_SOURCES = "examples/expo-wallet/src/payments";
 const EXCHANGE_GUIDE = "docs/wallet-service/exchange.md";
 
 /** Returns each guide with the examples' current code, keyed by its path. Throws if a guide has no block for a file. */
 export function buildGuides(root: string): ReadonlyMap<string, string> {
   const read = (path: string) => readFileSync(join(root, path), "utf8");
-  let chat = read(CHAT_GUIDE);
-  for (const file of readdirSync(join(root, CHAT_SOURCES)).filter((name) => !name.startsWith(".")))
-    chat = replaceBlock(
-      CHAT_GUIDE,
-      chat,
-      `\`\`\`tsx\n// payments/${file}\n`,
-      read(`${CHAT_SOURCES}/${file}`),
-    );
   const exchange = replaceBlock(
     EXCHANGE_GUIDE,
     read(EXCHANGE_GUIDE),
     "```ts\n",
     read("examples/exchange/exchange.ts"),
   );
-  return new Map([
-    [CHAT_GUIDE, chat],
-    [EXCHANGE_GUIDE, exchange],
-  ]);
+  return new Map([[EXCHANGE_GUIDE, exchange]]);
 }
 
 /**
