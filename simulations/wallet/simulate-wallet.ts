@@ -91,7 +91,7 @@ async function play(cast: Cast, { closesTabAt, cancelsAfter }: RunOptions): Prom
   await runFinalPhase(cast);
 }
 
-async function produceBlocks(world: World): Promise<never> {
+export async function produceBlocks(world: World): Promise<never> {
   for (;;) {
     await world.clock.sleep(world.blockMs);
     world.closeBlock();

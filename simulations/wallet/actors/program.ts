@@ -144,7 +144,7 @@ function keysFor(world: World, { custody, usesFog }: Device) {
 }
 
 /** Returns store access with random delays, so that the store operations of two processes interleave. */
-function storeAccessFrom(world: World, process: MortalProcess): StoreAccess {
+export function storeAccessFrom(world: World, process: MortalProcess): StoreAccess {
   return async (operation) => {
     await process.step(async () => {
       if (world.faults.occurs("stall")) await world.sleepUpTo(6);

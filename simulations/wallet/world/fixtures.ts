@@ -3,7 +3,16 @@ import { Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { FuzzRandom } from "../../fuzz/random.ts";
 import { hintFor } from "./fog-hints.ts";
-import { ADVERSARY, type Holder, isOwn, MAIN, PARTNER, SAVINGS } from "./parties.ts";
+import {
+  ADVERSARY,
+  CHAT_ACCOUNTS,
+  CHAT_HOLDERS,
+  type Holder,
+  isOwn,
+  MAIN,
+  PARTNER,
+  SAVINGS,
+} from "./parties.ts";
 
 export const BLOCK_VERSION = blockVersion(4);
 const COIN_VALUE = 1_000_000n;
@@ -17,11 +26,12 @@ const stream = new FuzzRandom(0, 0);
 const random = (length: number) => stream.bytes(length);
 
 function coin(holder: Holder, tokenId: bigint, how: { isRepeated?: true; isHidden?: true } = {}): TxOut {
+  const usesFog = isOwn(holder) || CHAT_HOLDERS.includes(holder);
   return createTxOut({
     blockVersion: BLOCK_VERSION,
     amount: { value: COIN_VALUE, tokenId },
     recipient: holder.address,
-    eFogHint: isOwn(holder) && !how.isHidden ? hintFor(holder, random) : fakeFogHint(random),
+    eFogHint: usesFog && !how.isHidden ? hintFor(holder, random) : fakeFogHint(random),
     txPrivateKey: how.isRepeated && Scalar.random(() => REPEATED_ENTROPY.slice()),
     random,
   }).txOut;
@@ -40,3 +50,4 @@ export const NON_FOG_COINS = [coin(MAIN, 0n, { isHidden: true })];
 export const PARTNER_COINS = [coin(PARTNER, 0n, { isRepeated: true }), ...coins(2, PARTNER, 1n)];
 /** Funds that are deposited at the end of a run if the account cannot afford its remaining payments. */
 export const TOP_UP_COINS = [coin(MAIN, 0n), coin(MAIN, 1n)];
+export const CHAT_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(3, main, 0n));

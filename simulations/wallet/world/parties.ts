@@ -22,11 +22,8 @@ const keysFrom = (byte: number) => AccountKey.fromRootEntropy(new Uint8Array(32)
 
 /** The account under test. */
 export const ACCOUNT = keysFrom(1);
-export const FOG_ACCOUNT = ACCOUNT.withFog({
-  reportUrl: "fog://fog.test",
-  reportId: "",
-  authoritySpki: Uint8Array.of(1),
-});
+const FOG = { reportUrl: "fog://fog.test", reportId: "", authoritySpki: Uint8Array.of(1) };
+export const FOG_ACCOUNT = ACCOUNT.withFog(FOG);
 /** The counterparty of gifts and swaps. */
 export const PARTNER_KEYS = keysFrom(2);
 /**
@@ -64,10 +61,33 @@ export const VIEW_LOOKALIKE = lookalike("view-lookalike", ADVERSARY, ACCOUNT.vie
 /** Addresses that share one key with the account, but whose outputs the account cannot spend. */
 export const LOOKALIKES = [VIEW_LOOKALIKE, lookalike("spend-lookalike", MAIN, STRANGER_KEYS.viewPrivateKey)];
 
+/** An account of a user in the chat simulation. */
+export interface ChatAccount {
+  readonly user: string;
+  readonly name: string;
+  readonly keys: AccountKey;
+  readonly fogKeys: AccountKey;
+  readonly main: Holder;
+  readonly change: Holder;
+}
+
+export const CHAT_USERS = ["alice", "bob", "carol"];
+/** Each user has a first account, and a second one that can replace it. */
+export const CHAT_ACCOUNTS: readonly ChatAccount[] = [1, 2].flatMap((generation) =>
+  CHAT_USERS.map((user, i) => {
+    const name = `${user}#${generation}`;
+    const keys = keysFrom(10 * generation + i);
+    const change = holder(`${name}-change`, keys, CHANGE_SUBADDRESS);
+    return { user, name, keys, fogKeys: keys.withFog(FOG), main: holder(name, keys, 0n), change };
+  }),
+);
+export const CHAT_HOLDERS = CHAT_ACCOUNTS.flatMap(({ main, change }) => [main, change]);
+
 export const HOLDERS: readonly Holder[] = [
   ...[MAIN, SAVINGS, UNTRACKED, CHANGE, GIFT, ADVERSARY, ...PAYEES, ...LOOKALIKES, PARTNER, BURN],
   holder("partner-change", PARTNER_KEYS, CHANGE_SUBADDRESS),
   holder("partner-gift", PARTNER_KEYS, GIFT_CODE_SUBADDRESS),
+  ...CHAT_HOLDERS,
 ];
 
 export function isOwn(candidate: Holder | undefined): boolean {

@@ -1,0 +1,91 @@
+import type { Mutation } from "../../mutations/apply-mutation.ts";
+import type { Property } from "./oracle/record.ts";
+
+const PAGE = "packages/wallet/client/src/chat";
+const WALLET = "packages/wallet/sdk/src/chat";
+
+function plant(
+  name: string,
+  violates: Property,
+  file: string,
+  find: string,
+  replace: string,
+): Mutation<Property> {
+  return { name, violates, edits: [{ file, find, replace }] };
+}
+
+const STILL_OPEN = 'if (isRunning || (outcome === "unknown" && reason !== "otherTerms"))';
+
+/** Planted bugs, each of which the oracle must find. */
+export const CHAT_MUTATIONS: readonly Mutation<Property>[] = [
+  plant(
+    "announced-before-landing",
+    "announcedEarly",
+    `${WALLET}/drafts.ts`,
+    STILL_OPEN,
+    `const [early] = record ? receiptsOf(record, record.terms) : [];
+    if (early) {
+      const payment = { receipt: early.text, output: "", blockIndex: 0n };
+      return { outcome, finish: { text: this.#format.writePayment(identity, draft, payment, this.#context.random) } };
+    }
+    ${STILL_OPEN}`,
+  ),
+  plant(
+    "pending-draft-removed",
+    "unannounced",
+    `${WALLET}/drafts.ts`,
+    STILL_OPEN,
+    `if (!isRunning && outcome === "unknown") return { outcome, finish: { text: undefined } }; ${STILL_OPEN}`,
+  ),
+  plant(
+    "pending-shown-as-failed",
+    "falseFailed",
+    `${WALLET}/drafts.ts`,
+    STILL_OPEN,
+    `if (!isRunning && outcome === "unknown") return { outcome: "unpaid" }; ${STILL_OPEN}`,
+  ),
+  plant(
+    "failed-send-forgotten",
+    "unannounced",
+    `${PAGE}/outbox.ts`,
+    "await send(draft.conversation, finish.text);",
+    "await send(draft.conversation, finish.text).catch(() => {});",
+  ),
+  plant(
+    "proof-unchecked",
+    "forgeryAccepted",
+    `${WALLET}/proof.ts`,
+    "PROOF.test(proof) &&",
+    "PROOF.test(proof) ||",
+  ),
+  plant("proof-without-user", "wrongBooks", `${WALLET}/proof.ts`, "[domain, user, code]", "[domain, code]"),
+  plant(
+    "sender-unchecked",
+    "falsePaid",
+    `${PAGE}/rules.ts`,
+    "(await ledger.isPaidBy(output, from, observer))",
+    "true",
+  ),
+  plant("first-loaded-copy-wins", "unequalBubbles", `${PAGE}/bubbles.ts`, ".sort(compareCopies)", ""),
+  plant(
+    "request-key-per-review",
+    "paidTwice",
+    `${WALLET}/message-format.ts`,
+    "deriveRequestKey(this.#account, request)",
+    "String(Math.random())",
+  ),
+  plant(
+    "oldest-address-paid",
+    "unconfirmed",
+    `${PAGE}/message-index.ts`,
+    "compare(a.time, b.time)",
+    "compare(b.time, a.time)",
+  ),
+  plant(
+    "message-starts-sync",
+    "unequalTraffic",
+    `${PAGE}/open-chat.ts`,
+    "const results = await wallet.chats.readMessages(identity, batch);",
+    "wallet.sync().catch(() => {}); const results = await wallet.chats.readMessages(identity, batch);",
+  ),
+];
