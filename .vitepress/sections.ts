@@ -44,6 +44,7 @@ export const SECTIONS: readonly Section[] = [
         entries: [
           "docs/sdk/chat.md",
           "docs/sdk/bot.md",
+          "docs/sdk/migrate-chat.md",
           "docs/sdk/receive.md",
           "docs/sdk/send.md",
           "docs/sdk/history.md",
@@ -82,6 +83,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/amounts.md",
           "docs/reference/wallets.md",
           "docs/reference/history.md",
+          "docs/reference/chat.md",
           "docs/reference/messages.md",
           "docs/reference/networks.md",
           "docs/reference/react-native.md",

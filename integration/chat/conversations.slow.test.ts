@@ -123,6 +123,19 @@ test("a member cannot claim another's address, payment or receipt", async () => 
   });
 });
 
+test("a proof outranks a server that vouches for the same address, and a request counts a payment once", async () => {
+  const [bot, zoe] = [await messenger.join("bot"), await messenger.join("zoe")];
+  // The request repeats the payer's address without a proof.
+  const requestId = await (await bot.read()).request({ to: "zoe", amount: "2 MOB" });
+  const { content } = messenger.list("request")[0]!.fields;
+  await (await zoe.wallet.pay({ to: String(content), amount: "1 MOB" })).confirmed();
+  const text = edit(messenger.messages[1]!, { proof: undefined });
+  const claim = { id: "profile", author: "eve", text, address: String(zoe.wallet.address) };
+  const room = await bot.read([claim, ...messenger.messages]);
+  expect(room.received).toMatchObject([{ from: "zoe", amount: mob(1n), requestId }]);
+  expect(room.bubbles).toMatchObject([{ status: "closed", reason: "partlyPaid" }]);
+});
+
 test("a memo that only names a member's address is not that member's payment", async () => {
   const [alice, bob] = [await messenger.join("alice"), await messenger.join("bob")];
   await alice.pay("bob", "2 MOB");

@@ -56,6 +56,11 @@ export const BENCHMARKS: Catalog = {
       summary: "wallet operations with 1,000 and 100,000 past payments",
       tiers: { all: { runs: [""] } },
     },
+    conversations: {
+      entry: "bench/wallet-history/conversations.ts",
+      summary: "a chat with 10,000 messages, and one with 10,000 conversations",
+      tiers: { all: { runs: [""] } },
+    },
     "wallet-service": {
       entry: "bench/wallet-service/main.ts",
       summary: "the wallet service with a million payments, and with 10,000 accounts",

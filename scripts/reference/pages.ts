@@ -19,6 +19,7 @@ const TASK_PAGES = [
   { path: "tasks/history.md", title: "Read the history", guide: "sdk/history.md" },
   { path: "tasks/handle-errors.md", title: "Handle errors", guide: "sdk/send.md" },
   { path: "tasks/gifts.md", title: "Send gifts and swap tokens", guide: "sdk/gifts.md" },
+  { path: "tasks/chat.md", title: "Pay in conversations", guide: "sdk/chat.md" },
   { path: "tasks/stores.md", title: "Store a wallet", guide: "reference/wallets.md" },
   { path: "tasks/networks.md", title: "Connect to a network", guide: "reference/networks.md" },
   { path: "tasks/recover.md", title: "Recover funds", guide: "sdk/recover.md" },

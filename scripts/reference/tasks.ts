@@ -31,6 +31,7 @@ const EXPORT_RULES: Rules = [
   ["tasks/amounts.md", /Amount|^Token$/],
   ["tasks/history.md", /History|Activity|Counterparty/i],
   ["tasks/gifts.md", /Gift|Swap|Offer|Claim|Reserve|[tT]ransfer/],
+  ["tasks/chat.md", /^(openChat|Chat|Conversation|Bubble)$/],
   ["tasks/stores.md", /Store(?!Access|Name|dRecord)|Password/],
   ["tasks/networks.md", /Network|^(main|test)net|^connect|Credentials|Transport|Enclave|^ServiceName/i],
   ["tasks/recover.md", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],
@@ -80,9 +81,9 @@ export const EVERYDAY_CALLS = `
   wallet.paymentRequest wallet.addressAt snapshot.paidRequests requestTestFunds
   wallet.pay wallet.quote wallet.maxSpendable wallet.sweep wallet.prepare wallet.submit createIdempotencyKey
   payment.confirmed wallet.findPayment wallet.payments wallet.cancel wallet.history
-  parseAmount formatAmount describeError readOutcome gifts.create gifts.claim
+  parseAmount formatAmount describeError readOutcome gifts.create gifts.claim openChat
   localNetwork fileStore indexedDbStore memoryStore readPrintable
-  useWallet useBalance useHistory usePayment
+  useWallet useBalance useHistory usePayment useConversation
   createServiceClient service.follow accounts.create accounts.get addresses.assign invoices.create invoices.get
   deposits.list withdrawals.settle withdrawals.create statements.get webhooks.create verifyWebhook`
   .trim()

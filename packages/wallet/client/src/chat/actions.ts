@@ -95,15 +95,7 @@ export function createActions(
       if (expiresAt !== undefined && !(Number.isSafeInteger(expiresAt) && expiresAt > Date.now()))
         throw invalid("expected `expiresAt` to be a future time, as a Date or in Unix milliseconds");
       const { id, code } = await wallet.paymentRequest({ amount, note });
-      const fields = {
-        kind: "request",
-        time: chat.readTime(),
-        to,
-        toAddress,
-        content: code,
-        expiresAt,
-      } as const;
-      await write(fields);
+      await write({ kind: "request", time: chat.readTime(), to, toAddress, content: code, expiresAt });
       return id;
     },
 

@@ -16,6 +16,12 @@ export interface Entry {
   readonly message: ReadMessage;
 }
 
+/** An address that a member has had. */
+export interface Claim {
+  readonly party: Party;
+  readonly isSigned: boolean;
+}
+
 /** The number of messages in one call to the wallet, which does nothing else during that call. */
 const BATCH_SIZE = 200;
 
@@ -58,8 +64,8 @@ export class MessageIndex {
   readonly #entries = new Map<string, readonly Entry[]>();
   readonly #lists = new TopicLists<Entry>();
   readonly #topics = new Topics();
-  /** Each member's proven addresses by hash, with the number of messages that show them. */
-  readonly #addresses = new Map<string, Map<string, { readonly party: Party; count: number }>>();
+  /** Each member's addresses, with the number of messages that show them with and without a proof. */
+  readonly #addresses = new Map<string, Map<string, Claim & { count: number }>>();
 
   /** @param onBubble Called with a bubble's id whenever it gains or loses a message. */
   constructor(user: string, onBubble: (id: string) => void) {
@@ -109,19 +115,19 @@ export class MessageIndex {
     if (message.kind === "unreadable") return;
 
     const step = change === "add" ? 1 : -1;
-    this.#countAddress(message.author, message.from, step);
+    this.#countAddress(message.author, { party: message.from, isSigned: message.isSigned }, step);
     // The user's own messages remember a member's address, which a profile forgets when it is replaced.
     if (message.author === this.#user && "to" in message && message.toAddress !== undefined)
-      this.#countAddress(message.to, message.toAddress, step);
+      this.#countAddress(message.to, { party: message.toAddress, isSigned: false }, step);
   }
 
-  #countAddress(member: string, party: Party, step: number): void {
-    const addresses =
-      this.#addresses.get(member) ?? new Map<string, { readonly party: Party; count: number }>();
-    const known = addresses.get(party.hash) ?? { party, count: 0 };
+  #countAddress(member: string, claim: Claim, step: number): void {
+    const addresses = this.#addresses.get(member) ?? new Map<string, Claim & { count: number }>();
+    const id = `${claim.party.hash} ${claim.isSigned}`;
+    const known = addresses.get(id) ?? { ...claim, count: 0 };
     known.count += step;
-    if (known.count > 0) addresses.set(party.hash, known);
-    else addresses.delete(party.hash);
+    if (known.count > 0) addresses.set(id, known);
+    else addresses.delete(id);
     if (addresses.size > 0) this.#addresses.set(member, addresses);
     else this.#addresses.delete(member);
     if (known.count !== (step > 0 ? 1 : 0)) return;
@@ -133,16 +139,16 @@ export class MessageIndex {
     return this.#lists.list(bubble, observer);
   }
 
-  /** Returns the members who have a proven address, in a fixed order. */
+  /** Returns the members who have an address, in a fixed order. */
   listMembers(observer: Observer): readonly string[] {
     this.#topics.observe("members", observer);
     return [...this.#addresses.keys()].sort(compare);
   }
 
-  /** Returns every address that a member has had in this conversation. */
-  listAddresses(member: string, observer: Observer): readonly Party[] {
+  /** Returns every address that a member has had in this conversation. One may appear both with and without a proof. */
+  listAddresses(member: string, observer: Observer): readonly Claim[] {
     this.#topics.observe(name("addresses", member), observer);
-    return [...(this.#addresses.get(member)?.values() ?? [])].map(({ party }) => party);
+    return [...(this.#addresses.get(member)?.values() ?? [])];
   }
 
   /** Returns a member's latest address message, which decides where to pay. */

@@ -1,5 +1,5 @@
 /** Decides what a message shows. Each result depends only on the set of messages, the synced ledger and this store's drafts. */
-import type { Draft, PaymentMessage, RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
+import type { Draft, LedgerEntry, PaymentMessage, RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { LedgerView } from "./ledger-view.ts";
 import type { MessageIndex } from "./message-index.ts";
@@ -12,13 +12,19 @@ export interface Facts {
   readonly ledger: LedgerView;
 }
 
-export type Verdict = Pick<Bubble, "status"> & Partial<Pick<Bubble, "amount" | "time" | "reason">>;
+export type Verdict = Pick<Bubble, "status"> &
+  Partial<Pick<Bubble, "amount" | "time" | "reason" | "requestId">>;
 
 /** What a payment is for: a member's address, or a request. */
 export type Purpose = Pick<Draft, "to" | "toAddress" | "request">;
 
 function isEqual(a: Amount, b: Amount | undefined): boolean {
   return a.value === b?.value && a.tokenId === b.tokenId;
+}
+
+/** The ledger's facts replace the message's claims. */
+function describePaid({ amount, time, requestId }: LedgerEntry): Verdict {
+  return { status: "paid", amount, time, requestId };
 }
 
 export async function judgePayment(
@@ -31,7 +37,7 @@ export async function judgePayment(
     const sent = ledger
       .listSent(toAddress, "block", own.blockIndex, observer)
       .find(({ amount }) => isEqual(amount, own.amount));
-    if (sent !== undefined) return { status: "paid", amount: sent.amount, time: sent.time };
+    if (sent !== undefined) return describePaid(sent);
     return { status: ledger.hasBlocks(own.blockIndex + 1n, observer) ? "unverified" : "pending" };
   }
 
@@ -44,7 +50,7 @@ export async function judgePayment(
   }
   const isAuthentic = isEqual(output.amount, claimed) && (await ledger.isPaidBy(output, from, observer));
   if (isAuthentic === undefined) return { status: "pending" };
-  return isAuthentic ? { status: "paid", amount: output.amount, time: output.time } : { status: "invalid" };
+  return isAuthentic ? describePaid(output) : { status: "invalid" };
 }
 
 /** @param isSending Whether this store has a payment for the request that can still land. */
@@ -90,8 +96,9 @@ async function listRequestPayments(
   { to, requestId }: RequestMessage,
   observer: Observer,
 ) {
-  const payers = messages.listAddresses(to, observer);
-  return (await Promise.all(payers.map((payer) => ledger.listPaidBy(payer, observer, requestId)))).flat();
+  const claims = messages.listAddresses(to, observer);
+  const lists = await Promise.all(claims.map(({ party }) => ledger.listPaidBy(party, observer, requestId)));
+  return [...new Set(lists.flat())];
 }
 
 /** Returns why a request must no longer be paid. Each reason comes from a message that is newer than the request, or from a copy. */
@@ -136,17 +143,20 @@ export function findObstacle(
   return findRequestEnd(facts, to, user, request.name, observer);
 }
 
-/** Returns the members' payments. If two members have proven the same address, the first of them in sorted order paid. */
+/** Returns the members' payments. If several members claim one address, a proof wins, and then the first id in sorted order. */
 export async function listReceived(
   { user, messages, ledger }: Facts,
   observer: Observer,
 ): Promise<Conversation["received"]> {
   const received = new Map<string, Conversation["received"][number]>();
-  for (const from of messages.listMembers(observer).filter((member) => member !== user)) {
-    for (const address of messages.listAddresses(from, observer)) {
-      for (const { id, amount, blockIndex, time, requestId } of await ledger.listPaidBy(address, observer))
-        if (!received.has(id)) received.set(id, { id, from, amount, blockIndex, time, requestId });
-    }
+  const claims = messages
+    .listMembers(observer)
+    .filter((member) => member !== user)
+    .flatMap((from) => messages.listAddresses(from, observer).map((claim) => ({ ...claim, from })))
+    .sort((a, b) => Number(b.isSigned) - Number(a.isSigned));
+  for (const { party, from } of claims) {
+    for (const { id, amount, blockIndex, time, requestId } of await ledger.listPaidBy(party, observer))
+      if (!received.has(id)) received.set(id, { id, from, amount, blockIndex, time, requestId });
   }
   return [...received.values()].sort((a, b) => compare(a.blockIndex, b.blockIndex) || compare(a.id, b.id));
 }

@@ -9,7 +9,7 @@ export interface ChatMessage {
   readonly author: string;
   /** The string, unchanged. It is untrusted input. */
   readonly text: string;
-  /** The author's address, if the app's server vouches for it. It is needed only for unsigned messages from native apps. */
+  /** The author's address, if the app's server has verified that the author owns it. It is needed only for unsigned messages from native apps. */
   readonly address?: string | undefined;
 }
 

@@ -5,6 +5,7 @@ import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { mainnet, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { openChat } from "../chat/open-chat.ts";
 import * as hooks from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
 
@@ -55,7 +56,12 @@ async function recordRequests(isPaid: boolean) {
   const built = await contact.transaction(incoming.id);
   if (receipt === undefined || built === undefined || !("tx" in built))
     throw new Error("expected a signed payment");
+  const messages: { id: string; author: string; text: string }[] = [];
+  const send = (_id: string, text: string) => messages.push({ id: "1", author: "alice", text });
   using _schedule = stopSchedule();
+  const chat = openChat(wallet, { domain: "example.org", user: "alice", send });
+  onTestFinished(() => chat.close());
+  await (await chat.read("room", [])).request({ to: "bob", amount: "1 MOB" });
   ledger.fate = "forgotten";
   await wallet.pay({ to: stranger, amount: "4 MOB" }, { idempotencyKey: "pending" });
 
@@ -66,6 +72,7 @@ async function recordRequests(isPaid: boolean) {
     useReceipt: hooks.useReceipt(wallet, { receipt: receipt.text, from, messageId: "1" }),
     useRequest: hooks.useRequest(wallet, { request: request.code, to: from }),
     usePayment: hooks.usePayment(wallet, { idempotencyKey: "pending" }),
+    useConversation: hooks.useConversation(chat, "room", messages),
     bill: hooks.useRequest(wallet, { request: bill.code, from }),
     waiting: hooks.usePayment(wallet, { idempotencyKey: "waiting" }),
   }));
@@ -75,6 +82,7 @@ async function recordRequests(isPaid: boolean) {
     useReceipt: { status: "pending" },
     useRequest: { status: "open" },
     usePayment: { status: "pending" },
+    useConversation: { bubbles: [{ status: "open" }] },
     bill: { status: "open" },
   });
   // This review waits for the pending payment's change, and the incoming payment would also cover it.

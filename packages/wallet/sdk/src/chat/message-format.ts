@@ -112,13 +112,16 @@ export class MessageFormat {
 
     const sender = this.decodeAddress(fields.fromAddress);
     if (sender === undefined) return invalid;
-    const isSigned = this.#isProven({ domain: identity.domain, user: author }, sender, fields.proof);
-    if (!isSigned && this.decodeAddress(input.address)?.party.code !== sender.party.code) return invalid;
+    const isSigned = fields.proof !== undefined;
+    const isAuthentic = isSigned
+      ? this.#isProven({ domain: identity.domain, user: author }, sender, fields.proof)
+      : this.decodeAddress(input.address)?.party.code === sender.party.code;
+    if (!isAuthentic) return invalid;
     // An address without a time comes from the server's profile, which is always current.
     const time = fields.time ?? (isSigned ? undefined : fields.kind === "address" ? MAX_TIME : 0);
     if (!isTime(time)) return invalid;
 
-    const envelope = { author, from: sender.party, time };
+    const envelope = { author, from: sender.party, isSigned, time };
     if (fields.kind === "address") return { ...envelope, kind: "address" };
     if (fields.kind === "decline" || fields.kind === "withdraw") {
       const request = decodeRequest(fields.content);
@@ -129,7 +132,7 @@ export class MessageFormat {
     const message =
       fields.kind === "payment"
         ? this.#readPayment(identity, envelope, to, fields)
-        : this.#readRequest(identity, { ...envelope, isSigned, to }, sender.address, fields);
+        : this.#readRequest(identity, { ...envelope, to }, sender.address, fields);
     return message ?? invalid;
   }
 
@@ -169,7 +172,7 @@ export class MessageFormat {
 
   #readRequest(
     { user }: ChatIdentity,
-    envelope: Envelope & Pick<RequestMessage, "isSigned" | "to">,
+    envelope: Envelope & Pick<RequestMessage, "to">,
     requester: PublicAddress,
     fields: Fields,
   ): RequestMessage | undefined {
@@ -200,6 +203,9 @@ export class MessageFormat {
     const content = decodeCode(text);
     if (content?.kind !== "publicAddress") return undefined;
     const { address } = content;
+    // The identity, whose encoding is zero, has a private key that everyone knows.
+    if ([address.viewPublicKey, address.spendPublicKey].some((key) => key.every((byte) => byte === 0)))
+      return undefined;
     const code = encodePrintable({ kind: "publicAddress", address });
     const hash = bytesToHex(shortAddressHash(address));
     const party = {

@@ -31,6 +31,8 @@ interface Authenticated {
   readonly author: string;
   /** The author's proven or vouched address. */
   readonly from: Party;
+  /** Whether the message has a proof of `from`. */
+  readonly isSigned: boolean;
   /** The author's claim, in Unix milliseconds. */
   readonly time: number;
 }
@@ -68,7 +70,6 @@ export interface RequestTerms {
 
 export interface RequestMessage extends Authenticated, RequestTerms {
   readonly kind: "request";
-  readonly isSigned: boolean;
   readonly to: string;
   readonly toAddress: Party | undefined;
   readonly requestId: bigint;
