@@ -43,10 +43,10 @@ export class Messenger {
   /** Lets a message's author post a changed copy, either as a new message or as a new version of the old one. */
   edit(): void {
     const { random } = this.#world;
-    const { room, message } = random.pick(this.#posts);
+    const { room, message } = this.#pickPost();
     const fields = parseFields(message.text);
     if (fields === undefined) return;
-    const other = parseFields(random.pick(this.#posts).message.text);
+    const other = parseFields(this.#pickPost().message.text);
     const changes = [
       { note: "edited" },
       { time: Number(fields.time) + random.below(20_000) - 10_000 },
@@ -71,7 +71,7 @@ export class Messenger {
   /** Lets any member post a message again in any room, either unchanged or with the member's own address and proof. */
   forward(): void {
     const { random } = this.#world;
-    const { message } = random.pick(this.#posts);
+    const { message } = this.#pickPost();
     const [room, members] = random.pick([...ROOMS]);
     const author = random.pick(members);
     const original = this.#record.originals.findLast(({ account }) => account.user === author);
@@ -81,6 +81,13 @@ export class Messenger {
       : JSON.stringify({ ...parseFields(message.text), fromAddress, proof });
     this.#record.counts.forwarded++;
     this.#post(room, author, text, `forwards ${message.id} as`);
+  }
+
+  /** Prefers payments and requests, which address messages would otherwise outnumber. */
+  #pickPost() {
+    const { random } = this.#world;
+    const others = this.#posts.filter(({ message }) => parseFields(message.text)?.kind !== "address");
+    return random.pick(others.length === 0 || random.once(4) ? this.#posts : others);
   }
 
   #post(room: string, author: string, text: string, verb: string, id = `m${this.#posts.length + 1}`): void {

@@ -20,6 +20,6 @@ export function planChat(seed: number): Plan {
     features: new Set(FEATURE_ODDS.filter(([, odds]) => random.once(odds)).map(([feature]) => feature)),
     faults: FAULTS.filter(() => random.once(faultOdds)),
     funds: CHAT_COINS,
-    tombstoneDistance: BigInt(4 + random.below(20)),
+    tombstoneDistance: BigInt(6 + random.below(25)),
   };
 }

@@ -4,7 +4,7 @@ import { Device } from "./device.ts";
 import { listRooms, ROOMS } from "./messenger.ts";
 import type { Review, Stage, Tab } from "./tab.ts";
 
-const ACTION_COUNT = 30;
+const ACTION_COUNT = 45;
 
 interface Order {
   readonly to: string;
@@ -47,8 +47,8 @@ export class Users {
       [4, (device) => this.#start(device, "request", (tab, room) => this.#request(tab, room))],
       [7, () => this.#pressAnyButton()],
       [2, (device) => this.#payThroughSlowNode(device)],
-      [2, () => messenger.edit()],
-      [2, () => messenger.forward()],
+      [3, () => messenger.edit()],
+      [3, () => messenger.forward()],
       [1, (device) => this.#loseStore(device)],
       [1, (device) => this.#replaceWallet(device)],
     ];
@@ -160,7 +160,7 @@ export class Users {
       );
     this.#start(device, "an unsent payment", async (tab) => {
       await tab.pause(35);
-      if (random.once(2)) device.holdBlocks = 0;
+      if (!random.once(4)) device.holdBlocks = 0;
       await this.#press(tab, ({ messageId }) => messageId === undefined);
     });
   }

@@ -26,6 +26,21 @@ export function* checkBooks(facts: Facts, view: View): Iterable<Violation> {
   }
 }
 
+/** Checks that exactly the members with a proven address message can be paid. */
+export function* checkPayees(
+  facts: Facts,
+  { by, account, messages, conversation }: View,
+): Iterable<Violation> {
+  const authors = facts
+    .listStatements(messages)
+    .filter(({ kind, author }) => kind === "address" && author !== account.user)
+    .map(({ author }) => author);
+  const expected = [...new Set(authors)].sort().join(", ");
+  const actual = conversation.payees.toSorted().join(", ");
+  if (actual !== expected)
+    yield { property: "wrongPayees", message: `${by} can pay [${actual}]; expected [${expected}]` };
+}
+
 /** Checks the claims that a bubble must not make at any time. */
 export function* checkBubbles(facts: Facts, view: View): Iterable<Violation> {
   const statements = facts.listStatements(view.messages);

@@ -1,5 +1,5 @@
 import { checkTransfers } from "./check-transfers.ts";
-import { checkBooks, checkBubbles, checkEqualViews, checkFinalView } from "./check-views.ts";
+import { checkBooks, checkBubbles, checkEqualViews, checkFinalView, checkPayees } from "./check-views.ts";
 import type { Facts } from "./read-facts.ts";
 import type { ChatRecord, Violation } from "./record.ts";
 
@@ -9,7 +9,11 @@ export function findViolations(facts: Facts): Violation[] {
   const violations = [
     ...record.violations,
     ...checkTransfers(facts),
-    ...record.views.flatMap((view) => [...checkBooks(facts, view), ...checkBubbles(facts, view)]),
+    ...record.views.flatMap((view) => [
+      ...checkBooks(facts, view),
+      ...checkPayees(facts, view),
+      ...checkBubbles(facts, view),
+    ]),
     ...record.comparisons.flat().flatMap((view) => [...checkFinalView(facts, view)]),
     ...record.comparisons.flatMap((views) => [...checkEqualViews(views)]),
     ...checkTraffic(record),

@@ -5,6 +5,7 @@ import type { ChatAccount } from "../../world/parties.ts";
 export type Property =
   /** `received` lacks a member's payment, or lists one wrongly. */
   | "wrongBooks"
+  | "wrongPayees"
   | "paidTwice"
   /** A payment landed that no user confirmed, or that the loaded messages forbade. */
   | "unconfirmed"
