@@ -22,7 +22,14 @@ export const SIMULATIONS: Catalog = {
       entry: "simulations/wallet-test.ts",
       summary: "the SDK's wallets, with faults and adversaries",
       tiers: {
-        nightly: { minutes: 1, runs: ["--from SEED --seeds 300", "--real-proofs --from SEED --seeds 10"] },
+        nightly: {
+          minutes: 2,
+          runs: [
+            "--from SEED --seeds 300",
+            "--real-proofs --from SEED --seeds 10",
+            "--chat --from SEED --seeds 40",
+          ],
+        },
         weekly: {
           minutes: 180,
           runs: [
@@ -30,6 +37,8 @@ export const SIMULATIONS: Catalog = {
             "--mutations",
             "--real-proofs --from SEED --seeds 100",
             "--real-proofs --mutations",
+            "--chat --from SEED --seeds 1000",
+            "--chat --mutations",
           ],
         },
       },

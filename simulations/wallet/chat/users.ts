@@ -45,7 +45,8 @@ export class Users {
       ],
       [3, (device) => this.#start(device, "pay with a key", (tab, room) => this.#payWithKey(tab, room))],
       [4, (device) => this.#start(device, "request", (tab, room) => this.#request(tab, room))],
-      [7, () => this.#pressAnyButton()],
+      [6, () => this.#pressAnyButton()],
+      [2, ({ user }) => this.#payRequestOnBothDevices(user)],
       [2, (device) => this.#payThroughSlowNode(device)],
       [3, () => messenger.edit()],
       [3, () => messenger.forward()],
@@ -122,6 +123,19 @@ export class Users {
     const devices = this.devices.filter((device) => device.user === user);
     for (const device of random.once(3) ? devices : [random.pick(devices)])
       this.#start(device, "a button", (tab) => this.#press(tab, () => true));
+  }
+
+  #payRequestOnBothDevices(user: string): void {
+    for (const device of this.devices.filter((candidate) => candidate.user === user)) {
+      this.#start(device, "pay a request", async (tab) => {
+        await tab.sync();
+        for (const room of listRooms(user)) {
+          const { bubbles } = (await tab.read(room)).conversation;
+          const review = bubbles.find(({ actions }) => actions.decline !== undefined)?.actions.review;
+          if (review !== undefined) return this.#decide(tab, room, await review());
+        }
+      });
+    }
   }
 
   async #press(tab: Tab, accepts: (bubble: Bubble) => boolean): Promise<void> {
