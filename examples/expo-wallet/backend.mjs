@@ -11,13 +11,13 @@ import { authToken } from "mobilecoin-ts/wire";
 const { HOST = "127.0.0.1", PORT = "3102", DEVNET_URL = `http://${HOST}:3101` } = process.env;
 const fogSecret = Buffer.from(process.env.FOG_TOKEN_SECRET ?? "11".repeat(32), "hex");
 const networkKey = Buffer.from("22".repeat(32), "hex");
-const MAX_BODY_BYTES = 16_384;
-const KINDS = ["text", "payment", "request", "decline", "withdraw"];
+const MAX_BODY_BYTES = 65_536;
+const KINDS = ["text", "mobilecoin"];
 
-/** @type {Map<string, { name: string, fogUsername: string, address?: string, addresses: string[], messages: Map<string, object> }>} */
+/** @type {Map<string, { name: string, fogUsername: string, profile: string[], addresses: string[], messages: Map<string, object> }>} */
 const users = new Map();
-/** The owner of each address that was ever used, by its spend key. */
-const claims = new Map();
+/** The spend key of each address that a profile has ever listed. */
+const listedKeys = new Set();
 /** Changes whenever a profile does, and with each restart. */
 let profilesVersion = crypto.randomUUID();
 
@@ -32,63 +32,30 @@ function signDescription(network, asOf, expires) {
   return signNetwork({ ...network, asOf }, { privateKeys: [networkKey], expires });
 }
 
-/** Returns an address's spend key and its claim, if it has one. Throws if the address belongs to another user. */
-function findClaim(user, address) {
-  const code = readPrintable(address);
-  if (code.kind !== "publicAddress") throw httpError(400, "Expected an address.");
-  const spendKey = Buffer.from(code.address.spendPublicKey).toString("hex");
-  const claim = claims.get(spendKey);
-  if (claim && claim.user !== user) throw httpError(403, "This wallet belongs to another name.");
-  return { spendKey, claim };
-}
-
 /**
- * Assigns an address to one user permanently, and returns its stored form. Otherwise, a user could claim another's address
- * and forward their receipts.
+ * Adds an address message to a profile. Contacts check its proof themselves. The plain address only names entries in their
+ * activity, so it is listed for its first user alone: otherwise, a user could put their name on another's payments.
  */
-function claimAddress(user, address) {
-  const { spendKey, claim } = findClaim(user, address);
-  if (claim) return claim.address;
-  claims.set(spendKey, { user, address });
-  user.addresses.push(address);
-  profilesVersion = crypto.randomUUID();
-  return address;
-}
-
-/** Sets the current address. Replacing one takes an explicit request, so that an old device cannot undo a replacement. */
-function publishAddress(user, address, { replaces }) {
-  const { claim } = findClaim(user, address);
-  if (claim && claim.address === user.address) return;
-  if (user.address !== undefined && !replaces) throw httpError(409, "This name uses another wallet.");
-  user.address = claimAddress(user, address);
+function publishProfile(user, { text, address }) {
+  const code = readPrintable(address);
+  if (typeof text !== "string" || code.kind !== "publicAddress")
+    throw httpError(400, "Expected an address message and an address.");
+  const spendKey = Buffer.from(code.address.spendPublicKey).toString("hex");
+  if (!listedKeys.has(spendKey)) user.addresses.push(address);
+  listedKeys.add(spendKey);
+  user.profile.push(text);
   profilesVersion = crypto.randomUUID();
 }
 
 /** Stores a message once. The id includes the author, and a repeated id changes nothing, so clients can retry. */
-function relay(user, body) {
-  const { nonce, to, kind, content, expiresAt } = body;
-  if (![nonce, to, content, body.toAddress ?? ""].every((field) => typeof field === "string"))
-    throw httpError(400, "Expected strings in nonce, to, content and toAddress.");
+function relay(user, { nonce, to, kind, content }) {
+  if (![nonce, to, content].every((field) => typeof field === "string"))
+    throw httpError(400, "Expected strings in nonce, to and content.");
   if (!KINDS.includes(kind)) throw httpError(400, "Unknown message kind.");
-  if (expiresAt !== undefined && !Number.isSafeInteger(expiresAt))
-    throw httpError(400, "Expected expiresAt in Unix milliseconds.");
   const id = `${user.name}/${nonce}`;
   if (user.messages.has(id)) return;
   const recipient = findUser(to);
-  // A message can wait in an outbox while either wallet is replaced, so its author states the addresses.
-  const fromAddress = body.fromAddress === undefined ? user.address : claimAddress(user, body.fromAddress);
-  const toAddress = body.toAddress ?? recipient.address;
-  const message = {
-    id,
-    from: user.name,
-    to,
-    fromAddress,
-    toAddress,
-    kind,
-    content,
-    expiresAt,
-    time: Date.now(),
-  };
+  const message = { id, from: user.name, to, kind, content, time: Date.now() };
   for (const { messages } of [user, recipient]) messages.set(id, message);
 }
 
@@ -96,10 +63,9 @@ function relay(user, body) {
 function readInbox(user, knownVersion) {
   const version = `${profilesVersion}.${user.messages.size}`;
   if (version === knownVersion) return undefined;
-  const contacts = [...users.values()]
-    .filter((other) => other !== user)
-    .map(({ name, address, addresses }) => ({ name, address, addresses }));
-  return { version, contacts, messages: [...user.messages.values()] };
+  const describe = ({ name, profile, addresses }) => ({ name, profile, addresses });
+  const contacts = [...users.values()].filter((other) => other !== user).map(describe);
+  return { version, me: describe(user), contacts, messages: [...user.messages.values()] };
 }
 
 /** Returns the user with a name, and registers the name if it is new. */
@@ -108,7 +74,13 @@ function findUser(name) {
     throw httpError(400, "Enter a name of up to 40 characters, without a slash.");
   if (!users.has(name)) {
     // A random username hides the user's name from the Fog operator.
-    users.set(name, { name, fogUsername: crypto.randomUUID(), addresses: [], messages: new Map() });
+    users.set(name, {
+      name,
+      fogUsername: crypto.randomUUID(),
+      profile: [],
+      addresses: [],
+      messages: new Map(),
+    });
     profilesVersion = crypto.randomUUID();
   }
   return users.get(name);
@@ -134,10 +106,8 @@ async function handle(request) {
     case "GET /network":
       // A devnet's own description has today's date, and only a later one replaces it.
       return signDescription(await localNetwork({ url: DEVNET_URL }), formatDayIn(1), formatDayIn(30));
-    case "POST /address":
-      return publishAddress(user, await readBody(request), { replaces: false });
-    case "POST /address/replace":
-      return publishAddress(user, await readBody(request), { replaces: true });
+    case "POST /profile":
+      return publishProfile(user, await readBody(request));
     case "POST /messages":
       return relay(user, await readBody(request));
     case "GET /inbox":

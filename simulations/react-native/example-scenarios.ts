@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ChatBackend } from "../../testkit/react-native/chat-backend.ts";
 import { type AppUser, type Phone, TIMEOUT_MS } from "../../testkit/react-native/phone.ts";
 import type { PhoneDevnet, TestAccount } from "../../testkit/react-native/phone-devnet.ts";
+import { listRelayed, ScriptedContact } from "./scripted-contact.ts";
 
 const PHRASE_LENGTH = 24;
 const AMOUNT = "12.5";
@@ -51,26 +52,20 @@ export async function review(user: AppUser, amount = AMOUNT): Promise<void> {
   await user.press("Send");
 }
 
-/** Waits for the payee's only message, and checks that it proves the payment. */
-async function checkMessage(backend: ChatBackend, sender: TestAccount, payee: TestAccount): Promise<void> {
+/** Waits for the payee's message, and checks that it proves the only payment. */
+async function checkMessage(backend: ChatBackend, payee: TestAccount): Promise<void> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const read = async () =>
-    (await backend.call<{ messages: { id: string; content: string }[] }>("Bob", "/inbox")).messages;
-  while ((await read()).length === 0) await sleep(200, undefined, { signal });
-  const [message, ...others] = await read();
-  assert.deepEqual(others, []);
-  const { state } = await payee.wallet.acceptReceipt({
-    receipt: message!.content,
-    from: sender.address,
-    messageId: message!.id,
-  });
-  assert.equal(state, "received");
+  while ((await listRelayed(backend, "Bob", "payment")).length === 0) await sleep(200, undefined, { signal });
+  const { bubbles } = await new ScriptedContact(backend, "Bob", payee).inRoom("Alice", (room) => room);
+  assert.deepEqual(
+    bubbles.map(({ author, status }) => [author, status]),
+    [["Alice", "paid"]],
+  );
 }
 
 async function addBob(devnet: PhoneDevnet, backend: ChatBackend): Promise<TestAccount> {
   const bob = await devnet.account();
-  await bob.wallet.sync();
-  await backend.call("Bob", "/address", bob.address);
+  await new ScriptedContact(backend, "Bob", bob).publish();
   return bob;
 }
 
@@ -109,8 +104,8 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet, backend: 
   await review(user, "500");
   await user.see("You need 500.0004 MOB with the fee, but 100 MOB is available.");
   await user.capture?.("insufficient");
-  await user.press("Not now");
-  await review(user, "3");
+  await user.type("Amount in MOB", "3");
+  await user.press("Send");
   await user.see("3.0004 MOB");
   await user.press("Not now");
   await review(user);
@@ -122,7 +117,7 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet, backend: 
   await user.see("-12.5004 MOB");
   await user.see(REMAINING);
   assert.deepEqual([await sender.balance(), await payee.balance()], [REMAINING, `${AMOUNT} MOB`]);
-  await checkMessage(backend, sender, payee);
+  await checkMessage(backend, payee);
 
   await user.press("Send");
   await user.type("Address or payment request", payee.address.slice(1));
@@ -156,7 +151,7 @@ function interrupted(interrupt: (phone: Phone) => Promise<void>) {
     await sender.fund();
     await phone.see(`1${REMAINING}`);
     assert.deepEqual([await sender.balance(), await payee.balance()], [`1${REMAINING}`, `${AMOUNT} MOB`]);
-    await checkMessage(backend, sender, payee);
+    await checkMessage(backend, payee);
   };
 }
 

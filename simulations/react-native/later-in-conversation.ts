@@ -1,10 +1,10 @@
 /** Alice and Bob end requests, retry failed payments and replace a wallet in Chromium. The ledger confirms each outcome. */
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
 import type { ChatBackend } from "../../testkit/react-native/chat-backend.ts";
 import { TIMEOUT_MS } from "../../testkit/react-native/phone.ts";
 import type { PhoneDevnet, TestAccount } from "../../testkit/react-native/phone-devnet.ts";
 import { createWallet, review, signIn, writeDownPhrase } from "./example-scenarios.ts";
+import { edit, post, readContent, ScriptedContact } from "./scripted-contact.ts";
 import { PROPOSAL, unlock } from "./two-users.ts";
 import type { WebDevice } from "./web-preview.ts";
 
@@ -15,25 +15,20 @@ const EXTRA_BUBBLES = 40;
 const QUIET_MS = 4_000;
 const RETRY_OR_CANCEL = ["Retry", "Cancel payment"];
 
-/** The number of Alice's drafts that never reach Bob, whose later bubbles therefore have lower positions. */
-const UNSENT = 2;
-/** The position of each bubble in Alice's conversation. */
+/** The position of each bubble that has a message. Unsent payments follow them. */
 const AT = {
   first: 0,
   declined: 1,
-  declinedCopy: 2,
-  withdrawn: 3,
-  timed: 4,
-  timedCopy: 5,
-  partlyPaid: 6,
-  cancelled: 7,
-  stranded: 8,
-  retried: 9,
-  expired: 10,
-  pending: 11,
-  oldReceipt: 12,
-  oldRequest: 13,
-  toNewWallet: 14,
+  withdrawn: 2,
+  timed: 3,
+  partlyPaid: 4,
+  retried: 5,
+  expired: 6,
+  pending: 7,
+  pendingPayment: 8,
+  oldReceipt: 9,
+  oldRequest: 10,
+  toNewWallet: 11,
 };
 
 interface Story {
@@ -42,6 +37,8 @@ interface Story {
   readonly accounts: Record<"alice" | "bob", TestAccount>;
   readonly devnet: PhoneDevnet;
   readonly backend: ChatBackend;
+  /** Bob's first wallet on another device. */
+  readonly bobsScript: ScriptedContact;
 }
 
 export async function laterInConversation(
@@ -55,6 +52,7 @@ export async function laterInConversation(
     return [device, await createWallet(device, devnet)] as const;
   };
   const [[alice, payer], [bob, payee]] = await Promise.all([join("Alice"), join("Bob")]);
+  const bobsScript = new ScriptedContact(backend, "Bob", payee);
   const steps = {
     "a first payment": payOnce,
     "a declined, withdrawn or expired request stays ended": endRequests,
@@ -67,20 +65,9 @@ export async function laterInConversation(
   };
   for (const [name, step] of Object.entries(steps)) {
     const start = performance.now();
-    await step({ alice, bob, accounts: { alice: payer, bob: payee }, devnet, backend });
+    await step({ alice, bob, accounts: { alice: payer, bob: payee }, devnet, backend, bobsScript });
     console.log(`  ${name}, ${Math.round((performance.now() - start) / 1000)} s`);
   }
-}
-
-function post(
-  backend: ChatBackend,
-  from: "Alice" | "Bob",
-  kind: string,
-  content: string,
-  expiresAt?: number,
-) {
-  const to = from === "Alice" ? "Bob" : "Alice";
-  return backend.call(from, "/messages", { nonce: randomUUID(), to, kind, content, expiresAt });
 }
 
 async function resume(alice: WebDevice): Promise<void> {
@@ -106,21 +93,17 @@ async function payOnce({ alice, bob, accounts }: Story): Promise<void> {
   await bob.seeBubble(AT.first, "Received", "1 MOB");
 }
 
-async function endRequests({ alice, bob, accounts, backend }: Story): Promise<void> {
-  const { id, code } = accounts.bob.wallet.paymentRequest({ amount: "2 MOB", note: "Lunch" });
-  await post(backend, "Bob", "request", code);
-  // Each of these comes from the wrong party, so the request stays open.
-  await post(backend, "Bob", "decline", code);
-  await post(backend, "Alice", "withdraw", code);
-  await post(backend, "Bob", "text", "For Tuesday");
+async function endRequests({ alice, bob, accounts, backend, bobsScript }: Story): Promise<void> {
+  const lunch = await bobsScript.request({ to: "Alice", amount: "2 MOB", note: "Lunch" });
+  // Only the payer can decline, so the request stays open.
+  await post(backend, "Bob", "Alice", edit(lunch, { kind: "decline" }));
+  await post(backend, "Bob", "Alice", "For Tuesday", "text");
   await alice.see("For Tuesday");
   await alice.seeBubble(AT.declined, "Not paid yet", "2 MOB");
   await alice.capture("request-open");
   await alice.pressInBubble(AT.declined, "Decline");
   await bob.seeBubble(AT.declined, "Declined", "2 MOB");
-  const copy = accounts.bob.wallet.paymentRequest({ amount: "2 MOB", note: "Lunch, again", id });
-  await post(backend, "Bob", "request", copy.code);
-  await alice.seeBubble(AT.declinedCopy, "Declined", "2 MOB");
+  await post(backend, "Bob", "Alice", lunch);
 
   await bob.press("Send or request money");
   await bob.type("Amount in MOB", "3");
@@ -130,31 +113,31 @@ async function endRequests({ alice, bob, accounts, backend }: Story): Promise<vo
   await alice.see("3.0004 MOB");
   await bob.pressInBubble(AT.withdrawn, "Withdraw");
   await alice.seeBubble(AT.withdrawn, "Withdrawn", "3 MOB");
+  await alice.press("Send now");
+  await alice.page.getByRole("alert").waitFor();
 
-  const timed = accounts.bob.wallet.paymentRequest({ amount: "4 MOB" });
   const expiresAt = Date.now() + 3_600_000;
-  await post(backend, "Bob", "request", timed.code, expiresAt);
+  const timed = await bobsScript.request({ to: "Alice", amount: "4 MOB", expiresAt });
   await alice.seeBubble(AT.timed, "Not paid yet", "4 MOB");
   await alice.page.evaluate(`globalThis.realNow = Date.now; Date.now = () => ${expiresAt}; undefined`);
   await alice.seeBubble(AT.timed, "Expired", "4 MOB");
-  await post(backend, "Bob", "request", timed.code, expiresAt + 3_600_000);
-  await alice.seeBubble(AT.timedCopy, "Expired", "4 MOB");
-  for (let index = AT.declined; index <= AT.timedCopy; index++) await alice.seeButtons(index);
+  await post(backend, "Bob", "Alice", edit(timed, { expiresAt: expiresAt + 3_600_000 }));
+  await post(backend, "Bob", "Alice", "Take another hour", "text");
+  await alice.see("Take another hour");
+  await alice.seeBubble(AT.declined, "Declined", "2 MOB");
+  await alice.seeBubble(AT.timed, "Expired", "4 MOB");
+  for (let index = AT.declined; index <= AT.timed; index++) await alice.seeButtons(index);
   await alice.capture("requests-ended");
   await alice.page.evaluate("Date.now = realNow; undefined");
   assert.equal(await accounts.bob.balance(), "1 MOB");
 }
 
-async function payInPart({ alice, bob, accounts, backend }: Story): Promise<void> {
-  const { code } = accounts.bob.wallet.paymentRequest({ amount: "6 MOB" });
-  await post(backend, "Bob", "request", code);
+async function payInPart({ alice, bob, accounts, bobsScript }: Story): Promise<void> {
+  const code = readContent(await bobsScript.request({ to: "Alice", amount: "6 MOB" }));
   await accounts.alice.wallet.sync();
   await (await accounts.alice.wallet.pay({ to: code, amount: "2 MOB" })).confirmed();
-  for (const user of [alice, bob]) {
-    await user.seeBubble(AT.partlyPaid, "Partly paid", "6 MOB");
-    await user.see(/^4 MOB is missing/);
-  }
-  await alice.seeButtons(AT.partlyPaid, "Decline");
+  for (const user of [alice, bob]) await user.seeBubble(AT.partlyPaid, "Partly paid", "6 MOB");
+  await alice.seeButtons(AT.partlyPaid);
   await alice.capture("request-partly-paid");
   assert.equal(await accounts.bob.balance(), "3 MOB");
 }
@@ -176,76 +159,80 @@ async function failToSend(
 }
 
 async function confirmOffline({ alice, bob, accounts, devnet }: Story): Promise<void> {
-  await failToSend(alice, devnet, AT.cancelled, "7");
-  await failToSend(alice, devnet, AT.stranded, "9");
-  await failToSend(alice, devnet, AT.retried, "5");
+  const unsent = AT.partlyPaid + 1;
+  await failToSend(alice, devnet, unsent, "7");
+  await failToSend(alice, devnet, unsent + 1, "9");
+  await failToSend(alice, devnet, unsent + 2, "5");
   await alice.capture("failed-offline");
   await reload(alice);
   const tab = await alice.openTab();
   await resume(tab);
   for (const user of [alice, tab]) {
-    await user.seeBubble(AT.retried, "Failed", "5 MOB");
-    await user.seeButtons(AT.retried, ...RETRY_OR_CANCEL);
+    await user.seeBubble(unsent + 2, "Failed", "5 MOB");
+    await user.seeButtons(unsent + 2, ...RETRY_OR_CANCEL);
   }
   assert.equal(await accounts.bob.balance(), "3 MOB");
 
-  await alice.pressInBubble(AT.cancelled, "Cancel payment");
-  await alice.seeBubble(AT.cancelled, "Canceled", "7 MOB");
-  await alice.seeButtons(AT.cancelled);
-  await alice.pressInBubble(AT.retried, "Retry");
-  await bob.seeBubble(AT.retried - UNSENT, "Received", "5 MOB");
+  await alice.pressInBubble(unsent, "Cancel payment");
+  await alice.seeBubble(unsent + 1, "Failed", "5 MOB");
+  await alice.pressInBubble(unsent + 1, "Retry");
+  await alice.press("Send now");
+  await bob.seeBubble(AT.retried, "Received", "5 MOB");
   await tab.seeBubble(AT.retried, "Paid", "5 MOB");
-  await tab.seeBubble(AT.cancelled, "Canceled", "7 MOB");
+  await tab.seeBubble(AT.retried + 1, "Failed", "9 MOB");
+  await tab.bubbles.nth(AT.retried + 2).waitFor({ state: "detached" });
   await tab.kill();
   // Alice has paid 8 MOB and four fees.
   assert.deepEqual([await accounts.alice.balance(), await accounts.bob.balance()], ["91.9984 MOB", "8 MOB"]);
 }
 
 async function retryExpired({ alice, bob, accounts, devnet }: Story): Promise<void> {
+  // The payment of 9 MOB is still unsent, and comes first.
+  const unsent = AT.expired + 1;
   await alice.context.route(PROPOSAL, (route) => route.abort());
   await review(alice, "10");
   await alice.press("Send now");
-  await bob.seeBubble(AT.expired - UNSENT, "Pending");
+  await alice.seeBubble(unsent, "Pending", "10 MOB");
   await devnet.mine(BLOCKS_TO_EXPIRE);
-  await alice.seeBubble(AT.expired, "Failed", "10 MOB");
+  await alice.seeBubble(unsent, "Failed", "10 MOB");
   await alice.context.unroute(PROPOSAL);
   await reload(alice);
-  await alice.seeBubble(AT.expired, "Failed", "10 MOB");
-  await bob.seeBubble(AT.expired - UNSENT, "Not received");
-  await alice.seeButtons(AT.expired, ...RETRY_OR_CANCEL);
+  await alice.seeBubble(unsent, "Failed", "10 MOB");
+  await alice.seeButtons(unsent, ...RETRY_OR_CANCEL);
   await alice.capture("failed-expired");
   assert.equal(await accounts.bob.balance(), "8 MOB");
-  await alice.pressInBubble(AT.expired, "Retry");
-  await bob.seeBubble(AT.expired - UNSENT, "Received", "10 MOB");
+  await alice.pressInBubble(unsent, "Retry");
+  await alice.press("Send now");
+  await bob.seeBubble(AT.expired, "Received", "10 MOB");
   await alice.seeBubble(AT.expired, "Paid", "10 MOB");
   assert.equal(await accounts.bob.balance(), "18 MOB");
 }
 
-async function withdrawWhilePending({ alice, bob, accounts, backend }: Story): Promise<void> {
-  await post(backend, "Bob", "request", accounts.bob.wallet.paymentRequest({ amount: "11 MOB" }).code);
+async function withdrawWhilePending({ alice, bob, accounts, bobsScript }: Story): Promise<void> {
+  await bobsScript.request({ to: "Alice", amount: "11 MOB" });
   const proposal = await alice.hold(PROPOSAL);
   await alice.pressInBubble(AT.pending, "Pay");
   await alice.press("Send now");
   await proposal.reached();
-  await bob.pressInBubble(AT.pending - UNSENT, "Withdraw");
-  await alice.bubbles.nth(AT.pending).getByText("This request was withdrawn.").waitFor();
+  await bob.pressInBubble(AT.pending, "Withdraw");
+  await bob.seeBubble(AT.pending, "Withdrawn", "11 MOB");
   await alice.seeBubble(AT.pending, "Pending", "11 MOB");
-  await alice.seeButtons(AT.pending, "Cancel payment");
+  await alice.seeButtons(AT.pending + 2, "Cancel payment");
   await alice.capture("withdrawn-pending");
   proposal.release();
   await alice.seeBubble(AT.pending, "Paid", "11 MOB");
-  await bob.seeBubble(AT.pending - UNSENT, "Paid", "11 MOB");
+  await bob.seeBubble(AT.pending, "Paid", "11 MOB");
+  await bob.seeBubble(AT.pendingPayment, "Received", "11 MOB");
   assert.equal(await accounts.bob.balance(), "29 MOB");
 }
 
-async function replaceWallet({ alice, bob, accounts, devnet, backend }: Story): Promise<void> {
-  const refund = await accounts.bob.wallet.pay({ to: accounts.alice.address, amount: "0.9996 MOB" });
-  await refund.confirmed();
-  const [receipt] = await refund.receipts();
-  await post(backend, "Bob", "payment", receipt?.text ?? assert.fail("the payment has no receipt"));
-  await post(backend, "Bob", "request", accounts.bob.wallet.paymentRequest({ amount: "12 MOB" }).code);
-  await alice.pressInBubble(AT.oldRequest, "Pay");
-  await alice.see("12.0004 MOB");
+async function replaceWallet({ alice, bob, accounts, devnet, bobsScript }: Story): Promise<void> {
+  await bobsScript.inRoom("Alice", async (room) => {
+    const refund = await room.review({ to: "Alice", amount: "0.9996 MOB" });
+    await refund.confirm();
+  });
+  await bobsScript.request({ to: "Alice", amount: "12 MOB" });
+  await alice.seeBubble(AT.oldRequest, "Not paid yet", "12 MOB");
   await review(alice, "13");
   await alice.see("13.0004 MOB");
 
@@ -262,26 +249,20 @@ async function replaceWallet({ alice, bob, accounts, devnet, backend }: Story): 
   await bob.press("Use this wallet");
   const replacement = await devnet.account(phrase);
 
-  await alice.see(/Bob has replaced their wallet/);
-  await alice.capture("review-replaced");
-  await alice.press("OK");
   await alice.seeBubble(AT.oldRequest, "Wallet changed", "12 MOB");
+  // The open review is for the old wallet, so it pays nothing.
+  await alice.press("Send now");
+  await alice.capture("review-replaced");
   await alice.seeButtons(AT.oldRequest);
-  await alice.seeBubble(AT.stranded, "Failed", "9 MOB");
-  await alice.seeButtons(AT.stranded, "Cancel payment");
+  await alice.seeBubble(AT.oldRequest + 1, "Failed", "9 MOB");
+  await alice.seeButtons(AT.oldRequest + 1, "Cancel payment");
   await alice.seeBubble(AT.pending, "Paid", "11 MOB");
-  await assert.rejects(backend.call("Bob", "/address", accounts.bob.address), /uses another wallet/);
-  // A rejected address stays free, so a user who has entered another person's name can correct it.
-  const { address: unused } = await devnet.account();
-  await assert.rejects(backend.call("Bob", "/address", unused), /uses another wallet/);
-  await backend.call("Carol", "/address", unused);
-  await assert.rejects(backend.call("Alice", "/address/replace", accounts.bob.address), /another name/);
 
   await review(alice, "14");
   await alice.press("Send now");
   await bob.press("Alice");
-  await bob.seeBubble(AT.first, "Previous wallet");
-  await bob.seeBubble(AT.toNewWallet - UNSENT, "Received", "14 MOB");
+  await bob.seeBubble(AT.first, "Not verified");
+  await bob.seeBubble(AT.toNewWallet, "Received", "14 MOB");
   await alice.seeBubble(AT.toNewWallet, "Paid", "14 MOB");
   await alice.capture("contact-replaced");
   await bob.capture("own-replaced");
@@ -332,10 +313,11 @@ function measureIdlePoll({ page }: WebDevice): Promise<{ calls: number; renders:
 async function compareIdleCost({ alice, backend, devnet }: Story): Promise<void> {
   await alice.seeBubble(AT.toNewWallet, "Paid", "14 MOB");
   const few = await measureIdlePoll(alice);
-  const { wallet, address } = await devnet.account();
-  await backend.call("Bob", "/address/replace", address);
-  for (let count = 0; count < EXTRA_BUBBLES; count++)
-    await post(backend, "Bob", "request", wallet.paymentRequest({ amount: "1 MOB" }).code);
+  const bob = new ScriptedContact(backend, "Bob", await devnet.account());
+  await bob.publish();
+  await bob.inRoom("Alice", async (room) => {
+    for (let count = 0; count < EXTRA_BUBBLES; count++) await room.request({ to: "Alice", amount: "1 MOB" });
+  });
   await alice.seeBubble(AT.toNewWallet + EXTRA_BUBBLES, "Not paid yet", "1 MOB");
   const many = await measureIdlePoll(alice);
   console.log(

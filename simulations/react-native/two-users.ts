@@ -1,11 +1,11 @@
 /** Alice and Bob use the example in Chromium, while Mallory posts dishonest messages. The ledger confirms each outcome. */
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
 import { localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import decodeQR from "qr/decode.js";
 import type { ChatBackend } from "../../testkit/react-native/chat-backend.ts";
 import type { PhoneDevnet, TestAccount } from "../../testkit/react-native/phone-devnet.ts";
 import { createWallet, restoreWallet, review, signIn } from "./example-scenarios.ts";
+import { edit, listRelayed, post, readContent, ScriptedContact } from "./scripted-contact.ts";
 import type { WebDevice } from "./web-preview.ts";
 
 export const PROPOSAL = /ClientTxPropose$/;
@@ -51,16 +51,6 @@ export async function twoUsers(
   }
 }
 
-/** Returns the contents of the messages of one kind that Bob has sent or received. */
-async function listRelayed(backend: ChatBackend, kind: string): Promise<string[]> {
-  const { messages } = await backend.call<{ messages: { kind: string; content: string }[] }>("Bob", "/inbox");
-  return messages.filter((message) => message.kind === kind).map(({ content }) => content);
-}
-
-function post(backend: ChatBackend, from: string, to: string, kind: string, content: string | undefined) {
-  return backend.call(from, "/messages", { nonce: randomUUID(), to, kind, content });
-}
-
 async function say(user: WebDevice, text: string): Promise<void> {
   await user.type("Message", text);
   await user.press("Send message");
@@ -101,7 +91,7 @@ async function payContact({ alice, bob, accounts }: Story): Promise<void> {
   const proposal = await alice.hold(PROPOSAL);
   await alice.press("Send now");
   await alice.seeBubble(0, "Pending", "12.5 MOB");
-  await bob.seeBubble(0, "Pending");
+  assert.equal(await bob.bubbles.count(), 0);
   await alice.capture("pending");
   proposal.release();
   await alice.seeBubble(0, "Paid", "12.5 MOB");
@@ -139,6 +129,9 @@ async function payRequestTwice({ alice, bob, accounts, devnet, openDevice }: Sto
   }
   for (const { release } of proposals) release();
   for (const device of [alice, tablet, bob]) await device.seeBubble(1, "Paid", "4 MOB");
+  // Both devices may announce the payment, and its copies form one bubble.
+  await bob.seeBubble(2, "Received", "4 MOB");
+  for (const device of [alice, tablet]) await device.seeBubble(2, "Paid", "4 MOB");
   await bob.capture("conversation-bob");
   assert.equal(await accounts.bob.balance(), "16.5 MOB");
   // The block also has the network's fee output. For comparison, a key that an app chooses adds one more.
@@ -155,26 +148,19 @@ async function payRequestTwice({ alice, bob, accounts, devnet, openDevice }: Sto
 
 async function killWhilePaying({ alice, bob, accounts, backend }: Story): Promise<void> {
   // The money arrives, but the message has not left.
+  const { length: announced } = await listRelayed(backend, "Bob", "payment");
   await alice.hold(/\/messages$/);
   await review(alice, "1");
   await alice.press("Send now");
-  await alice.seeBubble(2, "Paid", "1 MOB");
+  await alice.seeBubble(3, "Paid", "1 MOB");
 
-  // The wallet has stored a second payment, but the chat cannot store its receipt, so only the draft survives.
-  await alice.page.evaluate(`{
-    const put = IDBObjectStore.prototype.put;
-    IDBObjectStore.prototype.put = function (value, key) {
-      if (String(key).startsWith("outbox/") && JSON.parse(value).content) throw new Error("the app is being killed");
-      return put.call(this, value, key);
-    };
-    undefined;
-  }`);
+  // The wallet has stored a second payment, which has not reached a node.
   const proposal = await alice.hold(PROPOSAL);
   await review(alice, "2");
   await alice.press("Send now");
   await proposal.reached();
   await alice.kill();
-  assert.equal((await listRelayed(backend, "payment")).length, 1);
+  assert.equal((await listRelayed(backend, "Bob", "payment")).length, announced);
 
   // The network update is damaged as well, so the app must use the one that it has stored.
   const file = await backend.call<string>("Alice", "/network");
@@ -187,26 +173,26 @@ async function killWhilePaying({ alice, bob, accounts, backend }: Story): Promis
   await alice.capture("unlock");
   await unlock(alice);
   // Both messages arrive although Alice has not opened the conversation.
-  await bob.seeBubble(2, "Received", "1 MOB");
-  await bob.seeBubble(3, "Received", "2 MOB");
+  await bob.seeBubble(3, "Received", "1 MOB");
+  await bob.seeBubble(4, "Received", "2 MOB");
   await alice.press("Bob");
-  await alice.seeBubble(3, "Paid", "2 MOB");
-  assert.equal((await listRelayed(backend, "payment")).length, 3);
+  await alice.seeBubble(4, "Paid", "2 MOB");
+  assert.equal(await bob.bubbles.count(), 5);
   assert.equal(await accounts.bob.balance(), "19.5 MOB");
 }
 
 async function sendFalseReceipts({ bob, accounts, backend }: Story): Promise<void> {
-  const [genuine] = await listRelayed(backend, "payment");
-  await post(backend, "Alice", "Bob", "payment", genuine);
-  await bob.seeBubble(4, "Duplicate");
+  const [genuine = assert.fail("no payment was announced")] = await listRelayed(backend, "Bob", "payment");
+  await post(backend, "Alice", "Bob", genuine);
 
-  await assert.rejects(backend.call(MALLORY, "/address", accounts.alice.address), /belongs to another name/);
-  await backend.call(MALLORY, "/address", accounts.mallory.address);
+  const address = await new ScriptedContact(backend, MALLORY, accounts.mallory).publish();
   await accounts.mallory.fund();
   const neverSent = await accounts.mallory.wallet.prepare({ to: accounts.bob.address, amount: "90 MOB" });
   const [unpaid] = await neverSent.receipts();
-  for (const content of [genuine, "1000 MOB", unpaid?.text])
-    await post(backend, MALLORY, "Bob", "payment", content);
+  const claim = (content: string | undefined) =>
+    edit(address, { kind: "payment", to: "Bob", toAddress: accounts.bob.address, note: "", content });
+  for (const text of [genuine, "1000 MOB", claim(readContent(genuine)), claim(unpaid?.text)])
+    await post(backend, MALLORY, "Bob", text);
 
   // The results are the same after a relaunch, even if Bob opens Mallory's conversation first.
   await bob.kill();
@@ -215,22 +201,33 @@ async function sendFalseReceipts({ bob, accounts, backend }: Story): Promise<voi
   await bob.see("19.5 MOB");
   await bob.capture("chats");
   await bob.press(MALLORY);
-  for (const [index, status] of ["Not verified", "Not verified", "Pending"].entries())
+  for (const [index, status] of ["Invalid", "Invalid", "Invalid", "Pending"].entries())
     await bob.seeBubble(index, status);
   await bob.capture("forged");
   await switchTo(bob, "Alice");
   await bob.seeBubble(0, "Received", "12.5 MOB");
-  await bob.seeBubble(4, "Duplicate");
+  assert.equal(await bob.bubbles.count(), 5);
 }
 
 /** Mallory's request has the id and the amount of Bob's. Paying it must neither settle nor block his. */
 async function copyRequest({ alice, bob, accounts, backend }: Story): Promise<void> {
-  const { id, code } = accounts.bob.wallet.paymentRequest({ amount: "3 MOB" });
-  const copy = accounts.mallory.wallet.paymentRequest({ amount: "3 MOB", id });
-  await post(backend, "Bob", "Alice", "request", code);
-  for (const content of [code, copy.code]) await post(backend, MALLORY, "Alice", "request", content);
+  const request = await new ScriptedContact(backend, "Bob", accounts.bob).request({
+    to: "Alice",
+    amount: "3 MOB",
+  });
+  const id = await new ScriptedContact(backend, "Bob", accounts.bob).inRoom(
+    "Alice",
+    (room) => room.bubbles.at(-1)?.requestId,
+  );
+  const copy = accounts.mallory.wallet.paymentRequest({
+    amount: "3 MOB",
+    id: id ?? assert.fail("no request"),
+  });
+  const address = await new ScriptedContact(backend, MALLORY, accounts.mallory).publish();
+  for (const content of [readContent(request), copy.code])
+    await post(backend, MALLORY, "Alice", edit(address, { kind: "request", to: "Alice", content }));
   await switchTo(alice, MALLORY);
-  await alice.seeBubble(0, "Not verified");
+  await alice.seeBubble(0, "Invalid");
   await alice.press("Pay");
   await alice.press("Send now");
   await alice.seeBubble(1, "Paid", "3 MOB");
@@ -239,9 +236,13 @@ async function copyRequest({ alice, bob, accounts, backend }: Story): Promise<vo
   await alice.press("Pay");
   await alice.press("Send now");
   await bob.seeBubble(5, "Paid", "3 MOB");
-  // A repeated request is already paid.
-  await post(backend, "Bob", "Alice", "request", code);
-  await alice.seeBubble(6, "Paid", "3 MOB");
+  await bob.seeBubble(6, "Received", "3 MOB");
+  // A repeated request is the same bubble, which is already paid.
+  await post(backend, "Bob", "Alice", request);
+  await say(bob, "Sorry, I sent that twice");
+  await alice.see("Sorry, I sent that twice");
+  await alice.seeBubble(5, "Paid", "3 MOB");
+  assert.equal(await alice.bubbles.count(), 7);
   assert.deepEqual([await accounts.bob.balance(), await accounts.mallory.balance()], ["22.5 MOB", "103 MOB"]);
 }
 
@@ -250,19 +251,17 @@ async function cancelPayment({ alice, bob, accounts }: Story): Promise<void> {
   await review(alice, "50");
   await alice.press("Send now");
   await proposal.reached();
-  await bob.seeBubble(7, "Pending");
+  await alice.seeBubble(7, "Pending", "50 MOB");
+  const cancellation = await alice.hold(PROPOSAL);
   await alice.press("Cancel payment");
-  await alice.seeBubble(7, "Canceling…", "50 MOB");
   proposal.drop();
-  await alice.seeBubble(7, "Canceled", "50 MOB");
+  await cancellation.reached();
+  await alice.seeBubble(7, "Pending", "50 MOB");
+  await alice.capture("cancelling");
+  cancellation.release();
+  await alice.bubbles.nth(7).waitFor({ state: "detached" });
   await alice.capture("cancelled");
-  assert.equal(
-    await bob.bubbles
-      .nth(7)
-      .getByText(/Received|MOB/)
-      .count(),
-    0,
-  );
+  assert.equal(await bob.bubbles.count(), 7);
   // Alice had 200 MOB, and has paid 25.5 MOB and seven fees.
   assert.deepEqual(
     [await accounts.alice.balance(), await accounts.bob.balance()],
@@ -287,8 +286,7 @@ async function restoreHistory({ alice, bob, accounts, openDevice }: Story): Prom
   await signIn(payee, "Bob");
   await restoreWallet(payee, accounts.bob.phrase);
   await payee.press("Alice");
-  await payee.seeBubble(0, "Received earlier", "12.5 MOB");
-  await payee.seeBubble(4, "Duplicate");
+  await payee.seeBubble(0, "Received", "12.5 MOB");
   await switchTo(payee, "Wallet");
   await payee.see("From Alice");
   assert.equal(await payee.page.getByText("From Alice").count(), 5);

@@ -72,13 +72,25 @@ function SignIn() {
 function Session({ chat, onSignOut }: { chat: Chat; onSignOut: () => void }) {
   const { backend } = chat;
   const [phrase, setPhrase] = useState<string>();
+  const [isChosen, setIsChosen] = useState(false);
   const open = phrase ? () => openChatWallet(phrase, backend) : undefined;
   const { wallet, error, retry } = useWallet(open, [phrase, backend]);
 
-  if (phrase === undefined) return <Setup backend={backend} onPhrase={setPhrase} />;
+  function choose(words: string) {
+    setIsChosen(true);
+    setPhrase(words);
+  }
+
+  if (phrase === undefined) return <Setup backend={backend} onUnlocked={setPhrase} onChosen={choose} />;
   if (wallet)
     return (
-      <Messenger wallet={wallet} chat={chat} onSignOut={onSignOut} onRemoved={() => setPhrase(undefined)} />
+      <Messenger
+        wallet={wallet}
+        chat={chat}
+        isChosen={isChosen}
+        onSignOut={onSignOut}
+        onRemoved={() => setPhrase(undefined)}
+      />
     );
   return (
     <Screen title="Chats" footer={error && <Button primary label="Retry" onPress={retry} />}>

@@ -4,6 +4,9 @@ const HOST: string = process.env.EXPO_PUBLIC_HOST ?? "127.0.0.1";
 export const DEVNET_URL = `http://${HOST}:3101`;
 export const BACKEND_URL = `http://${HOST}:3102`;
 
+/** The name of this messenger in every address message. It can never change. */
+export const DOMAIN = "chat.example.org";
+
 /** The built-in network description. A released app uses `mainnet`. */
 export const NETWORK = DEVNET_URL;
 

@@ -5,9 +5,9 @@ const TIMEOUT_MS = 10_000;
 
 export interface Contact {
   name: string;
-  /** The payment address in the contact's profile, once they have a wallet. */
-  address?: string;
-  /** Every address that belongs to the contact, including replaced ones. */
+  /** The address messages that the user has published, oldest first. */
+  profile: string[];
+  /** The user's addresses, including replaced ones. They only name entries in the wallet's activity. */
   addresses: string[];
 }
 
@@ -16,30 +16,17 @@ export interface Message {
   from: string;
   to: string;
   time: number;
-  kind: "text" | "payment" | "request" | "decline" | "withdraw";
-  /** The text, the receipt, or the code of the request that is made or ended. A draft has an empty string. */
+  kind: "text" | "mobilecoin";
+  /** The text, or a string from the payment kit, which the messenger does not read. */
   content: string;
-  /** The author's address when the message was written. The backend checks that it belongs to the author. */
-  fromAddress?: string;
-  /** The recipient's address that the payment or request was for. */
-  toAddress?: string;
-  /** The time at which a request expires, in Unix milliseconds. */
-  expiresAt?: number;
-  /** The key of a payment that this device made. It is never sent. */
-  idempotencyKey?: string;
 }
 
 export interface Inbox {
   version?: string;
+  me: Contact;
   contacts: Contact[];
   messages: Message[];
 }
-
-/** Reports that the name and the wallet do not belong together. */
-export class ConflictError extends Error {}
-
-/** Reports that the profile has another wallet, which this one can replace. */
-export class OtherWalletError extends ConflictError {}
 
 export type Backend = ReturnType<typeof connectBackend>;
 
@@ -56,8 +43,7 @@ export function connectBackend(user: string) {
       });
       const result = await response.json();
       if (response.ok) return result;
-      if (response.status === 409) throw new OtherWalletError(result);
-      throw response.status === 403 ? new ConflictError(result) : new Error(result);
+      throw new Error(result);
     } finally {
       clearTimeout(timer);
     }
@@ -68,9 +54,8 @@ export function connectBackend(user: string) {
     fetchFogCredentials: () => call<{ username: string; password: string }>("/fog-credentials"),
     /** Returns null if the inbox still has this version. */
     fetchInbox: (version = "") => call<Inbox | null>(`/inbox?version=${version}`),
-    publishAddress: (address: string) => call("/address", address),
-    replaceAddress: (address: string) => call("/address/replace", address),
-    post: ({ id, to, kind, content, fromAddress, toAddress, expiresAt }: Message) =>
-      call("/messages", { nonce: id.split("/")[1], to, kind, content, fromAddress, toAddress, expiresAt }),
+    publishProfile: (text: string, address: string) => call("/profile", { text, address }),
+    post: ({ id, to, kind, content }: Message) =>
+      call("/messages", { nonce: id.split("/")[1], to, kind, content }),
   };
 }

@@ -6,12 +6,15 @@ import type { Inbox, Message } from "./backend";
 /** Returns a message's preview. It never states that money has arrived, because only the bubble verifies that. */
 function preview(message: Message | undefined): string {
   if (message === undefined) return "No messages yet";
-  if (message.kind === "text") return message.content;
-  return message.kind === "payment" ? "Payment message" : "Payment request";
+  return message.kind === "text" ? message.content : "Payment message";
 }
 
 export function ChatList(
-  props: Inbox & { accessory: ReactNode; warning?: string; onOpen: (name: string) => void },
+  props: Pick<Inbox, "contacts" | "messages"> & {
+    accessory: ReactNode;
+    warning?: string;
+    onOpen: (name: string) => void;
+  },
 ) {
   const { contacts, messages, accessory, warning, onOpen } = props;
   const chats = contacts

@@ -12,14 +12,21 @@ import {
   useAction,
   useColors,
 } from "../ui";
-import type { Message } from "./backend";
+
+export interface Item {
+  id: string;
+  from: string;
+  time: number;
+  /** A text, or the view of another kind of message. */
+  content: ReactNode;
+}
 
 interface ConversationProps {
   name: string;
-  messages: readonly Message[];
+  items: readonly Item[];
   warning?: string;
-  /** Renders a message that is not text. */
-  renderAttachment: (message: Message) => ReactNode;
+  /** An error to show above the text field. */
+  error: unknown;
   /** The control beside the text field. */
   accessory: ReactNode;
   onSend: (text: string) => Promise<void>;
@@ -27,11 +34,11 @@ interface ConversationProps {
 }
 
 export function Conversation(props: ConversationProps) {
-  const { name, messages, warning, renderAttachment, accessory, onSend, onBack } = props;
+  const { name, items, warning, error, accessory, onSend, onBack } = props;
   const { line, surface, tint } = useColors();
   const theirs = [styles.theirs, { backgroundColor: surface, borderColor: line }];
   const mine = [styles.mine, { backgroundColor: tint, borderColor: tint }];
-  const formatDay = ({ time }: Message) =>
+  const formatDay = ({ time }: Item) =>
     new Date(time).toLocaleDateString(undefined, { month: "long", day: "numeric" });
 
   return (
@@ -41,29 +48,32 @@ export function Conversation(props: ConversationProps) {
       leading={<Avatar name={name} size={36} />}
       warning={warning}
       onBack={onBack}
-      footer={<Composer accessory={accessory} onSend={onSend} />}
+      footer={
+        <>
+          <Problem error={error} />
+          <Composer accessory={accessory} onSend={onSend} />
+        </>
+      }
     >
-      {messages.length === 0 && (
-        <Caption style={styles.day}>Write a message, or press + to send money.</Caption>
-      )}
-      {messages.map((message, index) => (
+      {items.length === 0 && <Caption style={styles.day}>Write a message, or press + to send money.</Caption>}
+      {items.map((message, index) => (
         <View key={message.id}>
-          {(index === 0 || formatDay(messages[index - 1]) !== formatDay(message)) && (
+          {(index === 0 || formatDay(items[index - 1]) !== formatDay(message)) && (
             <Caption style={styles.day}>{formatDay(message)}</Caption>
           )}
           <View
             style={[
               styles.bubble,
               message.from === name ? theirs : mine,
-              message.kind === "text" && styles.inline,
+              typeof message.content === "string" && styles.inline,
             ]}
           >
-            {message.kind === "text" ? (
+            {typeof message.content === "string" ? (
               <Body selectable style={styles.text}>
                 {message.content}
               </Body>
             ) : (
-              renderAttachment(message)
+              message.content
             )}
             <Caption style={styles.time}>{formatTime(message.time)}</Caption>
           </View>

@@ -1,27 +1,22 @@
 import { useBalance } from "@mobilecoin-ts/client/react";
-import { formatAmount, type NativeWallet } from "@mobilecoin-ts/client/react-native";
+import { type Conversation, formatAmount, type NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
-import type { Chat } from "../chat/chat";
-import { SendPayment } from "../payments/send";
-import { Button, Caption, Columns, Field, Note, Problem, Sheet, useAction } from "../ui";
-import { toMob } from "./payment-views";
+import { Button, Caption, Columns, Field, Problem, Sheet, useAction } from "../ui";
+import { type PaymentReview, toMob } from "./payment-views";
 
 const REQUEST_LIFETIME_DAYS = 7;
 
-/** Asks for an amount, and then sends it to a contact or requests it from them. */
+/** Asks for an amount, and then reviews a payment to a contact or requests it from them. */
 export function MoneySheet(props: {
   wallet: NativeWallet;
-  chat: Chat;
+  room: Conversation;
   name: string;
-  address: string;
+  onReview: (review: PaymentReview) => void;
   onClose: () => void;
 }) {
-  const { wallet, chat, name, onClose } = props;
-  // The user reviews a payment to one address, so the sheet never switches to another.
-  const [address] = useState(props.address);
-  const addresses = { fromAddress: String(wallet.address), toAddress: address };
+  const { wallet, room, name, onReview, onClose } = props;
   const { balance } = useBalance(wallet);
-  const [step, setStep] = useState<"amount" | "review" | "request">("amount");
+  const [step, setStep] = useState<"amount" | "request">("amount");
   const [typed, setTyped] = useState("");
   const [note, setNote] = useState("");
   const { run, isBusy, error } = useAction();
@@ -29,25 +24,21 @@ export function MoneySheet(props: {
   const isValid = /^\d+([.,]\d{1,12})?$/.test(typed.trim()) && /[1-9]/.test(typed);
   const titles = {
     amount: "Send or request",
-    review: `Send to ${name}`,
     request: `Request ${amount} from ${name}`,
   };
 
+  const review = () => room.review({ to: name, amount }).then(onReview);
+
   async function request() {
-    const { code } = await wallet.paymentRequest({ amount, note });
-    const expiresAt = Date.now() + REQUEST_LIFETIME_DAYS * 86_400_000;
-    await chat.send(name, "request", code, { ...addresses, expiresAt });
+    await room.request({
+      to: name,
+      amount,
+      note,
+      expiresAt: Date.now() + REQUEST_LIFETIME_DAYS * 86_400_000,
+    });
     onClose();
   }
 
-  if (address !== props.address) {
-    return (
-      <Sheet title="Wallet changed" onClose={onClose}>
-        <Note>{name} has replaced their wallet. Check with them, and then start again.</Note>
-        <Button label="OK" onPress={onClose} />
-      </Sheet>
-    );
-  }
   return (
     <Sheet title={titles[step]} onClose={onClose}>
       {step === "amount" && (
@@ -58,24 +49,23 @@ export function MoneySheet(props: {
             label="Amount in MOB"
             placeholder="0"
             inputMode="decimal"
+            readOnly={isBusy}
             value={typed}
             onChangeText={setTyped}
           />
           <Caption>{balance ? `${formatAmount(balance.spendable)} available` : "Syncing…"}</Caption>
+          <Problem error={error} />
           <Columns>
-            <Button wide label="Request" disabled={!isValid} onPress={() => setStep("request")} />
-            <Button wide primary label="Send" disabled={!isValid} onPress={() => setStep("review")} />
+            <Button wide label="Request" disabled={!isValid || isBusy} onPress={() => setStep("request")} />
+            <Button
+              wide
+              primary
+              label={isBusy ? "Checking…" : "Send"}
+              disabled={!isValid || isBusy}
+              onPress={() => run(review)}
+            />
           </Columns>
         </>
-      )}
-      {step === "review" && (
-        <SendPayment
-          wallet={wallet}
-          to={address}
-          amount={amount}
-          saveDraft={(key) => chat.saveDraft(name, key, addresses)}
-          onClose={onClose}
-        />
       )}
       {step === "request" && (
         <>

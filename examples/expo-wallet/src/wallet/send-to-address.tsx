@@ -2,7 +2,7 @@ import { usePayment } from "@mobilecoin-ts/client/react";
 import type { NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { Button, Code, Field, Note, Problem, Screen } from "../ui";
-import { Bubble, Review, toMob } from "./payment-views";
+import { Review, Transfer, toMob } from "./payment-views";
 
 /** Pays an address or a payment request from outside the chat. After a relaunch, it shows an unfinished payment first. */
 export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack: () => void }) {
@@ -19,7 +19,7 @@ export function SendToAddress({ wallet, onBack }: { wallet: NativeWallet; onBack
   if (payer.status !== "idle" && !payer.quote) {
     return (
       <Screen title="Send" onBack={leave} footer={<Button label="Done" onPress={leave} />}>
-        <Bubble title="Payment" amount={payer.payment} {...payer.display} actions={payer.actions} />
+        <Transfer payer={payer} />
       </Screen>
     );
   }

@@ -12,7 +12,12 @@ const PASSWORD_ADVICE = {
 };
 
 /** Loads the stored recovery phrase. If there is none, creates one or asks for an existing one. */
-export function Setup({ backend, onPhrase }: { backend: Backend; onPhrase: (phrase: string) => void }) {
+export function Setup(props: {
+  backend: Backend;
+  onUnlocked: (phrase: string) => void;
+  onChosen: (phrase: string) => void;
+}) {
+  const { backend, onUnlocked, onChosen } = props;
   const [step, setStep] = useState<"unlock" | "welcome" | "backUp" | "restore">("unlock");
   const [phrase, setPhrase] = useState("");
   const [password, setPassword] = useState("");
@@ -29,10 +34,11 @@ export function Setup({ backend, onPhrase }: { backend: Backend; onPhrase: (phra
     // Opening validates the phrase, so a mistyped one is never saved.
     if (step === "restore") await (await openChatWallet(words, backend)).close();
     await keys.save(words, password);
-    onPhrase(words);
+    onChosen(words);
   }
 
-  if (step === "unlock") return <Unlock onLoad={(stored) => (stored ? onPhrase(stored) : show("welcome"))} />;
+  if (step === "unlock")
+    return <Unlock onLoad={(stored) => (stored ? onUnlocked(stored) : show("welcome"))} />;
   if (step === "welcome") {
     const create = () => run(async () => show("backUp", await generateMnemonic()));
     return (
