@@ -16,6 +16,7 @@ const PROBES = {
   Firefox: probeVariable("FIREFOX_PATH", "firefox-esr", "firefox"),
   WebKit: probeVariable("WEBKIT_DRIVER_PATH", "WebKitWebDriver"),
   Xvfb: probeVariable("XVFB_PATH", "Xvfb"),
+  Synapse: probeVariable("SYNAPSE_PATH", "synapse_homeserver"),
   PostgreSQL: {
     isPresent: () =>
       Boolean(process.env.MOBILECOIN_TEST_POSTGRES) &&
@@ -72,6 +73,7 @@ export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
     "Caddy",
     "Compose",
     "Gramine",
+    "Synapse",
     "OpenSSL",
     "curl",
     "jq",

@@ -1,0 +1,139 @@
+/**
+ * Every entry has a key from outside the bot: a deposit has its output's id, and a transfer has its command's event id.
+ * Balances are sums of those entries, so reading a room or the ledger again changes nothing.
+ */
+import { DatabaseSync } from "node:sqlite";
+
+const SCHEMA = `
+  CREATE TABLE IF NOT EXISTS sync (id INTEGER PRIMARY KEY, token TEXT);
+  CREATE TABLE IF NOT EXISTS rooms (id TEXT PRIMARY KEY);
+  CREATE TABLE IF NOT EXISTS messages (id TEXT PRIMARY KEY, room TEXT, author TEXT, text TEXT);
+  CREATE INDEX IF NOT EXISTS messages_by_room ON messages (room);
+  CREATE TABLE IF NOT EXISTS commands (
+    id TEXT PRIMARY KEY, room TEXT, author TEXT, text TEXT, reply TEXT, is_done INTEGER DEFAULT 0
+  );
+  CREATE INDEX IF NOT EXISTS open_commands ON commands (is_done) WHERE NOT is_done;
+  CREATE TABLE IF NOT EXISTS deposits (id TEXT PRIMARY KEY, user TEXT, value INTEGER);
+  -- Values are in picoMOB. A withdrawal is a transfer without a payee.
+  CREATE TABLE IF NOT EXISTS transfers (id TEXT PRIMARY KEY, payer TEXT, payee TEXT, value INTEGER, fee INTEGER);
+  CREATE VIEW IF NOT EXISTS entries AS
+    SELECT user, value FROM deposits
+    UNION ALL SELECT payee, value FROM transfers WHERE payee IS NOT NULL
+    UNION ALL SELECT payer, -value - fee FROM transfers`;
+
+/** A payment message or a command. Its id is the Matrix event's. */
+export interface Message {
+  readonly id: string;
+  readonly room: string;
+  readonly author: string;
+  readonly text: string;
+}
+
+/** Everything that happened between two sync tokens. */
+export interface Batch {
+  readonly token: string;
+  readonly rooms: readonly string[];
+  readonly messages: readonly Message[];
+  /** Each room's commands, oldest first. */
+  readonly commands: readonly Message[];
+}
+
+/** The result of a command, which is stored before the bot acts on it. */
+export interface Decision {
+  readonly reply: string;
+  readonly transfer?: { readonly payee: string | null; readonly value: bigint; readonly fee: bigint };
+}
+
+function toMessage({ id, room, author, text }: Record<string, unknown>): Message {
+  return { id: String(id), room: String(room), author: String(author), text: String(text) };
+}
+
+export class Books {
+  readonly #database: DatabaseSync;
+
+  constructor(path: string) {
+    this.#database = new DatabaseSync(path, { readBigInts: true, timeout: 5000 });
+    this.#database.exec(SCHEMA);
+  }
+
+  readToken(): string | undefined {
+    return this.#database.prepare("SELECT token FROM sync").get()?.token?.toString();
+  }
+
+  /** Stores a batch together with its token, so that a crash cannot skip an event. */
+  saveBatch({ token, rooms, messages, commands }: Batch): void {
+    const addRoom = this.#database.prepare("INSERT OR IGNORE INTO rooms VALUES (?)");
+    const columns = "(id, room, author, text) VALUES (:id, :room, :author, :text)";
+    const addMessage = this.#database.prepare(`INSERT OR IGNORE INTO messages ${columns}`);
+    const addCommand = this.#database.prepare(`INSERT OR IGNORE INTO commands ${columns}`);
+    this.#transact(() => {
+      for (const room of rooms) addRoom.run(room);
+      for (const message of messages) addMessage.run({ ...message });
+      for (const command of commands) addCommand.run({ ...command });
+      this.#database.prepare("REPLACE INTO sync VALUES (1, ?)").run(token);
+    });
+  }
+
+  listRooms(): string[] {
+    const rows = this.#database.prepare("SELECT id FROM rooms").all();
+    return rows.map(({ id }) => String(id));
+  }
+
+  listMessages(room: string): Message[] {
+    return this.#database.prepare("SELECT * FROM messages WHERE room = ?").all(room).map(toMessage);
+  }
+
+  listOpenCommands(): Message[] {
+    const rows = this.#database.prepare("SELECT * FROM commands WHERE NOT is_done ORDER BY rowid").all();
+    return rows.map(toMessage);
+  }
+
+  creditOnce(deposits: readonly { id: string; user: string; value: bigint }[]): void {
+    const insert = this.#database.prepare("INSERT OR IGNORE INTO deposits VALUES (:id, :user, :value)");
+    this.#transact(() => {
+      for (const deposit of deposits) insert.run(deposit);
+    });
+  }
+
+  readBalance(user: string): bigint {
+    const row = this.#database.prepare("SELECT sum(value) AS total FROM entries WHERE user = ?").get(user);
+    return BigInt(String(row?.total ?? 0));
+  }
+
+  /** Returns a command's stored reply. If it has none, calls `decide` and stores the result in the same transaction. */
+  decideOnce({ id, author }: Message, decide: () => Decision): string {
+    return this.#transact(() => {
+      const stored = this.#database.prepare("SELECT reply FROM commands WHERE id = ?").get(id)?.reply;
+      if (typeof stored === "string") return stored;
+      const { reply, transfer } = decide();
+      if (transfer !== undefined)
+        this.#database
+          .prepare("INSERT INTO transfers VALUES (:id, :author, :payee, :value, :fee)")
+          .run({ id, author, ...transfer });
+      this.#database.prepare("UPDATE commands SET reply = ? WHERE id = ?").run(reply, id);
+      return reply;
+    });
+  }
+
+  /** Returns the value that a command has withdrawn from the books, if any. */
+  findWithdrawal(id: string): bigint | undefined {
+    const row = this.#database.prepare("SELECT value FROM transfers WHERE id = ? AND payee IS NULL").get(id);
+    return typeof row?.value === "bigint" ? row.value : undefined;
+  }
+
+  finish(id: string): void {
+    this.#database.prepare("UPDATE commands SET is_done = 1 WHERE id = ?").run(id);
+  }
+
+  #transact<Result>(work: () => Result): Result {
+    this.#database.exec("BEGIN IMMEDIATE");
+    try {
+      const result = work();
+      this.#database.exec("COMMIT");
+      return result;
+    } catch (error) {
+      if (this.#database.isTransaction) this.#database.exec("ROLLBACK");
+      throw error;
+    }
+  }
+}
