@@ -26,7 +26,7 @@ interface Page {
 const guides = [
   guide("sdk", ["packages/wallet/sdk/README.md"], ["alice", "bob"]),
   ...["receive", "send", "gifts"].map((name) => guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"])),
-  guide("bot", ["docs/sdk/bot.md"], ["bot", "ann"]),
+  guide("bot", ["docs/sdk/bot.md"], []),
   guide("chat", ["docs/sdk/chat.md"], []),
   guide("history", ["docs/sdk/history.md"], []),
   guide(
