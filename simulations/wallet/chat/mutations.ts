@@ -68,12 +68,29 @@ export const CHAT_MUTATIONS: readonly Mutation<Property>[] = [
   ),
   plant("first-loaded-copy-wins", "unequalBubbles", `${PAGE}/bubbles.ts`, ".sort(compareCopies)", ""),
   plant(
-    "request-key-per-review",
+    "app-key-ignored",
     "paidTwice",
-    `${WALLET}/message-format.ts`,
-    "deriveRequestKey(this.#account, request)",
-    "String(Math.random())",
+    `${PAGE}/actions.ts`,
+    "idempotencyKey ?? createIdempotencyKey()",
+    "createIdempotencyKey()",
   ),
+  {
+    // The check of the ledger stops most second payments even if the keys differ, so this removes both guards.
+    name: "request-key-per-device",
+    violates: "paidTwice",
+    edits: [
+      {
+        file: `${WALLET}/message-format.ts`,
+        find: "deriveRequestKey(this.#account, request)",
+        replace: "String(Math.random())",
+      },
+      {
+        file: `${PAGE}/review.ts`,
+        find: "await requireUnpaidRequest(wallet, request.code, key);",
+        replace: "{}",
+      },
+    ],
+  },
   plant(
     "oldest-address-paid",
     "unconfirmed",
