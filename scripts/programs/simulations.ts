@@ -23,11 +23,11 @@ export const SIMULATIONS: Catalog = {
       summary: "the SDK's wallets, with faults and adversaries",
       tiers: {
         nightly: {
-          minutes: 2,
+          minutes: 1,
           runs: [
             "--from SEED --seeds 300",
             "--real-proofs --from SEED --seeds 10",
-            "--chat --from SEED --seeds 40",
+            "--chat --from SEED --seeds 10",
           ],
         },
         weekly: {

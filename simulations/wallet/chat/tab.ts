@@ -9,8 +9,8 @@ import { fingerprintOf, openOutput } from "../oracle/read-ledger.ts";
 import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
 import { openSimulatedWallet } from "../world/open-wallet.ts";
 import type { ChatAccount } from "../world/parties.ts";
+import type { PlainRecords } from "../world/plain-records.ts";
 import type { World } from "../world/world.ts";
-import type { Device } from "./device.ts";
 import { listRooms, type Messenger, shuffle } from "./messenger.ts";
 import type { ChatRecord, Confirmation, Message, Origin, View } from "./oracle/record.ts";
 
@@ -21,6 +21,15 @@ export interface Stage {
   readonly world: World;
   readonly record: ChatRecord;
   readonly messenger: Messenger;
+}
+
+/** The device on which a tab runs. */
+interface Host {
+  readonly user: string;
+  readonly account: ChatAccount;
+  readonly store: PlainRecords;
+  readonly holdBlocks: number;
+  listMessages(room: string): readonly Message[];
 }
 
 export type Review = Awaited<ReturnType<Conversation["review"]>>;
@@ -35,14 +44,14 @@ export class Tab {
   readonly origin: Origin;
   readonly process: MortalProcess;
   readonly #stage: Stage;
-  readonly #device: Device;
+  readonly #device: Host;
   readonly #opened: Promise<{ readonly wallet: OpenWallet; readonly chat: Chat }>;
   readonly #death = Promise.withResolvers<undefined>();
   /** The messages in the latest call of `read`, by room. */
   readonly #loaded = new Map<string, readonly Message[]>();
   readonly #confirming = new Set<Confirmation>();
 
-  constructor(stage: Stage, device: Device, name: string) {
+  constructor(stage: Stage, device: Host, name: string) {
     const { world, record } = stage;
     this.#stage = stage;
     this.#device = device;
