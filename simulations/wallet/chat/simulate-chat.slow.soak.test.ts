@@ -3,19 +3,21 @@ import { describeRun, type RunReport } from "../describe-run.ts";
 import { planChat } from "./plan.ts";
 import { simulateChat } from "./simulate-chat.ts";
 
-/** `npm run simulate -- wallet --chat` runs longer sweeps. */
-const SEEDS = 3;
+/** The sample ends once every kind of event has occurred. `npm run simulate -- wallet --chat` runs longer sweeps. */
+const MAX_SEEDS = 20;
 
 /** The distance between the sampled steps. It is odd, so that tabs crash both before and after an operation. */
 const STRIDE = inject("isFullSize") ? 1 : 71;
 
 test("a sample of seeds violates no property, and a seed is reproducible", async () => {
   const runs: RunReport[] = [];
-  for (let seed = 1; seed <= SEEDS; seed++) runs.push(await simulateChat(seed));
-  expect(runs.filter(({ violations }) => violations.length > 0).map(describeRun)).toEqual([]);
+  const listMissing = () =>
+    Object.keys(runs[0]?.counts ?? {}).filter((name) => runs.every(({ counts }) => !counts[name]));
+  do runs.push(await simulateChat(runs.length + 1));
+  while (listMissing().length > 0 && runs.length < MAX_SEEDS);
 
-  const names = Object.keys(runs[0]?.counts ?? {});
-  expect(names.filter((name) => runs.every(({ counts }) => !counts[name]))).toEqual([]);
+  expect(runs.filter(({ violations }) => violations.length > 0).map(describeRun)).toEqual([]);
+  expect(listMissing()).toEqual([]);
   expect(await simulateChat(1)).toEqual(runs[0]);
 }, 120_000);
 
