@@ -182,8 +182,8 @@ async function confirmOffline({ alice, bob, accounts, devnet }: Story): Promise<
   await tab.seeBubble(AT.retried + 1, "Failed", "9 MOB");
   await tab.bubbles.nth(AT.retried + 2).waitFor({ state: "detached" });
   await tab.kill();
-  // Alice has paid 8 MOB and four fees.
-  assert.deepEqual([await accounts.alice.balance(), await accounts.bob.balance()], ["91.9984 MOB", "8 MOB"]);
+  // Alice has paid 8 MOB and three fees. Cancelling a failed payment is free.
+  assert.deepEqual([await accounts.alice.balance(), await accounts.bob.balance()], ["91.9988 MOB", "8 MOB"]);
 }
 
 async function retryExpired({ alice, bob, accounts, devnet }: Story): Promise<void> {

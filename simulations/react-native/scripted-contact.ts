@@ -19,7 +19,8 @@ interface Inbox {
 }
 
 export function post(backend: ChatBackend, from: string, to: string, content: string, kind = "mobilecoin") {
-  return backend.call(from, "/messages", { nonce: randomUUID(), to, kind, content });
+  // A bubble appears at the copy with the lowest id, so these ids sort after the app's, and by time.
+  return backend.call(from, "/messages", { nonce: `z${Date.now()}-${randomUUID()}`, to, kind, content });
 }
 
 /** Returns the kit's messages of one kind that a user has sent or received, oldest first. */

@@ -260,6 +260,7 @@ async function cancelPayment({ alice, bob, accounts }: Story): Promise<void> {
   await alice.capture("cancelling");
   cancellation.release();
   await alice.bubbles.nth(7).waitFor({ state: "detached" });
+  await alice.page.getByRole("alert").waitFor({ state: "detached" });
   await alice.capture("cancelled");
   assert.equal(await bob.bubbles.count(), 7);
   // Alice had 200 MOB, and has paid 25.5 MOB and seven fees.

@@ -1,7 +1,7 @@
 /** A conversation with one contact: its text, its bubbles, and the sheets that send and request money. */
 import { useConversation } from "@mobilecoin-ts/client/react";
 import type { NativeWallet, Chat as Payments } from "@mobilecoin-ts/client/react-native";
-import { useMemo, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import type { Contact, Message } from "../chat/backend";
 import { Conversation, type Item } from "../chat/conversation";
 import { IconButton, Sheet } from "../ui";
@@ -73,6 +73,10 @@ export function PaymentRoom(props: {
   const isPayee = room?.payees.includes(name);
   const isInBubble =
     failure instanceof Error && bubbles.some(({ error }) => error?.message === failure.message);
+  // A bubble's error changes with its payment, whereas this copy would outlast a cancellation.
+  useEffect(() => {
+    if (isInBubble) setFailure(undefined);
+  }, [isInBubble]);
   return (
     <>
       <Conversation

@@ -83,7 +83,7 @@ export function ChatBubble(props: {
   const { review, cancel, decline, withdraw } = bubble.actions;
   const { run, isBusy, error: actionError } = useAction();
   const hasArrived = kind === "payment" && status === "paid";
-  const paymentTitle = requestId === undefined ? "Payment" : "Request payment";
+  const paymentTitle = requestId === undefined ? "Payment" : "Payment for a request";
   return (
     <Card
       title={kind === "request" ? "Request" : paymentTitle}
