@@ -250,7 +250,7 @@ test("confirm refuses if the payee has chosen another wallet, even with a slower
   const replaced = await messenger.join("bob", { seed: "new wallet" });
   clock.mockRestore();
   void alice.chat.read(ROOM, messenger.messages);
-  await expect(review.confirm()).rejects.toThrow("another wallet");
+  expect(await review.confirm().catch(describeError)).toBe("This contact has changed wallets.");
   expect(messenger.ledger.proposed).toEqual([]);
   expect([(await bob.read()).isAddressShared, (await replaced.read()).isAddressShared]).toEqual([
     false,

@@ -39,7 +39,7 @@ test.each(KINDS)("a payment whose message was lost is announced by the next chat
     status: "paid",
     messageId: undefined,
     amount: mob(2n),
-    error: messenger.outage,
+    error: undefined,
   });
   await alice.close();
   messenger.outage = undefined;
@@ -109,9 +109,10 @@ test("a payment that was confirmed offline has failed, and giving it up is free"
 });
 
 test("a cancelled payment of a request declines it, even if that message is delayed by a restart", async () => {
-  await (await bob.read()).request({ to: "alice", amount: "3 MOB" });
+  const requestId = await (await bob.read()).request({ to: "alice", amount: "3 MOB" });
   const { confirmed } = await payInVain(alice, (await alice.listBubbles())[0]!.actions.review!());
-  await poll(() => alice.listStatuses()).toEqual(["pending", "pending"]);
+  const pending = { status: "pending", requestId };
+  await poll(() => alice.listBubbles()).toMatchObject([pending, pending]);
   messenger.outage = new Error("offline");
   messenger.ledger.fate = "appended";
   await (await alice.listBubbles())[1]?.actions.cancel?.();
@@ -164,6 +165,28 @@ test("a key that has paid returns its payment and announces nothing, on any stor
   }
   expect([await listDrafts(alice), await listDrafts(laptop)]).toEqual([[], []]);
   expect([messenger.list("payment").length, await readTotal(bob)]).toEqual([1, 55n * MOB]);
+});
+
+test("a key that has paid returns its payment after the payee has replaced their wallet", async () => {
+  const paid = await alice.pay("bob", "2 MOB", "gift bob");
+  const replacement = await messenger.open("bob", { seed: "new phone" });
+  await replacement.read();
+  // A profile keeps only its latest address.
+  messenger.messages.splice(1, 1);
+  messenger.post("bob", await replacement.chat.addressMessage());
+  for (const device of [alice, await messenger.open("alice")]) {
+    const review = await (await device.read()).review({
+      to: "bob",
+      amount: "2 MOB",
+      idempotencyKey: "gift bob",
+    });
+    expect(review).toMatchObject({ isPaid: true, total: mob(0n) });
+    expect(await review.confirm()).toMatchObject({ id: paid.id, outcome: "paid" });
+    await expect(device.pay("bob", "1 MOB", "gift bob")).rejects.toMatchObject({
+      code: "IdempotencyKeyReused",
+    });
+  }
+  expect([messenger.list("payment").length, await readTotal(replacement)]).toEqual([1, 0n]);
 });
 
 test("a failed draft disappears once another device has paid its key", async () => {

@@ -83,7 +83,7 @@ export const EVERYDAY_CALLS = `
   payment.confirmed wallet.findPayment wallet.payments wallet.cancel wallet.history
   parseAmount formatAmount describeError readOutcome gifts.create gifts.claim openChat
   localNetwork fileStore indexedDbStore memoryStore readPrintable
-  useWallet useBalance useHistory usePayment useConversation
+  useWallet useBalance useHistory usePayment useChat useConversation
   createServiceClient service.follow accounts.create accounts.get addresses.assign invoices.create invoices.get
   deposits.list withdrawals.settle withdrawals.create statements.get webhooks.create verifyWebhook`
   .trim()

@@ -1,5 +1,5 @@
 /** Connects the chat to the payments. */
-import { useBalance } from "@mobilecoin-ts/client/react";
+import { useBalance, useChat } from "@mobilecoin-ts/client/react";
 import { formatAmount, type NativeWallet } from "@mobilecoin-ts/client/react-native";
 import { useCallback, useEffect, useState, useSyncExternalStore } from "react";
 import type { Chat } from "./chat/chat";
@@ -7,7 +7,6 @@ import { ChatList } from "./chat/chat-list";
 import { DOMAIN } from "./config";
 import { PaymentRoom } from "./payments/payment-room";
 import { useIsAddressShared } from "./payments/profile";
-import { useChat } from "./payments/use-chat";
 import { Button, Chip, Intro, Problem, Screen, useAction } from "./ui";
 import { WalletScreen } from "./wallet/wallet-screen";
 

@@ -14,7 +14,7 @@ import type { ConversationMethods } from "./conversation-state.ts";
 import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
 import { type Facts, findObstacle } from "./rules.ts";
 
-export interface ActionContext extends Omit<ReviewContext, "requirePayable"> {
+export interface ActionContext extends Omit<ReviewContext, "listAddresses" | "requirePayable"> {
   readonly send: (conversation: string, text: string) => Promise<unknown>;
   /** Resolves when every earlier call of `read` has been applied. */
   readonly settled: () => Promise<void>;
@@ -53,7 +53,9 @@ export function createActions(
     const obstacle = findObstacle(facts, order);
     if (obstacle !== undefined) throw refuse(obstacle);
   };
-  const context = { ...chat, requirePayable };
+  const listAddresses = (member: string) =>
+    facts.messages.listAddresses(member).map(({ party }) => party.code);
+  const context = { ...chat, listAddresses, requirePayable };
   const write = async (fields: MessageFields) => {
     chat.closing.throwIfAborted();
     await chat.send(conversation, await wallet.chats.writeMessage(identity, fields));

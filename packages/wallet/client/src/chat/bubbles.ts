@@ -111,7 +111,7 @@ export function drawDraft(
 ): Drawn | undefined {
   const { user, messages } = facts;
   const { draft, outcome, output, finish } = item.state;
-  const { key, to, amount, note, time } = draft;
+  const { key, to, amount, note, request, time } = draft;
   const id = output === undefined ? name("draft", key) : namePayment(user, output);
   if (messages.listCopies(id, observer).length > 0) return undefined;
   if (finish !== undefined && outcome !== "paid") return undefined;
@@ -135,7 +135,9 @@ export function drawDraft(
     note,
     time: toSeconds(time),
     status,
-    error: item.error ?? flow.cancelError,
+    requestId: request && messages.listRequests(to, request.name, observer)[0]?.requestId,
+    // An error next to a paid amount would invite a second payment. The missing `messageId` shows that it is unannounced.
+    error: status === "paid" ? undefined : (item.error ?? flow.cancelError),
     actions: {
       ...(canReview && { review: () => actions.reviewDraft(key) }),
       ...(allowed.includes("cancel") && { cancel: () => actions.cancelDraft(key) }),

@@ -146,7 +146,7 @@ export class MessageIndex {
   }
 
   /** Returns every address that a member has had in this conversation. One may appear both with and without a proof. */
-  listAddresses(member: string, observer: Observer): readonly Claim[] {
+  listAddresses(member: string, observer?: Observer): readonly Claim[] {
     this.#topics.observe(name("addresses", member), observer);
     return [...(this.#addresses.get(member)?.values() ?? [])];
   }

@@ -17,6 +17,8 @@ export interface ReviewContext {
   readonly closing: AbortSignal;
   /** Rejects if the latest messages no longer allow the payment. */
   readonly requirePayable: (order: Order) => Promise<void>;
+  /** Returns the codes of every address that a member has had. */
+  readonly listAddresses: (member: string) => readonly string[];
   readonly readTime: () => number;
 }
 
@@ -80,7 +82,7 @@ export async function reviewOrder(
   const { quote, quotedCall, error } = await waitFor(reviewer, ({ isReviewing }) => !isReviewing, closing);
 
   // The quote has synced. It may have failed only because the key's payment has spent the funds.
-  const earlier = order.isNewKey ? undefined : await wallet.checkPayment(payee, { idempotencyKey: key });
+  const earlier = order.isNewKey ? undefined : await findEarlier(context, order, payee);
   if (earlier?.outcome === "paid") {
     const nothing = { value: 0n, tokenId: earlier.tokenId };
     const paid = { ...nothing, value: earlier.amount };
@@ -130,6 +132,22 @@ export async function reviewOrder(
   };
   const warning = quotedCall?.warning ?? (payments.length > 0 ? MAY_REPEAT : undefined);
   return { to, ...quote, warning, isPaid: false, confirm };
+}
+
+/** Returns the payment that the order's key has made, even if it went to a wallet that the member has since replaced. */
+async function findEarlier({ wallet, listAddresses }: ReviewContext, order: Order, payee: Payee) {
+  const check = (terms: Payee) => wallet.checkPayment(terms, { idempotencyKey: order.key });
+  try {
+    return await check(payee);
+  } catch (error) {
+    if (!(error instanceof SdkError && error.is("IdempotencyKeyReused")) || order.request) throw error;
+    for (const to of listAddresses(order.to)) {
+      // The first error describes the caller's terms.
+      const payment = await check({ to, amount: order.amount }).catch(() => undefined);
+      if (payment?.outcome === "paid") return payment;
+    }
+    throw error;
+  }
 }
 
 /** Waits for a confirmed payment. Its draft is saved as soon as its call is, so that it has a bubble even offline. */

@@ -72,7 +72,7 @@ export interface Bubble {
   readonly reason: "declined" | "withdrawn" | "expired" | "replaced" | "partlyPaid" | undefined;
   /** The id of the request that the bubble is or pays. */
   readonly requestId: bigint | undefined;
-  /** The reason why this device could not pay, cancel or announce the payment. Show it with `describeError`. */
+  /** The reason why this device could not pay or cancel the payment. Show it with `describeError`. */
   readonly error: Error | undefined;
   /** The actions that are allowed now. Show a button for each. */
   readonly actions: {

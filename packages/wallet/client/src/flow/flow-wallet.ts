@@ -1,4 +1,5 @@
 import type {
+  CancelOptions,
   EventOptions,
   OpenWallet,
   PaymentRequestOptions,
@@ -22,7 +23,6 @@ export interface FlowWallet
     PageWallet,
     | "abandonedPayments"
     | "blockCount"
-    | "cancel"
     | "chats"
     | "checkPayment"
     | "countRequestOutputs"
@@ -41,6 +41,7 @@ export interface FlowWallet
     | "submit"
   > {
   readonly snapshot: Pick<PageSnapshot, "amounts" | "balance" | "blockCount" | "freshness" | "revision">;
+  cancel(id: string, options: CancelOptions): Promise<Payment>;
   events(options: EventOptions): AsyncIterable<Event>;
   paymentRequest(options: PaymentRequestOptions): RequestedPayment | Promise<RequestedPayment>;
   readSavedCall(id: string): Promise<SavedCall | undefined>;

@@ -72,6 +72,7 @@ async function recordRequests(isPaid: boolean) {
     useReceipt: hooks.useReceipt(wallet, { receipt: receipt.text, from, messageId: "1" }),
     useRequest: hooks.useRequest(wallet, { request: request.code, to: from }),
     usePayment: hooks.usePayment(wallet, { idempotencyKey: "pending" }),
+    useChat: hooks.useChat(wallet, { domain: "example.com", user: "alice", send }),
     useConversation: hooks.useConversation(chat, "room", messages),
     bill: hooks.useRequest(wallet, { request: bill.code, from }),
     waiting: hooks.usePayment(wallet, { idempotencyKey: "waiting" }),

@@ -5,6 +5,7 @@ import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { openChat } from "../chat/open-chat.ts";
 import type { Chat, ChatMessage } from "../chat/types.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
+import { useChat } from "./use-chat.ts";
 import { useConversation } from "./use-conversation.ts";
 
 const poll = <T>(read: () => T) => expect.poll(read, { interval: 5 });
@@ -56,6 +57,29 @@ test("never returns the previous conversation for another id or chat", async () 
   props = { id: "other" };
   app.render();
   expect(app.now).toBeUndefined();
+});
+
+test("useChat keeps one chat for a user, with that user's latest `send`", async () => {
+  const { alice } = await openRoom();
+  const sent: string[] = [];
+  let props = { user: "ann", label: "first" };
+  const app = mount(() => {
+    const { user, label } = props;
+    return useChat(alice.wallet, { domain: "example.org", user, send: () => sent.push(label) });
+  });
+  await poll(() => app.now).toBeDefined();
+  const chat = app.now;
+  props = { user: "ann", label: "second" };
+  app.render();
+  expect(app.now).toBe(chat);
+  await (await chat?.read("room", []))?.request({ to: "bob", amount: "1 MOB" });
+  expect(sent).toEqual(["second"]);
+
+  props = { user: "carol", label: "third" };
+  app.render();
+  expect(app.now).not.toBe(chat);
+  await poll(() => app.now).toBeDefined();
+  await expect(chat?.read("room", [])).rejects.toThrow("closed");
 });
 
 test("repeats a read that the store has failed", async () => {

@@ -133,6 +133,17 @@ const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, s
   [Code in SdkErrorCode as Detail<Code> extends never ? never : Code]: Record<Detail<Code>, string>;
 };
 
+/** The reasons why a chat refuses to pay. */
+const BY_OBSTACLE: Readonly<Record<string, string>> = {
+  missing: "This contact has not shared an address.",
+  replaced: "This contact has changed wallets.",
+  withdrawn: "This request was withdrawn.",
+  declined: "This request was declined.",
+  expired: "This request has expired.",
+  partlyPaid: "This request already has a payment.",
+  otherWallet: "Another of your wallets has paid this request.",
+};
+
 const BY_ACCOUNT_CODE: Readonly<Record<AccountErrorCode, string>> = {
   InvalidMnemonic: "This recovery phrase is not valid. Check each word and their order.",
   MnemonicSize: INVALID_BACKUP,
@@ -188,6 +199,7 @@ export function describeError(error: unknown): string {
   const reason = findFailureReason(error);
   const detailed = BY_DETAIL[error.code]?.[String(error.data.reason ?? error.data.state)];
   return (
+    BY_OBSTACLE[String(error.data.obstacle)] ??
     describeReplacement(error) ??
     detailed ??
     describeData(error) ??
