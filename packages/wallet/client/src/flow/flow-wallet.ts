@@ -38,12 +38,12 @@ export interface FlowWallet
     | "readRequestTotal"
     | "readSyncedKey"
     | "stop"
-    | "submit"
   > {
   readonly snapshot: Pick<PageSnapshot, "amounts" | "balance" | "blockCount" | "freshness" | "revision">;
   cancel(id: string, options: CancelOptions): Promise<Payment>;
   events(options: EventOptions): AsyncIterable<Event>;
   paymentRequest(options: PaymentRequestOptions): RequestedPayment | Promise<RequestedPayment>;
   readSavedCall(id: string): Promise<SavedCall | undefined>;
+  submit(id: string): Promise<Payment>;
   sync(options: SyncOptions): Promise<unknown>;
 }
