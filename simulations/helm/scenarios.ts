@@ -1,4 +1,4 @@
-/** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrades.md and docs/upgrading.md. */
+/** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrades.md and docs/upgrading-older.md. */
 import { deepEqual, equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { renderChart } from "../../deploy/chart.ts";
