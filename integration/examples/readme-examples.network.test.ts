@@ -24,7 +24,6 @@ interface Page {
 }
 
 const guides = [
-  guide("sdk", ["packages/wallet/sdk/README.md"], ["alice", "bob"]),
   ...["receive", "send", "gifts"].map((name) => guide(name, [`docs/sdk/${name}.md`], ["shop", "customer"])),
   guide("bot", ["docs/sdk/bot.md"], []),
   guide("chat", ["docs/sdk/chat.md"], []),
@@ -51,10 +50,10 @@ const pages = [...readmes, ...guides, ...independent];
 const fileOf = (name: string, index: number) => join(directory, `${name}-${index}.ts`);
 const urlOf = (name: string, index: number) => pathToFileURL(fileOf(name, index)).href;
 
-/** Returns a page's TypeScript examples, in order. */
-function examplesOf(page: string): string[] {
+/** Returns a page's code blocks in one language, in order. */
+function examplesOf(page: string, language = "ts"): string[] {
   const text = readFileSync(join(root, page), "utf8");
-  return [...text.matchAll(/```ts\n([\s\S]*?)```/g)].map((match) => match[1]!);
+  return [...text.matchAll(new RegExp(`\`\`\`${language}\\n(.*?)\`\`\``, "gs"))].map((match) => match[1]!);
 }
 
 /** Joins a guide's examples into one program, as a reader would, and closes the wallets that they leave open. */
@@ -130,5 +129,44 @@ describe("documentation examples", () => {
       expect(failure).toBeUndefined();
       if (EXACT.includes(name)) expect(printed).toEqual(expect.arrayContaining(promisedOutput(example)));
     }
+  });
+});
+
+describe("the tutorial", () => {
+  const PAGE = "packages/wallet/sdk/README.md";
+  const INSERTION_POINT = "// Add the next steps above this line.";
+  const ADDRESS = /(?<=address: )\w{20}(?=\.\.\.)/;
+
+  test("prints the output on the page after each step, and pays each order once", async () => {
+    const [start = "", ...additions] = examplesOf(PAGE);
+    expect(start).toContain(INSERTION_POINT);
+    expect(additions).toHaveLength(3);
+
+    await using devnet = await createDevnet();
+    using cleanup = new DisposableStack();
+    mkdirSync(directory, { recursive: true });
+    const cwd = mkdtempSync(join(directory, "tutorial-"));
+    cleanup.defer(() => rmSync(cwd, { recursive: true, force: true }));
+
+    /** Runs step 1 and the next `count` examples in a new process, with the files that earlier runs have left. */
+    async function runWith(count: number): Promise<string> {
+      const program = start.replace(INSERTION_POINT, () => additions.slice(0, count).join("\n"));
+      writeFileSync(join(cwd, "wallet.mts"), pointAtDevnet(program, devnet.url));
+      const { stdout } = await promisify(execFile)(process.execPath, ["wallet.mts"], { cwd, timeout: 90_000 });
+      return stdout;
+    }
+
+    // The address is random, but every run must print the one from the first run.
+    const firstRun = await runWith(0);
+    const address = ADDRESS.exec(firstRun)?.[0] ?? "";
+    const shown = examplesOf(PAGE, "text").map((output) => output.replace(ADDRESS, address));
+    const [created, reopened, sent, received = "", failed] = shown;
+    expect(firstRun).toBe(created);
+    expect(await runWith(0)).toBe(reopened);
+    expect(await runWith(1)).toBe(sent);
+    expect(await runWith(2)).toBe(received);
+
+    // This run repeats both orders, and must find the same balance and history.
+    expect(await runWith(3)).toBe(received.replace("Created order-2.json\n", "") + failed);
   });
 });
