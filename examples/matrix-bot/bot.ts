@@ -88,6 +88,7 @@ export class Bot {
 
   /** Pays a withdrawal. The ledger accepts its key once, so a retry is safe even with a new wallet store. */
   async #pay(room: Conversation, { id, author }: Message, value: bigint): Promise<void> {
+    // The key is derived, because a restored database must arrive at the same one when it replays the command.
     const review = await room.review({ to: author, amount: toMob(value), idempotencyKey: `withdraw ${id}` });
     if (review.fee.value > WITHDRAWAL_FEE)
       throw new Error(

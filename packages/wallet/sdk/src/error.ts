@@ -480,9 +480,10 @@ export type SdkErrorCode = keyof SdkErrorData;
  *
  * declare const wallet: OpenWallet;
  * declare const recipient: string; // An address's printable code.
+ * declare const idempotencyKey: string; // A result of createIdempotencyKey() that you stored.
  *
  * try {
- *   await wallet.pay({ to: recipient, amount: parseAmount("500 MOB") }, { idempotencyKey: "order-42" });
+ *   await wallet.pay({ to: recipient, amount: parseAmount("500 MOB") }, { idempotencyKey });
  * } catch (error) {
  *   if (!(error instanceof SdkError && error.is("InsufficientFunds"))) throw error;
  *   console.log(`Only ${formatAmount({ value: error.data.available, tokenId: error.data.tokenId })} is available`);

@@ -578,7 +578,7 @@ export interface ServiceClient {
      * declare const accountId: string; // The `id` from accounts.create
      * const invoice = await service.invoices.create({
      *   account_id: accountId,
-     *   idempotency_key: "order-1042",
+     *   idempotency_key: "order-1042", // An order's id is a good key here, because an invoice sends no transaction.
      *   amount: "12.5 MOB",
      *   expires_in: 900,
      *   reference: "Order 1042",

@@ -72,8 +72,9 @@ export abstract class JournalMethods extends AccountMethods {
    * import type { OpenWallet } from "@mobilecoin-ts/client";
    *
    * declare const wallet: OpenWallet;
+   * declare const idempotencyKey: string; // A result of createIdempotencyKey() that you stored.
    *
-   * const payment = await wallet.payment("order-42");
+   * const payment = await wallet.payment(idempotencyKey);
    * console.log(payment?.status.state ?? "not found");
    * ```
    */
@@ -124,9 +125,10 @@ export abstract class JournalMethods extends AccountMethods {
    * import type { OpenWallet } from "@mobilecoin-ts/client";
    *
    * declare const wallet: OpenWallet;
+   * declare const idempotencyKey: string; // A result of createIdempotencyKey() that you stored.
    *
    * await wallet.sync();
-   * console.log((await wallet.reconcile("order-42")).status.state);
+   * console.log((await wallet.reconcile(idempotencyKey)).status.state);
    * ```
    */
   async reconcile(id: string): Promise<Payment> {
@@ -323,8 +325,9 @@ export abstract class JournalMethods extends AccountMethods {
    * import type { OpenWallet } from "@mobilecoin-ts/client";
    *
    * declare const wallet: OpenWallet;
+   * declare const idempotencyKey: string; // A result of createIdempotencyKey() that you stored.
    *
-   * const built = await wallet.transaction("order-42");
+   * const built = await wallet.transaction(idempotencyKey);
    * console.log(`Expires at block ${built?.tombstoneBlock}`);
    * ```
    */

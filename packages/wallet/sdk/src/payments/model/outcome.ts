@@ -50,8 +50,8 @@ function getAttached(): WeakMap<object, ErrorOutcome> {
  *
  * declare const wallet: OpenWallet;
  * declare const recipient: string; // An address's printable code.
+ * declare const idempotencyKey: string; // A result of createIdempotencyKey() that you stored.
  *
- * const idempotencyKey = "order-42";
  * try {
  *   await wallet.pay({ to: recipient, amount: parseAmount("12.5 MOB") }, { idempotencyKey });
  * } catch (error) {
