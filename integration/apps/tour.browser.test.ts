@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { commandDevnet, devnetStatus, type NetworkCommand } from "@mobilecoin-ts/devnet";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
@@ -30,6 +31,29 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     expect(await tour.readBalances()).toEqual(["0 MOB", "0 MOB"]);
     expect(await tour.readStates()).not.toMatch(/done|waiting/);
     expect(await countBlocks()).toBe(firstCount);
+  });
+
+  test("explains its terms before the first payment", async () => {
+    expect(await tour.step("ledger").locator("dfn").textContent()).toBe("ring");
+    expect(await tour.step("validators").locator("dfn").textContent()).toBe("key image");
+  });
+
+  test("shows the faucet only after its link is followed", async () => {
+    const { page } = tour;
+    const address = page.getByLabel("Address");
+    expect(await address.isVisible()).toBe(false);
+    await page.getByRole("link", { name: "Faucet" }).click();
+    await address.and(page.locator(":focus")).waitFor();
+    await page.getByRole("link", { name: "Close" }).click();
+    await address.waitFor({ state: "hidden" });
+  });
+
+  test("ends with guides that exist, and a link to the wallet", async () => {
+    const next = tour.page.getByRole("region", { name: "What to do next" });
+    const guides = await next.locator("li code").allTextContents();
+    expect(guides).toHaveLength(2);
+    expect(guides.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
+    expect(await next.getByRole("link").getAttribute("href")).toBe("/wallet/");
   });
 
   test.each([

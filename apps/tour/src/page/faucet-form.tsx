@@ -4,17 +4,32 @@ import { Button, Field } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 
-/** Renders the form that pays any address from the faucet. The gateway redirects `/faucet` to it. */
+const isRequested = () => location.hash === "#faucet";
+
+/**
+ * Renders the form that pays any address from the faucet. It is hidden unless the URL ends in `#faucet`, which is
+ * where the Faucet link and the gateway's `/faucet` lead.
+ */
 export function FaucetForm() {
   const address = useSignal("");
   const amount = useSignal("100");
   const isBusy = useSignal(false);
   const result = useSignal("");
   const form = useRef<HTMLFormElement>(null);
-  // The browser may have looked for the fragment before the form existed.
+  const isOpen = useSignal(isRequested());
+
   useEffect(() => {
-    if (location.hash === "#faucet") form.current?.scrollIntoView();
+    const update = () => (isOpen.value = isRequested());
+    addEventListener("hashchange", update);
+    // The link may have been followed before this effect ran.
+    update();
+    return () => removeEventListener("hashchange", update);
   }, []);
+
+  // The browser looks for the fragment before the form is visible, so it does not move there.
+  useEffect(() => {
+    if (isOpen.value) form.current?.querySelector("input")?.focus();
+  }, [isOpen.value]);
 
   async function submit(event: Event): Promise<void> {
     event.preventDefault();
@@ -34,8 +49,11 @@ export function FaucetForm() {
   }
 
   return (
-    <form id="faucet" class="faucet" ref={form} onSubmit={submit}>
-      <h2>Get coins for your own wallet</h2>
+    <form id="faucet" class="faucet" ref={form} hidden={!isOpen.value} onSubmit={submit}>
+      <div class="faucet-heading">
+        <h2>Get coins for your own wallet</h2>
+        <a href="#top">Close</a>
+      </div>
       <Field label="Address" value={address.value} onInput={(text) => (address.value = text)} />
       <Field
         label="Amount"

@@ -22,7 +22,7 @@ export function Path(props: PathProps) {
 }
 
 function PathStep({ step, progress, session }: PathProps & { readonly step: Step }) {
-  const { name, role, privacy, service = name } = STEP_TEXTS[step];
+  const { name, role, definition, privacy, service = name } = STEP_TEXTS[step];
   const state = findStepState(progress, step);
   const isDone = state.kind === "done" && progress !== undefined && session !== undefined;
   const blockIndex = step === "block" ? progress?.output?.blockIndex : undefined;
@@ -40,6 +40,11 @@ function PathStep({ step, progress, session }: PathProps & { readonly step: Step
           </span>
         )}
       </div>
+      {definition !== undefined && (
+        <p class="hop-definition">
+          {definition[0]} <dfn>{definition[1]}</dfn> {definition[2]}
+        </p>
+      )}
       <p class="hop-privacy">
         {privacy[0]} <strong>{privacy[1]}</strong>
       </p>

@@ -3,6 +3,8 @@ import type { Step } from "../payment/progress.ts";
 interface StepText {
   readonly name: string;
   readonly role: string;
+  /** Explains a term that first appears in this step: the text before the term, the term, and the text after it. */
+  readonly definition?: readonly [string, string, string];
   /** What the party learns on SGX hardware, then the emphasized part. Both must agree with docs/fog-privacy.md. */
   readonly privacy: readonly [string, string];
   /** The service that the step waits for, if that is not its name. */
@@ -18,11 +20,13 @@ export const STEP_TEXTS: Readonly<Record<Step, StepText>> = {
   ledger: {
     name: "Fog ledger",
     role: "supplies decoys for her coin",
+    definition: ["Her coin and ten decoys form a", "ring", "that hides which of them she spends."],
     privacy: ["The operator later learns her payment’s block, but", "not which coin she spends."],
   },
   validators: {
     name: "Validators",
     role: "check her signed transaction",
+    definition: ["The coin’s unique", "key image", "stops a second spend without revealing the coin."],
     privacy: ["Operators see her IP address, but", "not the ring, amount or recipient."],
     service: "a validator",
   },

@@ -1,6 +1,7 @@
 import { Notice } from "@mobilecoin-ts/ui";
 import type { Tour } from "../payment/tour.ts";
 import { FaucetForm } from "./faucet-form.tsx";
+import { NextSteps } from "./next-steps.tsx";
 import { Path } from "./path.tsx";
 import { AlicePhone, BobPhone } from "./phones.tsx";
 import "./tour-page.css";
@@ -30,6 +31,7 @@ export function TourPage({ tour }: { readonly tour: Tour }) {
             <a href="/network.json">network.json</a>
           </nav>
         </header>
+        <FaucetForm />
         {obstacle !== undefined && (
           <Notice tone="lagging" title="The tour cannot start yet">
             The page keeps retrying. Check that the devnet is running. The last error was: {obstacle}.
@@ -45,7 +47,7 @@ export function TourPage({ tour }: { readonly tour: Tour }) {
           <BobPhone tour={tour} payments={payments} />
           <Path progress={latest} session={tour.session.value} />
         </div>
-        <FaucetForm />
+        <NextSteps />
       </main>
     </>
   );
