@@ -34,6 +34,16 @@ test("a field without a description is reported once, with its location", () => 
   expect(lines).toEqual(["invoice.ts:4: Invoice.memo has no description"]);
 });
 
+test("no table of a parameter's fields is printed twice", () => {
+  const tables = PAGES.flatMap(
+    ({ path }) => read(path).match(/(?<=^\| Field of [^(\n]*\n.*\n)(\|.*\n){3,}/gm) ?? [],
+  )
+    // The same link has a different path on each page.
+    .map((table) => table.replace(/\]\(.*?\)/g, "]"));
+  expect(tables.length).toBeGreaterThan(30);
+  expect(tables.filter((table, position) => tables.indexOf(table) < position)).toEqual([]);
+});
+
 test("no other heading takes the anchor of a method", () => {
   const hidden = PAGES.flatMap(({ path }) => {
     const headings = listHeadings(read(path));

@@ -10,16 +10,18 @@ import { findGaps } from "./gaps.ts";
 import { formatContents, formatIndex } from "./index-pages.ts";
 import { ENTRY_POINTS, PAGES } from "./pages.ts";
 import { root } from "./program.ts";
+import type { ShownTables } from "./sections.ts";
 import { formatTaskPage } from "./task-page.ts";
 
 const directory = join(root, "docs/sdk/api");
 const { values } = parseArgs({ options: { check: { type: "boolean", default: false } } });
 
+const shown: ShownTables = [];
 const wanted = new Map([
   ["README.md", `${formatContents()}\n`],
   ["errors.md", `${formatErrorPage()}\n`],
   ...ENTRY_POINTS.map((entry) => [entry.path, `${formatIndex(entry)}\n`] as const),
-  ...PAGES.map((page) => [page.path, `${formatTaskPage(page)}\n`] as const),
+  ...PAGES.map((page) => [page.path, `${formatTaskPage(page, shown)}\n`] as const),
 ]);
 const existing = new Map(
   globSync("**/*.md", { cwd: directory }).map((path) => [

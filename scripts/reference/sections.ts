@@ -6,8 +6,14 @@ import { type Context, findTypes, linkSection, linkText, linkType } from "./link
 import { formatCode, formatLink, formatTable, joinParagraphs } from "./markdown.ts";
 import { type Call, EXPORTS, type Export, findExport } from "./model.ts";
 
-/** The field tables that a page's calls have shown so far. Later sections link to them instead of repeating them. */
-export type ShownTables = { readonly call: Call; readonly fields: readonly Field[] }[];
+/** The field tables that the reference has shown so far. Later sections link to them instead of repeating them. */
+export type ShownTables = {
+  readonly call: Call;
+  /** The rows that the table prints. */
+  readonly rows: ReadonlySet<string>;
+  /** The printed rows, and those that the section links to. */
+  readonly allRows: ReadonlySet<string>;
+}[];
 
 /** A shorter table is repeated, because a link would save no space. */
 const MIN_LINKED_ROWS = 3;
@@ -44,7 +50,7 @@ export function formatExport(owner: Export, shown: ShownTables): string {
     `### ${name}`,
     formatIntroduction(docstring, formatImport(owner), context),
     source === undefined
-      ? (linkShownFields("It has", fields, page, shown) ?? formatFields(fields, context))
+      ? (linkShownFields("It has", fields, context, shown) ?? formatFields(fields, context))
       : formatCode(source),
     related.length === 0 ? "" : `See ${related.map((type) => linkSection(page, type)).join(", ")}.`,
     methods.length === 0 ? "" : `**Methods:** ${methods.join(", ")}`,
@@ -88,34 +94,77 @@ function formatParameters({ parameters }: Signature, call: Call, shown: ShownTab
   return joinParagraphs(
     "**Parameters**",
     formatFields(described.map(markRequired), context, "Parameter"),
-    ...parameters.map(({ name, fields }) => {
-      const link = linkShownFields(`\`${name}\` has`, fields, call.page, shown);
-      if (link !== undefined) return link;
-      shown.push({ call, fields });
-      return formatFields(
-        fields.toSorted((a, b) => rankInput(a, fields) - rankInput(b, fields)).map(markRequired),
-        context,
-        `Field of \`${name}\``,
-      );
-    }),
+    ...parameters.map(({ name, fields }) => formatParameterFields(name, fields, call, shown)),
   );
+}
+
+/** Returns the table of a parameter's fields. Options that an earlier table describes become a link to that table. */
+function formatParameterFields(
+  name: string,
+  fields: readonly Field[],
+  call: Call,
+  shown: ShownTables,
+): string {
+  const context = { page: call.page, owner: call.owner };
+  const link = linkShownFields(`\`${name}\` has`, fields, context, shown);
+  if (link !== undefined) return link;
+
+  const shared = findSharedOptions(fields, context, shown);
+  const own = fields.filter((field) => !shared.includes(field));
+  const sharedLink = linkShownFields(`\`${name}\` also has`, shared, context, shown);
+  const identifyRows = (rows: readonly Field[]) => new Set(rows.map((field) => identifyRow(field, context)));
+  shown.push({ call, rows: identifyRows(own), allRows: identifyRows(fields) });
+  return joinParagraphs(
+    formatFields(
+      own.toSorted((a, b) => rankInput(a, fields) - rankInput(b, fields)).map(markRequired),
+      context,
+      `Field of \`${name}\``,
+    ),
+    sharedLink ?? "",
+  );
+}
+
+/** Returns the largest set of optional fields that one earlier table describes, or none if a link would save no space. */
+function findSharedOptions(fields: readonly Field[], context: Context, shown: ShownTables): readonly Field[] {
+  // A nested field stays with its parent, and a union's forms stay complete.
+  const options = [...Map.groupBy(fields, ({ name }) => name.replace(/[.[].*/, "")).values()].filter(
+    ([parent]) => parent?.isOptional && parent.form === undefined,
+  );
+  const [largest = []] = listLinkableTables(context, shown)
+    .map(({ rows }) =>
+      options.filter((group) => group.every((field) => rows.has(identifyRow(field, context)))).flat(),
+    )
+    .toSorted((a, b) => b.length - a.length);
+  return largest.length < MIN_LINKED_ROWS ? [] : largest;
+}
+
+/** Returns the tables that a section may link to. The client package's sections never depend on the rest of the SDK. */
+function listLinkableTables({ owner }: Context, shown: ShownTables): ShownTables {
+  return shown.filter(({ call }) => call.owner.isInClient || !owner.isInClient);
+}
+
+/** Returns a key that is equal for equal rows. It includes the types' pages, because two types can share a name. */
+function identifyRow({ name, isOptional, type, description, form }: Field, context: Context): string {
+  const pages = findTypes(type, context).map(({ page }) => page);
+  return JSON.stringify([name, isOptional, type, pages, description, form]);
 }
 
 /** Returns a sentence that names the fields and links to an earlier table, or undefined if no table has them all. */
 function linkShownFields(
   subject: string,
   fields: readonly Field[],
-  page: string,
+  context: Context,
   shown: ShownTables,
 ): string | undefined {
   if (fields.length < MIN_LINKED_ROWS) return undefined;
-  const formatKey = ({ name, isOptional, type, description, form }: Field) =>
-    JSON.stringify([name, isOptional, type, description, form]);
-  const keys = fields.map(formatKey);
-  const earlier = shown.find((table) => keys.every((key) => table.fields.map(formatKey).includes(key)));
+  const keys = fields.map((field) => identifyRow(field, context));
+  const tables = listLinkableTables(context, shown);
+  const earlier =
+    tables.find(({ rows }) => keys.every((key) => rows.has(key))) ??
+    tables.find(({ allRows }) => keys.every((key) => allRows.has(key)));
   if (earlier === undefined) return undefined;
 
-  const link = linkSection(page, earlier.call, `${earlier.call.name}()`);
+  const link = linkSection(context.page, earlier.call, `${earlier.call.name}()`);
   if (fields.some(({ form }) => form !== undefined))
     return `${subject} the forms that are described under ${link}.`;
   const names = fields.filter(({ name }) => !name.includes(".")).map(formatName);

@@ -10,7 +10,7 @@ import { rank } from "./tasks.ts";
 const SDK_ONLY =
   "To import the following names, install `mobilecoin-ts`. The client package does not export them.";
 
-export function formatTaskPage({ path, title, guide }: ReferencePage): string {
+export function formatTaskPage({ path, title, guide }: ReferencePage, shown: ShownTables): string {
   const calls = sortByUse(
     CALLS.filter(({ page }) => page === path).toSorted(
       (a, b) => Number(isSecondary(a)) - Number(isSecondary(b)),
@@ -28,7 +28,6 @@ export function formatTaskPage({ path, title, guide }: ReferencePage): string {
     .filter(({ isInClient }) => !isInClient)
     .toSorted((a, b) => Number(isType(a)) - Number(isType(b)));
 
-  const shown: ShownTables = [];
   const formatOwner = (owner: Export) => formatExport(owner, shown);
   const formatWithCalls = (owner: Export) => [
     owner.kind === "function" ? "" : formatOwner(owner),
