@@ -1,4 +1,4 @@
-import { ENTRY_POINTS, PAGE_GROUPS } from "../scripts/reference/pages.ts";
+import { PAGE_GROUPS } from "../scripts/reference/pages.ts";
 
 const [TASKS, PLATFORMS, SERVICE, LOW_LEVEL] = PAGE_GROUPS;
 
@@ -37,17 +37,18 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Build an app",
     entries: [
-      ["packages/wallet/sdk/README.md", "SDK guide"],
+      ["packages/wallet/sdk/README.md", "Tutorial"],
       {
         title: "Guides",
         isOpen: true,
         entries: [
+          "docs/sdk/send.md",
+          "docs/sdk/receive.md",
+          "docs/sdk/history.md",
+          "docs/sdk/react.md",
           "docs/sdk/chat.md",
           "docs/sdk/bot.md",
           "docs/sdk/migrate-chat.md",
-          "docs/sdk/receive.md",
-          "docs/sdk/send.md",
-          "docs/sdk/history.md",
           "docs/sdk/gifts.md",
           "docs/sdk/testing.md",
           "docs/sdk/release.md",
@@ -66,7 +67,6 @@ export const SECTIONS: readonly Section[] = [
       {
         title: "Platforms",
         entries: [
-          "docs/sdk/react.md",
           "docs/sdk/browser.md",
           "docs/sdk/react-native.md",
           "docs/sdk/android.md",
@@ -246,16 +246,18 @@ export const SECTIONS: readonly Section[] = [
     entries: [
       ["docs/sdk/api/README.md", "API by task and resource"],
       {
-        title: "API by entry point",
-        entries: listApiPages(ENTRY_POINTS, ""),
-      },
-      {
         title: "Security and privacy",
         entries: ["SECURITY.md", "docs/fog-privacy.md", "docs/reference/fee-privacy.md"],
       },
       {
         title: "Releases",
-        entries: ["CHANGELOG.md", "docs/upgrading.md", "docs/releases.md", "docs/stored-data.md"],
+        entries: [
+          "CHANGELOG.md",
+          "docs/upgrading.md",
+          "docs/upgrading-older.md",
+          "docs/releases.md",
+          "docs/stored-data.md",
+        ],
       },
       {
         title: "Protocol",
