@@ -1,7 +1,9 @@
 /** The documentation site. `npm run docs` serves it, and `npm run docs -- build` writes it to dist/docs. */
 import { defineConfigWithTheme } from "vitepress";
 import { escapeVueSyntax, githubSlug, renderDiagrams, rewriteLinks } from "./markdown.ts";
-import { LANDING_PAGE, MOVED_PAGES, PAGES, sitePath } from "./pages.ts";
+import { LANDING_PAGE, PAGES, sitePath } from "./pages.ts";
+import { writeRedirects } from "./redirects.ts";
+import { SEARCH_OPTIONS } from "./search.ts";
 import { SIDEBARS } from "./sidebar.ts";
 import type { ThemeConfig } from "./theme/navigation.ts";
 
@@ -21,6 +23,7 @@ export default defineConfigWithTheme<ThemeConfig>({
     if (page.filePath === LANDING_PAGE) page.frontmatter.layout = "home";
     if (page.filePath.startsWith("docs/sdk/api/")) page.frontmatter.pageClass = "api-reference";
   },
+  buildEnd: ({ outDir }) => writeRedirects(outDir),
   markdown: {
     theme: { light: "github-light-default", dark: "github-dark-default" },
     // GitHub treats `{…}` as text, not as attributes.
@@ -31,23 +34,7 @@ export default defineConfigWithTheme<ThemeConfig>({
   themeConfig: {
     sidebars: SIDEBARS,
     outline: [2, 3],
-    search: {
-      provider: "local",
-      options: {
-        _render: (text, env, md) => (MOVED_PAGES.includes(env.relativePath) ? "" : md.render(text, env)),
-        miniSearch: {
-          searchOptions: {
-            // VitePress copies this function's source to the browser, so it cannot use other declarations.
-            boostDocument(id: string) {
-              if (/\/api\/tasks\/(worker|low-level)/.test(id)) return 1;
-              if (/\/docs\/sdk\/api\/(tasks\/|service\/|errors)/.test(id)) return 4;
-              if (/\/docs\/(sdk|wallet-service)\/(?!api\/)|\/packages\/devnet\//.test(id)) return 3;
-              return /\/docs\/(protocol|internals)\/|\/packages\/(?!wallet\/sdk\/)/.test(id) ? 0.3 : 1;
-            },
-          },
-        },
-      },
-    },
+    search: { provider: "local", options: SEARCH_OPTIONS },
   },
   vite: {
     // Mermaid and the search index are large, but they load on demand.

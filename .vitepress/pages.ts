@@ -1,6 +1,6 @@
-import { globSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { globSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { ENTRY_POINTS } from "../scripts/reference/pages.ts";
 
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
@@ -12,10 +12,8 @@ export const PAGES = globSync(
   .map((page) => page.replaceAll("\\", "/"))
   .sort();
 
-/** The pages that only lead to their new location. They keep released links working, and are not listed or searched. */
-export const MOVED_PAGES = PAGES.filter((page) =>
-  /^# .+\s+This page has moved to /.test(readFileSync(join(root, page), "utf8")),
-);
+/** The API reference's indexes by entry point. They keep released anchors working, and are not listed or searched. */
+export const UNLISTED_PAGES = ENTRY_POINTS.map(({ path }) => `docs/sdk/api/${path}`);
 
 /** The page that the site shows at its root. */
 export const LANDING_PAGE = "docs/README.md";

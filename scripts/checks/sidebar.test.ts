@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { LANDING_PAGE, MOVED_PAGES, PAGES, sitePath } from "../../.vitepress/pages.ts";
+import { LANDING_PAGE, PAGES, sitePath, UNLISTED_PAGES } from "../../.vitepress/pages.ts";
 import { SIDEBARS } from "../../.vitepress/sidebar.ts";
 import { addNavigation, listLinks } from "../../.vitepress/theme/navigation.ts";
 
 const { nav, sidebar } = addNavigation({ sidebars: SIDEBARS });
-const LISTED_PAGES = PAGES.filter((page) => page !== LANDING_PAGE && !MOVED_PAGES.includes(page));
+const LISTED_PAGES = PAGES.filter((page) => page !== LANDING_PAGE && !UNLISTED_PAGES.includes(page));
 
 const buildLink = (page: string) => `/${sitePath(page).replace(/(index)?\.md$/, "")}`;
 
@@ -14,7 +14,7 @@ function listActiveEntries(page: string): string[] {
     .map(({ text }) => text);
 }
 
-test("every page is in exactly one sidebar, except the landing page and moved pages", () => {
+test("every page is in exactly one sidebar, except the landing page and the indexes by entry point", () => {
   const listed = SIDEBARS.flatMap(({ items }) => listLinks(items));
   expect(listed.sort()).toEqual(LISTED_PAGES.map(buildLink).sort());
 });
@@ -36,7 +36,10 @@ test.each([
   expect(listActiveEntries(page)).toEqual([entry]);
 });
 
-test("a moved page is recognized, and its destination is not", () => {
-  expect(MOVED_PAGES).toContain("docs/operators/fog-lost-database.md");
-  expect(MOVED_PAGES).not.toContain("docs/operators/fog-recovery.md");
+test("app developers get the tutorial first, and then the guides from the easiest to the hardest", () => {
+  const items = SIDEBARS.find(({ text }) => text === "Build an app")?.items ?? [];
+  expect(items[0]).toEqual({ text: "Tutorial", link: "/packages/wallet/sdk/" });
+  expect(listLinks(items).slice(1, 7)).toEqual(
+    ["send", "receive", "history", "react", "chat", "bot"].map((name) => `/docs/sdk/${name}`),
+  );
 });
