@@ -85,6 +85,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/history.md",
           "docs/reference/chat.md",
           "docs/reference/messages.md",
+          "docs/reference/hooks.md",
           "docs/reference/networks.md",
           "docs/reference/react-native.md",
           "docs/reference/ledger-device.md",

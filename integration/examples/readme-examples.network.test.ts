@@ -59,7 +59,7 @@ function examplesOf(page: string, language = "ts"): string[] {
 /** Joins a guide's examples into one program, as a reader would, and closes the wallets that they leave open. */
 function guide(name: string, files: readonly string[], openWallets: readonly string[], setup = ""): Page {
   const cleanup = openWallets.map((wallet) => `await ${wallet}.close();`);
-  return { name, examples: [[setup, ...files.flatMap(examplesOf), ...cleanup].join("\n")] };
+  return { name, examples: [[setup, ...files.flatMap((file) => examplesOf(file)), ...cleanup].join("\n")] };
 }
 
 /**
