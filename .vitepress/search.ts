@@ -5,12 +5,13 @@
  * such name as an extra term that matches only a whole query: `#name` for a heading, and `##name` for a table cell,
  * such as a field or an error code.
  */
-import type { DefaultTheme } from "vitepress";
+import type { DefaultTheme, MarkdownRenderer } from "vitepress";
 import { UNLISTED_PAGES } from "./pages.ts";
 
 // VitePress copies the source of the functions in `miniSearch` to the browser, so they cannot use other declarations.
 export const SEARCH_OPTIONS = {
-  _render: (text, env, md) => (UNLISTED_PAGES.includes(env.relativePath) ? "" : md.render(text, env)),
+  _render: (text, env, md: Pick<MarkdownRenderer, "render">) =>
+    UNLISTED_PAGES.includes(env.relativePath) ? "" : md.render(text, env),
   miniSearch: {
     options: {
       // MiniSearch passes no field for a query.
@@ -43,7 +44,8 @@ export const SEARCH_OPTIONS = {
         if (isApi && term.startsWith("##")) return id.includes("/api/errors") ? 90 : 30 * weight;
         if (isApi && term.startsWith("#")) return 300 * weight;
         if (isApi) return weight;
-        // The tutorial and the guides for app developers.
+        // The tutorial and the guides for every app come before the guides for one platform.
+        if (/\/docs\/sdk\/(react|browser|android|ledger)/.test(id)) return 3;
         if (/\/docs\/sdk\/|\/packages\/wallet\/sdk\//.test(id)) return 4;
         if (/\/docs\/wallet-service\/|\/packages\/devnet\//.test(id)) return 3;
         return /\/docs\/(protocol|internals)\/|\/packages\//.test(id) ? 0.3 : 1;
