@@ -152,7 +152,10 @@ describe("the tutorial", () => {
     async function runWith(count: number): Promise<string> {
       const program = start.replace(INSERTION_POINT, () => additions.slice(0, count).join("\n"));
       writeFileSync(join(cwd, "wallet.mts"), pointAtDevnet(program, devnet.url));
-      const { stdout } = await promisify(execFile)(process.execPath, ["wallet.mts"], { cwd, timeout: 90_000 });
+      const { stdout } = await promisify(execFile)(process.execPath, ["wallet.mts"], {
+        cwd,
+        timeout: 90_000,
+      });
       return stdout;
     }
 
