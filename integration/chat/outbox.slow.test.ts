@@ -27,6 +27,15 @@ async function payInVain(
   return { confirmed };
 }
 
+/** Confirms a payment from Alice to Bob that fails before it has a transaction. */
+async function failOffline(order: { amount: string; note?: string; idempotencyKey?: string }): Promise<void> {
+  const review = await (await alice.read()).review({ to: "bob", ...order });
+  const outage = vi.spyOn(messenger.ledger, "networkState").mockRejectedValue(new Error("offline"));
+  await expect(review.confirm()).rejects.toThrow();
+  outage.mockRestore();
+  await poll(() => alice.listStatuses()).toEqual(["failed"]);
+}
+
 function expire(): void {
   for (let i = 0; i < 51; i++) messenger.ledger.fund(bob.wallet.address, [0n]);
 }
@@ -190,20 +199,14 @@ test("a key that has paid returns its payment after the payee has replaced their
 });
 
 test("a failed draft disappears once another device has paid its key", async () => {
-  const review = await (await alice.read()).review({ to: "bob", amount: "2 MOB", idempotencyKey: "rent" });
-  const outage = vi.spyOn(messenger.ledger, "networkState").mockRejectedValue(new Error("offline"));
-  await expect(review.confirm()).rejects.toThrow();
-  outage.mockRestore();
+  await failOffline({ amount: "2 MOB", idempotencyKey: "rent" });
   await (await messenger.open("alice")).pay("bob", "2 MOB", "rent");
   await poll(() => alice.read().then(() => listDrafts(alice))).toEqual([]);
   expect([await alice.listStatuses(), messenger.list("payment").length]).toEqual([["paid"], 1]);
 });
 
 test("a tab cannot remove a draft that another tab is paying again", async () => {
-  const review = await (await alice.read()).review({ to: "bob", amount: "2 MOB", idempotencyKey: "rent" });
-  const outage = vi.spyOn(messenger.ledger, "networkState").mockRejectedValue(new Error("offline"));
-  await expect(review.confirm()).rejects.toThrow();
-  outage.mockRestore();
+  await failOffline({ amount: "2 MOB", idempotencyKey: "rent" });
   await alice.chat.close();
   const { chats } = alice.wallet;
   await alice.wallet.stop("rent");
@@ -236,6 +239,59 @@ test("no transaction is sent if its draft cannot be stored, or if the fee has ri
   const again = await (await alice.listBubbles())[0]?.actions.review?.();
   expect(again?.fee.value).toBe(2n * FEE);
   expect(await again?.confirm()).toMatchObject({ outcome: "paid", fee: 2n * FEE });
+});
+
+test("a call that has stored no transaction yet is pending in another tab", async () => {
+  const review = await (await alice.read()).review({ to: "bob", amount: "2 MOB" });
+  const tab = await messenger.open("alice", { store: alice.store });
+  const saving = Promise.withResolvers<void>();
+  const saveDraft = alice.wallet.chats.saveDraft.bind(alice.wallet.chats);
+  vi.spyOn(alice.wallet.chats, "saveDraft").mockImplementation((identity, draft) =>
+    saveDraft(identity, draft).then(() => saving.promise),
+  );
+  const confirmed = review.confirm();
+  await poll(() => tab.listBubbles()).toHaveLength(1);
+  expect([await tab.listStatuses(), messenger.ledger.proposed]).toEqual([["pending"], []]);
+  saving.resolve();
+  await confirmed;
+});
+
+test("a failed draft disappears once another device has cancelled its key", async () => {
+  await failOffline({ amount: "2 MOB", idempotencyKey: "gift" });
+  const laptop = await messenger.open("alice");
+  const order = { to: "bob", amount: "2 MOB", idempotencyKey: "gift" };
+  await payInVain(laptop, (await laptop.read()).review(order));
+  messenger.ledger.fate = "appended";
+  await (await laptop.listBubbles())[0]?.actions.cancel?.();
+  await poll(() => alice.listBubbles()).toEqual([]);
+  expect(messenger.list("payment")).toEqual([]);
+});
+
+test.each([
+  ["2 MOB", { amount: mob(2n), note: "first" }],
+  ["3 MOB", { amount: mob(3n), note: "second" }],
+])("a failed key that then pays %s announces what it paid", async (amount, announced) => {
+  await failOffline({ amount: "2 MOB", note: "first", idempotencyKey: "gift" });
+  const room = await alice.read();
+  await (await room.review({ to: "bob", amount, note: "second", idempotencyKey: "gift" })).confirm();
+  expect(await alice.listBubbles()).toMatchObject([{ status: "paid", ...announced }]);
+  expect(await bob.listBubbles()).toMatchObject([{ status: "paid", ...announced }]);
+});
+
+test("a review waits for the change of a payment that starts during its quote", async () => {
+  const room = await alice.read();
+  const first = await room.review({ to: "bob", amount: "25 MOB" });
+  const quote = alice.wallet.quote.bind(alice.wallet);
+  const failed = Promise.withResolvers<void>();
+  vi.spyOn(alice.wallet, "quote").mockImplementationOnce(async (to, options) => {
+    await payInVain(alice, Promise.resolve(first));
+    return quote(to, options).finally(failed.resolve);
+  });
+  const second = room.review({ to: "bob", amount: "1 MOB" });
+  await failed.promise;
+  messenger.ledger.fate = "appended";
+  await messenger.ledger.propose(messenger.ledger.proposed[0]!);
+  expect(await second).toMatchObject({ amount: mob(1n) });
 });
 
 test("a review includes the merges that its payment needs", async () => {

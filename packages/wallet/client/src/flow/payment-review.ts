@@ -148,10 +148,16 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   #quote(pay: PayReviewed, payees: readonly Payee[], options: Parameters<Pay>[1], hasWaited = false): void {
     const generation = this.#generation;
     this.#setRequote(undefined);
-    // The payments are read first, because a payment can finish before the quote's error arrives.
-    const pending = this.#wallet.openPayments.filter(({ status }) => status.state === "underWay");
+    // The payments are read before and after the quote, because one can finish or start while it runs.
+    const before = this.#wallet.openPayments.filter(({ status }) => status.state === "underWay");
+    const listPending = () => [
+      ...before,
+      ...this.#wallet.openPayments.filter(({ status }) => status.state === "underWay"),
+    ];
     const listHolders = (tokenId: bigint) =>
-      pending.filter((payment) => payment.tokenId === tokenId).map(({ id }) => id);
+      listPending()
+        .filter((payment) => payment.tokenId === tokenId)
+        .map(({ id }) => id);
     const needsChange = async (error: unknown): Promise<boolean> => {
       if (!(error instanceof SdkError)) return false;
       if (error.is("InsufficientFunds")) {
@@ -161,7 +167,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
       }
       // Fog can report a payment's inputs as spent before it returns the change.
       const isLagging = error.retryable && error.data.blocksBehind !== undefined;
-      return isLagging && (hasWaited || pending.length > 0);
+      return isLagging && (hasWaited || listPending().length > 0);
     };
     const { nextKey } = this.#sender;
     const call = {
