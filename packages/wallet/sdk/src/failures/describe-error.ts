@@ -133,7 +133,7 @@ const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, s
   [Code in SdkErrorCode as Detail<Code> extends never ? never : Code]: Record<Detail<Code>, string>;
 };
 
-/** The reasons why a chat refuses to pay. */
+/** The reasons why a chat or an app's callback refuses to pay. */
 const BY_OBSTACLE: Readonly<Record<string, string>> = {
   missing: "This contact has not shared an address.",
   replaced: "This contact has changed wallets.",
@@ -141,6 +141,7 @@ const BY_OBSTACLE: Readonly<Record<string, string>> = {
   declined: "This request was declined.",
   expired: "This request has expired.",
   partlyPaid: "This request already has a payment.",
+  notApproved: "This payment was not approved.",
   otherWallet: "Another of your wallets has paid this request.",
 };
 

@@ -128,7 +128,9 @@ export function requireFitsOutput(value: bigint): void {
  */
 export function requireApproval(result: unknown): void {
   if (result === false)
-    throw new SdkError("InvalidPayment", "the payment was not approved: its callback returned false");
+    throw new SdkError("InvalidPayment", "the payment was not approved: its callback returned false", {
+      data: { obstacle: "notApproved" },
+    });
 }
 
 /**
