@@ -278,6 +278,18 @@ test.each([
   expect(await bob.listBubbles()).toMatchObject([{ status: "paid", ...announced }]);
 });
 
+test.each(["amount", "payee"])("a draft is not announced if its key has paid another %s", async (other) => {
+  await failOffline({ amount: "2 MOB", idempotencyKey: "gift" });
+  const to = other === "payee" ? (await messenger.open("carol")).wallet.address : bob.wallet.address;
+  const payment = await alice.wallet.pay(
+    { to, amount: other === "amount" ? "3 MOB" : "2 MOB" },
+    { idempotencyKey: "gift" },
+  );
+  await payment.confirmed();
+  await poll(() => alice.read().then(() => listDrafts(alice))).toEqual([]);
+  expect([await alice.listBubbles(), messenger.list("payment")]).toEqual([[], []]);
+});
+
 test("a review waits for the change of a payment that starts during its quote", async () => {
   const room = await alice.read();
   const first = await room.review({ to: "bob", amount: "25 MOB" });
