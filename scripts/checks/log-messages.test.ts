@@ -25,8 +25,8 @@ function messagesIn(source: string): string[] {
     return (
       [...call.matchAll(/"((?:[^"\\]|\\.)*)"|`([^`$]*)[^`]*`/g)]
         .map(([, text, beginning]) => (text ?? beginning ?? "").trim())
-        // Other messages go to the user who ran the command.
-        .filter((text) => text.includes(" ") && !text.startsWith("error: "))
+        // Other messages go to the user who ran the command, or to the console of an app's developer.
+        .filter((text) => text.includes(" ") && !/^(error|MobileCoin): /.test(text))
     );
   });
 }

@@ -44,6 +44,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
   "packages/node/service/src/log-line.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
+  "packages/wallet/client/src/chat/open-chat.ts": 1,
   "packages/wallet/sdk/src/history/read-possible-repeats.ts": 1,
   "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
   "packages/wallet/service/src/engine/deposits/polled-heights.ts": 1,
@@ -88,6 +89,8 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/sdk/src/network/signed-network.ts": 1,
   "packages/wallet/sdk/src/network/wrong-clock.ts": 1,
   "packages/wallet/sdk/src/restore/plan-scan.ts": 1,
+  "packages/wallet/client/src/chat/actions.ts": 1,
+  "packages/wallet/client/src/chat/ledger-view.ts": 1,
   "packages/wallet/client/src/service/verify-webhook.ts": 1,
   "packages/wallet/service/src/api/rest/webhooks/signature.ts": 1,
 

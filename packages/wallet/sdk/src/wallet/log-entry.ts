@@ -41,6 +41,6 @@ export function guardLog(log: Log | undefined): Log | undefined {
   if (!log) return undefined;
   if (typeof log === "function") return (entry) => callListener(() => log(entry));
   // A program that predates this option may pass its own configuration, with a log level.
-  console.warn(`MobileCoin: expected \`log\` to be a function such as console.log, got ${typeof log}`);
+  console.warn(`MobileCoin: expected the log option to be a function such as console.log, got ${typeof log}`);
   return undefined;
 }
