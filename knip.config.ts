@@ -53,6 +53,7 @@ const config: KnipConfig = {
         "bench/fog/{main,run-benchmark,throughput-server}.ts",
         "bench/ledger/{main,verify-process}.ts",
         "bench/wallet-{history,service}/main.ts",
+        "bench/wallet-history/conversations.ts",
         "bench/wallet-service/soak-service.ts",
         "bench/browser/{main,page}.ts",
         "bench/apps/main.ts",

@@ -1,6 +1,6 @@
+import { randomBytes } from "node:crypto";
 import { Code, ConnectError, type Transport } from "@connectrpc/connect";
 import { evidenceVerifier, ownIdentity } from "@mobilecoin-ts/attestation";
-import { systemRandom } from "@mobilecoin-ts/curve";
 import { connectFog, KeyImagePoller } from "@mobilecoin-ts/fog/client";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { grpcTransport } from "@mobilecoin-ts/service";
@@ -57,7 +57,7 @@ test.each(["combined server", "router"])(
     await expect.poll(async () => (await probe.checkKeyImages([])).blockCount, { timeout: 60_000 }).toBe(4n);
     const listRequestSizes = async () => {
       const sizes: number[] = [];
-      const keyImages = Array.from({ length: 270 }, () => systemRandom(32));
+      const keyImages = Array.from({ length: 270 }, () => new Uint8Array(randomBytes(32)));
       for await (const { spendings } of new KeyImagePoller(fogLedger).query(keyImages))
         sizes.push(spendings.size);
       return sizes;

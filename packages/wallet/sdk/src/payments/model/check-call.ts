@@ -206,7 +206,9 @@ class CallCheck {
   /** Rejects the few columns without an option's name that no correct payment has, and warns about doubtful ones. */
   #checkPayee(payee: object): void {
     if (readField(payee, "to") === undefined)
-      throw this.#reject("the payee has no `to`; pass the recipient there");
+      throw this.#reject(
+        "the payee has no `to`, so its recipient is not a valid MobileCoin address; pass one there",
+      );
     const isBare =
       typeof readField(payee, "amount") === "bigint" && readField(payee, "tokenId") === undefined;
     for (const name of Object.keys(payee)) {

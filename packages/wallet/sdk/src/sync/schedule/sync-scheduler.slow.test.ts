@@ -249,7 +249,7 @@ test("an announced block takes one query to each service", async () => {
   expect([wallet.snapshot.balance().total, server.calls.sort()]).toEqual([2n, ["CheckKeyImages", "Query"]]);
 });
 
-test("a wallet sends large key image queries only after Fog ledger has completed a held request", async () => {
+test("a completed held request does not raise the limit of key images, which only a header can do", async () => {
   const query = vi.spyOn(LedgerClient.prototype, "checkKeyImages");
   const { wallet, memory, fog, addBlock } = await follow(() => new Promise(() => {}));
   const readSizes = async () => {
@@ -264,7 +264,7 @@ test("a wallet sends large key image queries only after Fog ledger has completed
   fog.respond = undefined;
   await advance(90);
   addBlock(false);
-  expect(await readSizes()).toEqual([512]);
+  expect(await readSizes()).toEqual([256, 256]);
 });
 
 test("a stalled Fog is detected while it holds requests", async () => {
