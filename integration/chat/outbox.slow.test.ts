@@ -290,6 +290,15 @@ test.each(["amount", "payee"])("a draft is not announced if its key has paid ano
   expect([await alice.listBubbles(), messenger.list("payment")]).toEqual([[], []]);
 });
 
+test("a draft is not announced if its key has paid the same value in another token", async () => {
+  await failOffline({ amount: "2 MOB", idempotencyKey: "gift" });
+  messenger.ledger.fund(alice.wallet.address, [3n * MOB], 1n);
+  const payee = { to: bob.wallet.address, amount: { value: 2n * MOB, tokenId: 1n } };
+  await (await alice.wallet.pay(payee, { idempotencyKey: "gift" })).confirmed();
+  await poll(() => alice.read().then(() => listDrafts(alice))).toEqual([]);
+  expect(messenger.list("payment")).toEqual([]);
+});
+
 test("a review waits for the change of a payment that starts during its quote", async () => {
   const room = await alice.read();
   const first = await room.review({ to: "bob", amount: "25 MOB" });
