@@ -44,11 +44,11 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
       (["view", "ledger"] as const).map((kind) => startup(kind, kind, records)),
     ),
     startup("view-partitions", "view", million, "--partitions=2"),
-    // The generated ledger has three outputs for every two key images.
-    {
-      ...startup("ledger-outputs", "ledger", million, `--oblivious-outputs=${1.6 * million}`),
-      isComparable: false,
-    },
+    ...(isQuick ? [100_000] : [1_000_000, 10_000_000]).map((count) => ({
+      name: `restart.${count}.`,
+      isComparable: true,
+      measure: async () => (await import("./restart-figures.ts")).restartFigures(count, seconds),
+    })),
     ...(isQuick ? [20_000] : [1_000_000, 10_000_000]).map((count) => ({
       name: `outputs.${count}.`,
       measure: async () => (await import("./output-figures.ts")).outputFigures(count),

@@ -8,11 +8,11 @@ import { type Figure, printFigures } from "./figure.ts";
 
 const USAGE = `usage: npm run -s bench -- fog [--only PREFIX] [--against COMMIT] [--quick] [--json]
 
-Measures Fog's oblivious maps, server startup with up to 10 million records, query throughput, overload, poll sizes, ingest,
-the delay from Confirm to the recipient's balance, an idle wallet's requests, and fog run against separate servers.
+Measures Fog's oblivious maps, server startup and a host's restart with up to 10 million records, query throughput, overload,
+poll sizes, ingest, the delay from Confirm to the recipient's balance, an idle wallet's requests, and fog run against separate servers.
 Run it on an idle machine with two cores and 16 GB of memory.
   --only PREFIX     run only the benchmarks whose names start with PREFIX, such as map.
-  --against COMMIT  also run the map, startup, call, poll, ingest and payment benchmarks in another commit or a release, such as 0.3, and print the ratios
+  --against COMMIT  also run the map, startup, restart, call, poll, ingest and payment benchmarks in another commit or a release, such as 0.3, and print the ratios
   --quick           use small maps and few payments, for a rough result
   --json            print one JSON object
 `;
@@ -65,6 +65,7 @@ for (const { name, isComparable } of selected) {
   let baselines: readonly Figure[] = [];
   if (other !== undefined && isComparable) {
     process.stderr.write(`measuring ${name} in ${other.name} ...\n`);
+    other.lend("bench/ledger/first-sync", "compared/ledger");
     baselines = await run(name, other.lend("bench/fog"), other.node);
   }
   for (const figure of figures) {

@@ -3,8 +3,8 @@ import { sleep } from "@mobilecoin-ts/service";
 import { median } from "../../testkit/runs/median.ts";
 import type { Figure } from "./figure.ts";
 import { readCpuTimes, readServerMemory } from "./process-usage.ts";
-import { connect } from "./startup-client.ts";
-import { prepareLedger } from "./startup-ledger.ts";
+import { connectKeyImages, connectView, repeatQuery } from "./startup-client.ts";
+import { prepareLedger, spendAt } from "./startup-ledger.ts";
 import { prepareDatabase } from "./startup-records.ts";
 import { type ServerKind, startServer } from "./startup-server.ts";
 
@@ -38,15 +38,11 @@ export async function startupFigures(prefix: string, options: StartupOptions): P
   // A key image store can be ready up to 100 blocks early.
   await sleep(1000);
 
-  const query = await connect(server, records);
+  const query = await (kind === "view"
+    ? connectView(server, records)
+    : connectKeyImages(server, records, spendAt));
   await query([0, records - 1, records]);
-  const queryRandomKeys = async (): Promise<number[]> => {
-    const times: number[] = [];
-    for (const end = performance.now() + seconds * 1000; performance.now() < end; ) {
-      times.push(await query(Array.from({ length: KEYS }, () => Math.floor(Math.random() * 2 * records))));
-    }
-    return times;
-  };
+  const queryRandomKeys = () => repeatQuery(query, { size: KEYS, limit: 2 * records, seconds });
   // The first run lets V8 optimize the code.
   await queryRandomKeys();
   const before = readCpuTimes(server.pid);

@@ -56,7 +56,6 @@ export async function startServer(kind: ServerKind, flags: readonly string[]) {
   const readySeconds = (performance.now() - startedAt) / 1000;
   const running = stack.move();
   return {
-    kind,
     pid,
     responderId,
     root,

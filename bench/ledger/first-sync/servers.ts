@@ -23,13 +23,17 @@ export interface ChainServers extends AsyncDisposable {
   readonly sentBytes: () => number;
 }
 
+/** A chain, or only its headers, for which the archives have no files. */
+type ServedChain = Chain | Pick<Chain, "first" | "end" | "headers">;
+
 const FEE = 400_000_000n;
 
 /** Serves a chain. The responses are encoded in advance, because the servers share the cores with the measured program. */
-export async function serveChain(chain: Chain): Promise<ChainServers> {
+export async function serveChain(chain: ServedChain): Promise<ChainServers> {
   await using servers = new AsyncDisposableStack();
   let sentBytes = 0;
   const serveFile: RequestListener = ({ url = "" }, response) => {
+    if (!("file" in chain)) return void response.writeHead(404).end();
     const range = locateFile(chain, url.slice(1));
     if (range === undefined) return void response.writeHead(404).end();
     const file = createReadStream(chain.file, { ...range, highWaterMark: 1 << 20 });

@@ -43,6 +43,8 @@ export interface Setting {
   readonly directory: string;
 }
 
+type NetworkSetting = Pick<Setting, "servers" | "directory">;
+
 function listNetworkFlags({ peers, quorumSet, archives }: ChainServers): string[] {
   return [
     ...peers.flatMap((peer) => ["--peer", peer]),
@@ -225,24 +227,41 @@ export async function indexLedger({ chain, ledger, directory }: Setting): Promis
   });
 }
 
-/** Runs a new Fog host on PostgreSQL, until it is ready and has stopped downloading. */
-export async function startFogHost(setting: Setting, commit?: OtherCommit): Promise<Usage> {
-  const { chain, servers, directory } = setting;
-  using postgres = temporaryPostgres();
+/** Runs `fog init` for a chain's servers. Returns the host's directory, and the details that a client needs to connect. */
+export async function initFogHost(setting: NetworkSetting, databaseUrl: string, commit?: OtherCommit) {
+  const { servers, directory } = setting;
   const site = join(directory, "fog");
   const authority = join(directory, "attestation");
   const { root } = await loadOrCreateDevelopmentAuthority(authority);
   const network = writeNetwork(setting, { archives: servers.archives, developmentRoot: root.der });
   const [port, admin, peer] = await freePorts(3);
-  const fog = [...findProgram(commit), "fog"];
+  const responderId = `127.0.0.1:${port}`;
   await measureProgram([
-    ...[...fog, "init", "--dir", site, "--network", network, "--development-root", authority],
-    ...["--url", `insecure-fog://127.0.0.1:${port}`, "--admin", `127.0.0.1:${admin}`],
-    ...["--database", postgres.url, "--peer-address", `127.0.0.1:${peer}`],
+    ...findProgram(commit),
+    ...["fog", "init", "--dir", site, "--network", network, "--development-root", authority],
+    ...["--url", `insecure-fog://${responderId}`, "--admin", `127.0.0.1:${admin}`],
+    ...["--database", databaseUrl, "--peer-address", `127.0.0.1:${peer}`],
   ]);
+  return { site, responderId, root, chainId: CHAIN_ID };
+}
+
+/** Returns the plan that `fog run` has printed at its start. @throws Error if the output has no plan */
+export function parseFogPlan(output: string): { capacity: number; plannedBytes: number } {
+  const [, capacity, gigabytes] = /room for ([\d,]+), and needs up to ([\d.]+) GB/.exec(output) ?? [];
+  if (capacity === undefined)
+    throw new Error(`expected fog run to print its planned memory, got:\n${output}`);
+  return { capacity: Number(capacity.replaceAll(",", "")), plannedBytes: Number(gigabytes) * 1e9 };
+}
+
+/** Runs a new Fog host on PostgreSQL, until it is ready and has stopped downloading. */
+export async function startFogHost(setting: Setting, commit?: OtherCommit): Promise<Usage> {
+  const { chain, servers } = setting;
+  using postgres = temporaryPostgres();
+  const { site } = await initFogHost(setting, postgres.url, commit);
 
   let output = "";
-  const usage = await measureProgram([...fog, "run", "--dir", site], async (_, poll, stdout) => {
+  const command = [...findProgram(commit), "fog", "run", "--dir", site];
+  const usage = await measureProgram(command, async (_, poll, stdout) => {
     stdout.on("data", (text: string) => {
       output += text;
     });
@@ -255,13 +274,11 @@ export async function startFogHost(setting: Setting, commit?: OtherCommit): Prom
   });
 
   await requireCompleteLedger(join(site, "data/ledger"), chain);
-  const gigabytes = /needs up to ([\d.]+) GB/.exec(output)?.[1];
-  if (gigabytes === undefined)
-    throw new Error(`expected fog run to print its planned memory, got:\n${output}`);
-  return { ...usage, seconds: usage.seconds - QUIET_MS / 1_000, plannedBytes: Number(gigabytes) * 1e9 };
+  const { plannedBytes } = parseFogPlan(output);
+  return { ...usage, seconds: usage.seconds - QUIET_MS / 1_000, plannedBytes };
 }
 
-function writeNetwork({ servers, directory }: Setting, overrides: Partial<Network> = {}): string {
+function writeNetwork({ servers, directory }: NetworkSetting, overrides: Partial<Network> = {}): string {
   const path = join(directory, "network.json");
   // The benchmark makes no attested calls, so any identity will do.
   const enclaves = [
