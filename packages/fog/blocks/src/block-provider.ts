@@ -38,6 +38,18 @@ export interface ProvidedKeyImages {
   readonly latestBlock: Block;
 }
 
+/** @internal The key images and times of consecutive blocks. */
+export interface KeyImageRange {
+  /** The concatenated key images, 32 bytes each. */
+  readonly keyImages: Uint8Array;
+  /** For each block, the number of key images in it and in the blocks before it. */
+  readonly ends: Uint32Array;
+  /** For each block, the result of its timestamp lookup. A number is a time that was found, in Unix seconds. */
+  readonly times: readonly (number | BlockTimestamp)[];
+  /** The latest block, read before the requested blocks. */
+  readonly latestBlock: Block;
+}
+
 export interface ProvidedTxOuts {
   /** The blocks in request order, with undefined for each block that the ledger does not have. */
   readonly blocks: readonly (Pick<ProvidedBlock, "txOuts"> | undefined)[];
@@ -82,6 +94,8 @@ export interface BlockProvider extends AsyncDisposable {
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks>;
   /** Returns only the key images and timestamps of blocks. Implement it if that is faster than `blocks`. */
   keyImages?(indices: readonly bigint[]): Promise<ProvidedKeyImages>;
+  /** @internal Implements `readKeyImageRange` without an object per block. */
+  keyImageRange?(start: bigint, count: number): Promise<KeyImageRange>;
   /** @internal Returns only the outputs of blocks. Implement it if that is faster than `blocks`. */
   txOuts?(indices: readonly bigint[]): Promise<ProvidedTxOuts>;
   timestamp(blockIndex: BlockIndex): Promise<BlockTimestamp>;

@@ -8,6 +8,7 @@ import type {
   BlockKeyImages,
   BlockProvider,
   BlockTimestamp,
+  KeyImageRange,
   ProvenTxOut,
   ProvidedBlocks,
   ProvidedKeyImages,
@@ -16,7 +17,13 @@ import type {
   TxOutLocations,
 } from "./block-provider.ts";
 import { BlockProviderError } from "./error.ts";
-import { noTimestamp, signatureTimestamps, type TimestampSource, watcherTimestamps } from "./timestamps.ts";
+import {
+  noTimestamp,
+  readTimes,
+  signatureTimestamps,
+  type TimestampSource,
+  watcherTimestamps,
+} from "./timestamps.ts";
 
 export interface LedgerBlocksOptions {
   /** The ledger to read. The caller is responsible for closing it. */
@@ -106,6 +113,15 @@ class LedgerBlocks implements BlockProvider {
 
   async keyImages(indices: readonly bigint[]): Promise<ProvidedKeyImages> {
     return this.#readEach(indices, (index) => this.#keyImagesOf(index));
+  }
+
+  async keyImageRange(start: bigint, count: number): Promise<KeyImageRange> {
+    return reading(() => {
+      const latestBlock = this.#ledger.latestBlock();
+      const first = Number(start);
+      const { keyImages, ends } = this.#ledger.ranges.readKeyImages(first, first + count);
+      return { keyImages, ends, times: readTimes(this.#timestamps, first, ends.length), latestBlock };
+    });
   }
 
   async txOuts(indices: readonly bigint[]): Promise<ProvidedTxOuts> {

@@ -8,6 +8,26 @@ import type { BlockTimestamp } from "./block-provider.ts";
 /** A function that returns a block's timestamp. */
 export type TimestampSource = (blockIndex: BlockIndex) => BlockTimestamp;
 
+/** The range reads of this module's sources. Each returns 0 for the blocks that only the source itself can look up. */
+const USUAL_TIMES = new WeakMap<TimestampSource, (start: number, end: number) => Float64Array | undefined>();
+
+/** Returns the results of `source` for `count` blocks from `start`. A number is a time that was found, in Unix seconds. */
+export function readTimes(
+  source: TimestampSource,
+  start: number,
+  count: number,
+): (number | BlockTimestamp)[] {
+  if (count === 0) return [];
+  const usualTimes = USUAL_TIMES.get(source)?.(start, start + count);
+  const times: (number | BlockTimestamp)[] = [];
+  for (let index = start; index < start + count; index++) {
+    // The origin block has no timestamp, even if it is signed.
+    const seconds = index === 0 ? 0 : usualTimes?.[index - start];
+    times.push(seconds || source(BigInt(index)));
+  }
+  return times;
+}
+
 export function noTimestamp(code: TimestampResultCode): BlockTimestamp {
   return { code, timestamp: NO_TIMESTAMP };
 }
@@ -19,7 +39,7 @@ export function isTimestampFinal({ code, earlierTime }: BlockTimestamp): boolean
 
 /** Returns a source that reports the earliest time at which any watched node signed a block (03 section 2.13.4). */
 export function watcherTimestamps(watcher: WatcherDb): TimestampSource {
-  return (blockIndex) => {
+  const source: TimestampSource = (blockIndex) => {
     try {
       const { result, ...times } = watcher.blockTimestamp(blockIndex);
       return { code: TimestampResultCode[result], ...times };
@@ -27,6 +47,15 @@ export function watcherTimestamps(watcher: WatcherDb): TimestampSource {
       return noTimestamp(TimestampResultCode.WatcherDatabaseError);
     }
   };
+  USUAL_TIMES.set(source, (start, end) => {
+    try {
+      return watcher.readUsualTimes(start, end);
+    } catch {
+      // The source then looks up each block, and reports the error for those that it affects.
+      return undefined;
+    }
+  });
+  return source;
 }
 
 /**
@@ -34,7 +63,7 @@ export function watcherTimestamps(watcher: WatcherDb): TimestampSource {
  * as on a devnet.
  */
 export function signatureTimestamps(ledger: LedgerStore): TimestampSource {
-  return (blockIndex) => {
+  const source: TimestampSource = (blockIndex) => {
     const signedAt = blockIndex === 0n ? 0n : ledger.blockSignedAt(blockIndex);
     if (signedAt !== 0n) return { code: TimestampResultCode.TimestampFound, timestamp: signedAt };
     const isOutOfBounds = blockIndex === 0n || blockIndex >= ledger.blockCount();
@@ -42,4 +71,6 @@ export function signatureTimestamps(ledger: LedgerStore): TimestampSource {
       isOutOfBounds ? TimestampResultCode.BlockIndexOutOfBounds : TimestampResultCode.Unavailable,
     );
   };
+  USUAL_TIMES.set(source, (start, end) => ledger.ranges.readUsualTimes(start, end));
+  return source;
 }

@@ -31,6 +31,7 @@ import { hasEnvironment } from "./environment.ts";
 import type { FormatVersion } from "./format-version.ts";
 import { MetadataStore } from "./metadata-store.ts";
 import { MintStore } from "./mint-store.ts";
+import { RangeReader } from "./range-reader.ts";
 import { storeError } from "./store-error.ts";
 import {
   type ActiveMintConfig,
@@ -109,6 +110,8 @@ export class LedgerStore {
   readonly deferred: DeferredBlocks;
   /** @internal The block count that an unfinished long sync is heading for. */
   readonly syncTarget: SyncTarget;
+  /** @internal Fast reads of consecutive blocks. */
+  readonly ranges: RangeReader;
   readonly #dataFile: string;
   readonly #inode: bigint | undefined;
   readonly #tables: LedgerTables;
@@ -132,6 +135,7 @@ export class LedgerStore {
     this.#dataFile = join(this.absoluteFolder, DATA_FILE);
     this.#inode = this.#readInode();
     this.#txOuts = new TxOutStore(tables);
+    this.ranges = new RangeReader(tables, this.#txOuts);
     this.#mints = new MintStore(tables);
     this.#metadata = new MetadataStore(tables);
     this.#writer = new RangeWriter(tables);

@@ -13,6 +13,7 @@ import {
   LATEST_FORMAT,
   VERSION_KEY,
 } from "./format-version.ts";
+import { type RowVisitor, scanRows } from "./scan-rows.ts";
 import { storeError } from "./store-error.ts";
 import { hasReaderTable, UnlockedReadGuard } from "./unlocked-read-guard.ts";
 import { type BLOCK_TABLES, VisibleRows } from "./visible-rows.ts";
@@ -161,12 +162,22 @@ export class LedgerTables {
   decodeBlockRow<T>(name: (typeof BLOCK_TABLES)[number], key: Uint8Array, codec: Codec<T>): T | undefined {
     // This check can read another row, which would overwrite the shared buffer.
     if (this.#isFiltered && this.visible.isBlockHidden(key)) return undefined;
-    const table: SharedBufferReader = this.#tables.get(name)!;
+    const value = this.#getShared(this.#tables.get(name)!, key);
+    // The library overrides `length` on its buffer, but not `byteLength`.
+    return value && codec.decode(new Uint8Array(value.buffer, value.byteOffset, value.length));
+  }
+
+  /** Visits the rows with the integer keys [`start`, `end`). The caller must limit `end` to the visible count. */
+  scanUnfiltered(name: TableName, start: number, end: number, visit: RowVisitor): void {
+    const table = this.#tables.get(name)!;
+    scanRows((key) => this.#getShared(table, key), start, end, visit);
+  }
+
+  #getShared(table: SharedBufferReader, key: Uint8Array): Uint8Array | undefined {
     this.#unlocked?.requireUnchanged();
     const value = table.getBinaryFast(key, this.#snapshot);
     this.#unlocked?.requireUnchanged();
-    // The library overrides `length` on its buffer, but not `byteLength`.
-    return value && codec.decode(new Uint8Array(value.buffer, value.byteOffset, value.length));
+    return value;
   }
 
   /** Returns the result of a synchronous function whose reads include the rows of deferred blocks. */

@@ -34,6 +34,7 @@ async function syntheticBlocks(
   const keyImages = [new Uint8Array(32), new Uint8Array(32)];
   return Object.assign(provider, {
     keyImages: undefined,
+    keyImageRange: undefined,
     blockCount: async () => state.blockCount,
     pendingBlockCount: async () => state.deferredCount ?? 0n,
     timestamp: async (index: bigint) => timestampOf(index),

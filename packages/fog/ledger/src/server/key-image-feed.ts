@@ -1,12 +1,18 @@
 import type { BlockRange } from "@mobilecoin-ts/fog";
-import { type BlockProvider, type ProvidedKeyImages, pollTimestamp } from "@mobilecoin-ts/fog-blocks";
-import { BLOCK_POLL_INTERVAL_MS, isTimestampFinal, LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
+import { type BlockProvider, pollTimestamp } from "@mobilecoin-ts/fog-blocks";
+import {
+  BLOCK_POLL_INTERVAL_MS,
+  isTimestampFinal,
+  type KeyImageRange,
+  LedgerHeight,
+  readKeyImageRange,
+} from "@mobilecoin-ts/fog-blocks/internal";
 import type { StoreStatus } from "@mobilecoin-ts/fog-shards";
 import { pipeBatches } from "@mobilecoin-ts/fog-shards/internal";
 import { type Logger, type Sleep, sleep } from "@mobilecoin-ts/service";
 import { type ChainStatus, DependencyWatch } from "@mobilecoin-ts/service/internal";
-import { packSpends, type SpentBlock } from "../calls/index.ts";
 import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
+import { SpendBatcher } from "./spend-batcher.ts";
 
 const ERROR_PAUSE_MS = 1_000;
 
@@ -129,30 +135,26 @@ export class KeyImageFeed implements AsyncDisposable {
   }
 
   /** Yields the blocks that the enclave lacks, in at least one read. */
-  async *#readAvailable(signal: AbortSignal): AsyncGenerator<ProvidedKeyImages> {
+  async *#readAvailable(signal: AbortSignal): AsyncGenerator<KeyImageRange> {
     let start = this.#next;
     do {
       const provided = await this.#read(start, signal);
       yield provided;
-      if (provided.blocks.includes(undefined)) return;
-      start += BigInt(provided.blocks.length);
+      if (provided.ends.length === 0) return;
+      start += BigInt(provided.ends.length);
     } while (start < this.#end);
   }
 
   /** Reads blocks from `start`. After a failure, it retries with fewer blocks, in case the response was too large. */
-  async #read(start: bigint, signal: AbortSignal): Promise<ProvidedKeyImages> {
+  async #read(start: bigint, signal: AbortSignal): Promise<KeyImageRange> {
     const { provider, blocks, log } = this.#options;
     let size = Math.max(1, Math.min(MAX_READ_SIZE, Number(this.#end - start)));
     for (; ; size = Math.ceil(size / 4)) {
       signal.throwIfAborted();
-      const indices = Array.from({ length: size }, (_, i) => start + BigInt(i));
       try {
         // Count the pending blocks first, so that the store cannot miss those that become visible in between.
         const [pending = 0n, provided] = await this.#reads.track(() =>
-          Promise.all([
-            provider.pendingBlockCount?.(),
-            provider.keyImages?.(indices) ?? provider.blocks(indices),
-          ]),
+          Promise.all([provider.pendingBlockCount?.(), readKeyImageRange(provider, start, size)]),
         );
         const blockCount = provided.latestBlock.index + 1n;
         this.#end = blockCount < blocks.endBlock ? blockCount : blocks.endBlock;
@@ -165,35 +167,32 @@ export class KeyImageFeed implements AsyncDisposable {
     }
   }
 
-  /** Adds blocks to the enclave in batches, up to the first block that the ledger does not have. */
-  async #load({ blocks, latestBlock }: ProvidedKeyImages, signal: AbortSignal): Promise<void> {
+  /** Adds blocks to the enclave in batches. */
+  async #load(range: KeyImageRange, signal: AbortSignal): Promise<void> {
     const { provider, enclave, status, log } = this.#options;
-    let batch: SpentBlock[] = [];
-    let size = 0;
+    const batcher = new SpendBatcher(range, this.#next);
     const flush = async (): Promise<void> => {
       signal.throwIfAborted();
-      if (batch.length > 0) await this.#add(batch, size, latestBlock);
-      batch = [];
-      size = 0;
+      if (batcher.nextBlock > this.#next) await this.#add(batcher, range.latestBlock);
       // The initial load is much faster than later ones, so it must include the pending blocks.
       if (this.#isNearEnd && !this.#awaitsSync && !status.isLoaded)
         await status.finishLoading(enclave, signal);
     };
-    for (const block of blocks) {
-      if (block === undefined) break;
-      const index = this.#next + BigInt(batch.length);
+    for (const time of range.times) {
+      if (typeof time === "number") batcher.addBlock(time);
       // The enclave reports every time as found, so clients would convert `NO_TIMESTAMP` to a date.
-      let timestamp = block.timestamp.earlierTime ?? block.timestamp.timestamp;
-      if (!isTimestampFinal(block.timestamp)) {
+      else if (isTimestampFinal(time)) batcher.addBlock(time.earlierTime ?? time.timestamp);
+      else {
+        const index = batcher.nextBlock;
         // The wait can be long, so add the earlier blocks first. The origin block has no timestamp to wait for.
         if (index > 0n) await flush();
         this.#awaitsTimestamp = true;
-        timestamp = await pollTimestamp(provider, index, { signal, logger: log, usesEarlierTime: true });
+        batcher.addBlock(
+          await pollTimestamp(provider, index, { signal, logger: log, usesEarlierTime: true }),
+        );
         this.#awaitsTimestamp = false;
       }
-      batch.push({ index, timestamp, keyImages: block.keyImages });
-      size += block.keyImages.length;
-      if (size >= status.batchSize) await flush();
+      if (batcher.size >= status.batchSize) await flush();
     }
     await flush();
     // A ledger that has only its origin block may not have started its first sync yet.
@@ -201,19 +200,21 @@ export class KeyImageFeed implements AsyncDisposable {
   }
 
   async #add(
-    blocks: readonly SpentBlock[],
-    keyImageCount: number,
-    { cumulativeTxOutCount: txOutCount, version: latestBlockVersion }: ProvidedKeyImages["latestBlock"],
+    batcher: SpendBatcher,
+    { cumulativeTxOutCount: txOutCount, version: latestBlockVersion }: KeyImageRange["latestBlock"],
   ): Promise<void> {
     const { enclave, status, metrics } = this.#options;
-    const [startBlock, endBlock] = [this.#next, this.#next + BigInt(blocks.length)];
+    const startBlock = this.#next;
+    const endBlock = batcher.nextBlock;
+    const keyImageCount = batcher.size;
+    const { keyImages, spends } = batcher.take();
     await metrics.time("enclave_add_records_time", () =>
-      enclave.addBlocks({ startBlock, endBlock, ...packSpends(blocks), txOutCount, latestBlockVersion }),
+      enclave.addBlocks({ startBlock, endBlock, keyImages, spends, txOutCount, latestBlockVersion }),
     );
     this.#next = endBlock;
     status.added(keyImageCount);
     status.reached(endBlock);
-    metrics.count("blocks_added_count", blocks.length);
+    metrics.count("blocks_added_count", Number(endBlock - startBlock));
     metrics.count("keyimages_fetched_count", keyImageCount);
   }
 }

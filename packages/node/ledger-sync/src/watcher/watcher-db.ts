@@ -7,6 +7,7 @@ import {
   blockSignatureTimeCodec,
 } from "@mobilecoin-ts/ledger";
 import { type Environment, hasEnvironment } from "@mobilecoin-ts/ledger-store";
+import { readUsualSignedAt, scanRows } from "@mobilecoin-ts/ledger-store/internal";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { LedgerSyncError } from "../error.ts";
@@ -103,6 +104,11 @@ const PLACEHOLDER = blockSignatureCodec.encode({
 
 function isPlaceholder({ sourceUrl, signature }: SourcedSignature): boolean {
   return sourceUrl === "" && signature.signedAt === NO_TIMESTAMP;
+}
+
+/** Returns the time in a row that has only a signature, or 0 if the row has another encoding. */
+function readUsualTime(row: Uint8Array, length: number): number {
+  return row[0] === 0x1a && row[1] === length - 2 ? readUsualSignedAt(row, 2, length) : 0;
 }
 
 function plain(value: Uint8Array): Uint8Array {
@@ -391,6 +397,26 @@ export class WatcherDb implements AsyncDisposable {
     if (first !== undefined) return { result: "TimestampFound", timestamp: first };
     const behind = (urls ?? this.urls).some((url) => (this.lastSynced(url) ?? 0n) < blockIndex);
     return { result: behind ? "WatcherBehind" : "Unavailable", timestamp: NO_TIMESTAMP };
+  }
+
+  /**
+   * @internal Returns the times that `recordTime` stored for the blocks [`start`, `end`), in Unix seconds. The result has 0 for
+   * each block that needs `blockTimestamp`, which is every block if any of them has several signatures.
+   */
+  readUsualTimes(start: number, end: number): Float64Array {
+    const times = new Float64Array(end - start);
+    const rowCount = this.#signatures.getCount({ start: u64be(BigInt(start)), end: u64be(BigInt(end)) });
+    if (rowCount > times.length) return times;
+
+    let keyCount = 0;
+    const read = (key: Uint8Array) => this.#signatures.getBinaryFast(key);
+    scanRows(read, start, end, (row, length, index) => {
+      if (row === undefined) return;
+      keyCount++;
+      times[index - start] = readUsualTime(row, length);
+    });
+    // The scan sees only the first of a block's signatures, which need not be the earliest.
+    return keyCount === rowCount ? times : times.fill(0);
   }
 
   async close(): Promise<void> {
