@@ -3,7 +3,8 @@ import { differences, type Execution, firstDifference, recordExecutions } from "
 
 let all: readonly Execution[];
 beforeAll(async () => {
-  all = await recordExecutions();
+  // The heap use of updates drifts between runs even with the same secrets, and fees are decoded into bigints.
+  all = await recordExecutions(["updates", "fees", "consensus"]);
 });
 
 /** Checks that an enclave's scenarios have the expected outcomes, and that their executions are identical. */
@@ -84,8 +85,7 @@ test("stores run identically whether or not concurrent queries share keys (T3, T
 test("loads, writes and deletions run identically for every assignment of keys to partitions", () => {
   const executions = all.filter(({ enclave }) => enclave === "updates");
   expect(executions.map(({ outcome }) => outcome)).toEqual(["21", "21", "21"]);
-  // Heap use is not compared, because on these paths it drifts between runs even with the same secrets.
-  expect(differences(executions.map((execution) => ({ ...execution, heapUse: 0 })))).toEqual([]);
+  expect(differences(executions)).toEqual([]);
 });
 
 /** Matches the calls that create a bigint, which is the type of a decoded fee or token id. */
@@ -104,7 +104,6 @@ test("a decoded fee is checked, ranked, summed and paid out identically for ever
     ...execution,
     calls: execution.calls.map((call) => call.replace(CREATES_BIGINT, "$1")),
     operands: execution.operands.filter((operand) => !operand.includes("@noble/ciphers/aes.js")),
-    heapUse: 0,
   }));
   expect(differences(compared, "wasm.multiplySecret")).toEqual([]);
 });

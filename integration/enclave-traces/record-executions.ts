@@ -1,4 +1,7 @@
-/** The process that `recordExecutions` starts. It runs each scenario and sends the execution to its parent. */
+/**
+ * The process that `recordExecutions` starts. It runs each scenario once and sends the execution to its parent. Its
+ * arguments are the number of warm-up runs, followed by the groups of scenarios to record (default: all).
+ */
 import { type Cipheriv, createCipheriv } from "node:crypto";
 import { Session } from "node:inspector/promises";
 import { GCProfiler, getHeapSpaceStatistics } from "node:v8";
@@ -12,8 +15,9 @@ import {
 import type { Execution, Scenario, Scenarios } from "./execution-trace.ts";
 import { installProbes, readProbes, requireProbes, resetProbes } from "./source-probes.ts";
 
-/** The maximum number of times to measure a scenario's heap use again. */
-const MAX_REMEASUREMENTS = 4;
+/** The size to which the young generation is filled before a trace. It must exceed what the collections leave there. */
+const FILLED_BYTES = 32 * 1024;
+const ELEMENT_BYTES = 8;
 
 /** The number of calls per sample of the heap's size. Sampling is slow, and it allocates memory itself. */
 const CALLS_PER_SAMPLE = 16;
@@ -53,8 +57,28 @@ function youngBytes(): number {
     .reduce((sum, { space_used_size }) => sum + space_used_size, 0);
 }
 
-async function record(scenario: Scenario, seed: number): Promise<Omit<Execution, "enclave" | "name">> {
-  let execution: Pick<Execution, "blocks" | "operands" | "calls" | "heapUse"> | undefined;
+/**
+ * Fills the young generation to a constant size, and returns that size. Samples include the unused end of each heap page,
+ * which depends on where a trace starts. From a fixed start, an extra allocation can only raise them.
+ */
+function fillYoungGeneration(): number {
+  const used = youngBytes();
+  if (used > FILLED_BYTES) {
+    throw new Error(`expected at most ${FILLED_BYTES} young bytes, got ${used}; raise FILLED_BYTES`);
+  }
+  new Array((FILLED_BYTES - used) / ELEMENT_BYTES);
+  return youngBytes();
+}
+
+interface Recording extends Omit<Execution, "enclave" | "name" | "heapUse"> {
+  /** The sum of the heap samples, or `NaN` if a garbage collection interrupted the trace. */
+  readonly heapSum: number;
+  /** The size of the young generation when the trace started. */
+  readonly start: number;
+}
+
+async function record(scenario: Scenario, seed: number): Promise<Recording> {
+  let execution: Omit<Recording, "outcome" | "randomPools"> | undefined;
   seedRandom(2 * seed + 1);
   const outcome = await scenario(async (run) => {
     seedRandom(2 * seed + 2);
@@ -66,7 +90,7 @@ async function record(scenario: Scenario, seed: number): Promise<Omit<Execution,
     resetProbes();
     const collections = new GCProfiler();
     collections.start();
-    const start = youngBytes();
+    const start = fillYoungGeneration();
     setCallListener((call) => {
       if (calls.push(call) % CALLS_PER_SAMPLE === 0) heapSizes.push(youngBytes());
     });
@@ -76,10 +100,11 @@ async function record(scenario: Scenario, seed: number): Promise<Omit<Execution,
     // External memory can trigger a collection, which invalidates the heap measurement.
     const wasCollected = collections.stop().statistics.length > 0;
     execution = {
+      start,
       blocks: await takeBlockCounts(),
       operands: readProbes(),
       calls: calls.map((call) => call.map(describe).join(", ")),
-      heapUse: wasCollected ? Infinity : heapSizes.reduce((sum, size) => sum + size - start, 0),
+      heapSum: wasCollected ? NaN : heapSizes.reduce((sum, size) => sum + size - start, 0),
     };
     return result;
   });
@@ -87,27 +112,22 @@ async function record(scenario: Scenario, seed: number): Promise<Omit<Execution,
   return { outcome, randomPools: takeRandomPools(), ...execution };
 }
 
-async function recordAll(enclave: string, scenarios: Scenarios): Promise<Execution[]> {
+async function recordAll(enclave: string, scenarios: Scenarios, warmUps: number): Promise<Execution[]> {
   const entries = Object.entries(scenarios);
   // Compile functions and fill caches with only the first scenario, so that a cache keyed by a secret shows up.
-  await record(entries[0]![1], 0);
+  for (let i = 0; i < warmUps; i++) await record(entries[0]![1], 0);
+
   const executions: Execution[] = [];
+  const starts = new Set<number>();
+  let firstHeapSum: number | undefined;
   for (const [i, [name, scenario]] of entries.entries()) {
-    executions.push({ enclave, name, ...(await record(scenario, i)) });
+    const { start, heapSum, ...execution } = await record(scenario, i);
+    if (!Number.isNaN(heapSum)) starts.add(start);
+    firstHeapSum ??= heapSum;
+    executions.push({ enclave, name, heapUse: heapSum - firstHeapSum, ...execution });
   }
-  // Executions that already differ do not need exact heap measurements.
-  if (new Set(executions.map(({ operands, calls }) => `${operands}${calls}`)).size > 1) return executions;
-  // A long-lived hash table occasionally grows during a trace. That only adds bytes, so use each scenario's minimum.
-  for (let round = 0; round < MAX_REMEASUREMENTS; round++) {
-    const least = Math.min(...executions.map(({ heapUse }) => heapUse));
-    for (const [i, execution] of executions.entries()) {
-      if (execution.heapUse === least && least !== Infinity) continue;
-      const { heapUse } = await record(entries[i]![1], i);
-      executions[i] = { ...execution, heapUse: Math.min(execution.heapUse, heapUse) };
-    }
-  }
-  if (executions.some(({ heapUse }) => heapUse === Infinity)) {
-    throw new Error(`garbage collection interrupted every measurement of a scenario for ${enclave}`);
+  if (starts.size > 1) {
+    throw new Error(`the traces for ${enclave} must start at one heap offset, got ${[...starts].join(", ")}`);
   }
   return executions;
 }
@@ -132,6 +152,8 @@ const all = {
   fees: feeScenarios,
   consensus: consensusScenarios,
 };
+const [warmUps, ...selected] = process.argv.slice(2);
 for (const [enclave, scenarios] of Object.entries(all)) {
-  for (const execution of await recordAll(enclave, scenarios)) process.send?.(execution);
+  if (selected.length > 0 && !selected.includes(enclave)) continue;
+  for (const execution of await recordAll(enclave, scenarios, Number(warmUps))) process.send?.(execution);
 }
