@@ -32,7 +32,7 @@ if (streamStart < 0) throw new Error("cannot find the FrameStream class in the e
 /** Returns whether a function handles the chunks of the host's socket, whose boundaries depend on timing. */
 function dependsOnTiming({ functionName, ranges }: Profiler.FunctionCoverage): boolean {
   const start = ranges[0]?.startOffset ?? 0;
-  return functionName === "releaseBytes" || (start >= streamStart && start < streamEnd);
+  return /^release(Bytes|Chunk)$/.test(functionName) || (start >= streamStart && start < streamEnd);
 }
 
 /** Returns the block counts of each function in the enclave's bundle that ran since the previous call. */

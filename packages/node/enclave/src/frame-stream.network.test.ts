@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { type AddressInfo, connect, createServer, Socket } from "node:net";
 import { Duplex } from "node:stream";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { concat, equalBytes, u32le } from "@mobilecoin-ts/crypto";
@@ -59,4 +59,20 @@ test("a socket carries split, empty and large frames intact, although their buff
   await expect.poll(() => received.map(({ length }) => length)).toEqual(sizes);
   expect(received.every((frame) => equalBytes(frame, build(frame.length)))).toBe(true);
   expect(sent.map(({ length }) => length)).toEqual([0, 0, 1, 0, 0, 0]);
+});
+
+test("frees a socket's chunk only if it fills its buffer", () => {
+  const socket = new Socket();
+  const lengths: number[] = [];
+  new FrameStream(
+    socket,
+    ({ length }) => lengths.push(length),
+    () => undefined,
+  );
+  const whole = concat(u32le(10_000), new Uint8Array(10_000));
+  const sharedEnd = concat(whole, Uint8Array.of(1));
+  const sharedStart = concat(Uint8Array.of(1), whole);
+  for (const chunk of [whole, sharedEnd.subarray(0, -1), sharedStart.subarray(1)]) socket.emit("data", chunk);
+  expect(lengths).toEqual([10_000, 10_000, 10_000]);
+  expect([whole.length, sharedEnd.length, sharedStart.length]).toEqual([0, 10_005, 10_005]);
 });

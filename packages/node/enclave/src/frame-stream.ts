@@ -4,17 +4,25 @@ import { releaseBytes } from "@mobilecoin-ts/crypto";
 import { EnclaveError } from "./error.ts";
 
 /** The maximum frame size on a stream: the largest call of any enclave, plus headroom. */
-const MAX_FRAME = 640 * 1024 * 1024;
-const LENGTH_BYTES = 4;
+export const MAX_FRAME = 640 * 1024 * 1024;
+export const LENGTH_BYTES = 4;
 
 /** The number of bytes that may wait for more frames. */
-const MAX_HELD_BYTES = 16 * 1024;
+export const MAX_HELD_BYTES = 16 * 1024;
+
+/**
+ * Frees a chunk that was read from a socket, if it fills its buffer. Node.js 24 uses the rest of a partly filled buffer
+ * for its next read, including that of a TLS connection.
+ */
+export function releaseChunk(chunk: Uint8Array): void {
+  if (chunk.length === chunk.buffer.byteLength) releaseBytes(chunk);
+}
 
 /** Sends and receives frames over a byte stream. Each frame is prefixed with its length (4 bytes, little-endian). */
 export class FrameStream {
   readonly #stream: Duplex;
-  /** Frees bytes that the stream has finished with. Only a socket is known not to share them with another object. */
-  readonly #release: (bytes: Uint8Array) => void;
+  /** Whether to free bytes that the stream has finished with. Only a socket is known not to pass them to another object. */
+  readonly #isSocket: boolean;
   readonly #header = new Uint8Array(LENGTH_BYTES);
   /** The array being filled, which is the header or a frame. */
   #target = this.#header;
@@ -22,11 +30,11 @@ export class FrameStream {
 
   constructor(stream: Duplex, onFrame: (frame: Uint8Array) => void, onEnd: (error?: Error) => void) {
     this.#stream = stream;
-    this.#release = stream instanceof Socket ? releaseBytes : () => undefined;
+    this.#isSocket = stream instanceof Socket;
     stream.on("data", (chunk: Uint8Array) => {
       try {
         this.#receive(chunk, onFrame);
-        this.#release(chunk);
+        if (this.#isSocket) releaseChunk(chunk);
       } catch (error) {
         stream.destroy();
         onEnd(error instanceof Error ? error : undefined);
@@ -51,7 +59,9 @@ export class FrameStream {
       setImmediate(() => stream.uncork());
     }
     stream.write(length);
-    stream.write(frame, () => this.#release(frame));
+    stream.write(frame, () => {
+      if (this.#isSocket) releaseBytes(frame);
+    });
     if (isFirst || stream.writableLength > MAX_HELD_BYTES) {
       stream.uncork();
       stream.cork();

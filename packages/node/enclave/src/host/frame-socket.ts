@@ -1,12 +1,6 @@
 import type { Duplex } from "node:stream";
 import { releaseBytes, u32le } from "@mobilecoin-ts/crypto";
-
-/** The maximum frame size, which equals that of `FrameStream`. */
-const MAX_FRAME = 640 * 1024 * 1024;
-const LENGTH_BYTES = 4;
-
-/** The number of bytes that may wait for more frames. */
-const MAX_HELD_BYTES = 16 * 1024;
+import { LENGTH_BYTES, MAX_FRAME, MAX_HELD_BYTES, releaseChunk } from "../frame-stream.ts";
 
 /** The size of the largest buffer to retain for the next frame. It holds the results for a full batch of payments. */
 const MAX_RETAINED_BYTES = 4 * 1024 * 1024;
@@ -33,8 +27,7 @@ export class FrameSocket {
         // The enclave exits when its socket closes, and the channel reports that.
         socket.destroy();
       }
-      // Node.js 24 uses the rest of a partly filled buffer for its next read, including that of a TLS connection.
-      if (chunk.length === chunk.buffer.byteLength) releaseBytes(chunk);
+      releaseChunk(chunk);
     });
     // The error is safe to ignore, because the channel reports the enclave's exit.
     socket.on("error", () => undefined);
