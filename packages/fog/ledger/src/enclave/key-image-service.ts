@@ -14,6 +14,12 @@ import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } 
 type KeyImages = readonly Uint8Array[];
 
 /**
+ * The number of entries that a query may have beyond what its size accounts for. As in the reference, an entry that omits
+ * its key image queries 32 zero bytes. The host admits queries by size, so it does not count those lookups.
+ */
+const MAX_EMPTY_ENTRIES = 16;
+
+/**
  * `CheckKeyImagesRequest` without the start block of each query. That hint can reveal the age of an output, so the
  * enclave skips it instead of decoding it into a bigint.
  */
@@ -101,7 +107,8 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
 
   readQuery(_aad: Uint8Array, plaintext: Uint8Array): KeyImages {
     // Both kinds of request share a session, and parsing indexes as key images would branch on them.
-    if (this.#outputs?.obliviousCount !== undefined && isOutputsRequest(plaintext)) {
+    // An empty first field is an entry without a key image, because encoders omit an empty list of indexes.
+    if (this.#outputs?.obliviousCount !== undefined && isOutputsRequest(plaintext) && plaintext[1] !== 0) {
       throw new ShardError("InvalidQuery", "invalid query: it is a request for outputs");
     }
     const { queries } = requestCodec.decode(plaintext);
@@ -111,9 +118,11 @@ export class KeyImageService implements ShardedService<KeyImages, StoreFindings>
         `too many key images in query: expected at most ${MAX_KEY_IMAGES}, got ${queries.length}`,
       );
     }
-    // The host admits queries by size, so an entry that omits its key image would be an uncounted lookup.
-    if (plaintext.length < queries.length * KEY_IMAGE_QUERY_BYTES) {
-      throw new ShardError("InvalidQuery", "invalid query: every entry must contain a key image");
+    if (queries.length > Math.floor(plaintext.length / KEY_IMAGE_QUERY_BYTES) + MAX_EMPTY_ENTRIES) {
+      throw new ShardError(
+        "InvalidQuery",
+        `invalid query: more than ${MAX_EMPTY_ENTRIES} entries have no key image`,
+      );
     }
     return queries.map(({ keyImage }) => keyImage);
   }

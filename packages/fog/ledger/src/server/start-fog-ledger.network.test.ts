@@ -1,5 +1,5 @@
 import { Code, createClient } from "@connectrpc/connect";
-import { KEY_IMAGE_CODES, NO_TIMESTAMP, OUTPUT_CODES } from "@mobilecoin-ts/fog";
+import { checkKeyImagesResponseCodec, KEY_IMAGE_CODES, NO_TIMESTAMP, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import type { ShardServer } from "@mobilecoin-ts/fog-shards";
 import { grpcTransport } from "@mobilecoin-ts/service";
@@ -61,8 +61,17 @@ describe("key images", () => {
     });
   });
 
-  test("cannot be omitted from a query's entries to hide its cost", async () => {
-    const request = wallet.session.encrypt(new Uint8Array(0), Uint8Array.of(0x0a, 0, 0x0a, 0));
+  test("are 32 zero bytes if they are empty, as the Swift SDK's tests expect", async () => {
+    const request = wallet.session.encrypt(new Uint8Array(0), Uint8Array.of(0x0a, 2, 0x0a, 0));
+    const response = await createClient(FogKeyImageAPI, wallet.transport).checkKeyImages(request);
+    const answer = checkKeyImagesResponseCodec.decode(wallet.read(response));
+    expect(answer.results).toMatchObject([{ keyImage: new Uint8Array(32), code: KEY_IMAGE_CODES.notSpent }]);
+    expect(answer).toEqual(await wallet.checkKeyImages(new Uint8Array(32)));
+  });
+
+  test("cannot be omitted from many entries to hide a query's cost", async () => {
+    const entries = Array.from({ length: 100 }, () => [0x0a, 0]);
+    const request = wallet.session.encrypt(new Uint8Array(0), Uint8Array.from(entries.flat()));
     const call = createClient(FogKeyImageAPI, wallet.transport).checkKeyImages(request);
     await expect(call).rejects.toMatchObject({ code: Code.InvalidArgument });
   });
